@@ -114,6 +114,8 @@ public final class Advisor {
     List<ClassDesign> classes = new ArrayList<>();
     for (int index = 0; index < choice.dataClasses().size(); index++) {
       ClassOptions dataClass = choice.dataClasses().get(index);
+      progress.progressed(
+          "predicting " + dataClass.needs().data().id(), index, choice.dataClasses().size());
       SelectedDeployment selected = choice.holding(index);
       ClassDesign design =
           designs.of(dataClass, selected.option(index), selected, choice.predictions().get(index));
@@ -123,7 +125,7 @@ public final class Advisor {
     DeploymentWriter writer =
         new DeploymentWriter(
             infrastructure, choice.search(), choice.dataClasses(), choice.selected());
-    List<Deployment> deployments = writer.all();
+    List<Deployment> deployments = writer.all(progress);
     assume(choice);
     assumptions.addAll(Assumptions.notKept(requirements, deployments));
     return new Design(
@@ -164,7 +166,10 @@ public final class Advisor {
     assumptions.addAll(Assumptions.provisioned(choice.selected()));
     assumptions.addAll(0, Assumptions.general(requirements));
     Sensitivity sensitivity = new Sensitivity(requirements, choice, sensitivityWork);
-    for (AssumedNumber each : AssumedNumbers.of(requirements)) {
+    List<AssumedNumber> numbers = AssumedNumbers.of(requirements);
+    for (int index = 0; index < numbers.size(); index++) {
+      progress.progressed("trying assumptions", index, numbers.size());
+      AssumedNumber each = numbers.get(index);
       assumptions.add(each.assumption(sensitivity.of(each)));
     }
   }

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * Classes of data that one database keeps consistent at no cost: by a transaction, or by a foreign
  * key.
  *
- * @param groups the names of the classes of each transaction and each foreign key
+ * @param groups the classes of each transaction and each foreign key, a bit each
  */
-record ClassLinks(List<List<String>> groups) {
+record ClassLinks(List<Long> groups) {
 
   /** As {@code orders.customer in customers.id}. */
   private static final Pattern REFERENCE = Pattern.compile("\\sin\\s+([^.\\s]+)\\.");
@@ -36,13 +36,24 @@ record ClassLinks(List<List<String>> groups) {
       }
     }
     List<String> names = classes.stream().map(needs -> needs.data().id()).toList();
-    return new ClassLinks(
-        groups.stream().map(group -> group.stream().filter(names::contains).toList()).toList());
+    return new ClassLinks(groups.stream().map(group -> bits(group, names)).toList());
   }
 
-  /** Whether a deployment with these classes has only a part of some group. */
-  boolean areCutBy(List<String> held) {
-    return groups.stream()
-        .anyMatch(group -> !held.containsAll(group) && group.stream().anyMatch(held::contains));
+  private static long bits(List<String> group, List<String> names) {
+    long bits = 0;
+    for (String name : group) {
+      bits |= names.contains(name) ? 1L << names.indexOf(name) : 0;
+    }
+    return bits;
+  }
+
+  /** Whether a deployment with these classes, a bit each, has only a part of some group. */
+  boolean areCutBy(long held) {
+    for (long group : groups) {
+      if ((group & held) != 0 && (group & ~held) != 0) {
+        return true;
+      }
+    }
+    return false;
   }
 }

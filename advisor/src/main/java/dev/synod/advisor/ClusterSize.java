@@ -3,6 +3,8 @@ package dev.synod.advisor;
 import dev.synod.advisor.ReplicaLoad.Shares;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
+import dev.synod.core.topology.Place;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,17 +79,19 @@ record ClusterSize(int groups, int readers, int leaders, double utilisation) {
 
   /** Reads that any copy may answer can be spread over more of them; writes cannot. */
   private static @Nullable ClusterSize readers(Placement placement, Shares load, double limit) {
+    List<Place> places = placement.all();
+    String home = placement.home();
     double stored = load.copies().getFirst();
     double elsewhere = 0;
     for (int i = 0; i < load.copies().size(); i++) {
-      boolean home = placement.all().get(i).region().equals(placement.home());
+      boolean atHome = places.get(i).region().equals(home);
       stored = Math.min(stored, load.copies().get(i));
-      elsewhere = home ? elsewhere : Math.max(elsewhere, load.copies().get(i));
+      elsewhere = atHome ? elsewhere : Math.max(elsewhere, load.copies().get(i));
     }
     int copies = 0;
     double reads = 0;
     for (int i = 0; i < load.copies().size(); i++) {
-      if (placement.all().get(i).region().equals(placement.home())) {
+      if (places.get(i).region().equals(home)) {
         copies++;
         reads += load.copies().get(i) - stored;
       }

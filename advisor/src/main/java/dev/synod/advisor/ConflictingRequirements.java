@@ -48,7 +48,7 @@ final class ConflictingRequirements {
   static @Nullable Refusal of(
       ClassOptions dataClass, PlacementSearch search, DesignChoice.Depth depth) {
     if (depth == DesignChoice.Depth.POSSIBLE) {
-      return dataClass.options().isEmpty() || search.best(List.of(dataClass)) == null
+      return !search.isPossible(dataClass)
           ? new Refusal(conflict(dataClass, List.of(), "", List.of()), null)
           : null;
     }
@@ -57,9 +57,7 @@ final class ConflictingRequirements {
           conflict(dataClass, List.of("engines"), noEngine(dataClass, search), List.of()), null);
     }
     if (!dataClass.options().isEmpty()) {
-      return search.best(List.of(dataClass)) == null
-          ? new Refusal(tooMuch(dataClass, search), null)
-          : null;
+      return !search.isPossible(dataClass) ? new Refusal(tooMuch(dataClass, search), null) : null;
     }
     ClassOptions patient =
         search.accepting(
@@ -67,7 +65,7 @@ final class ConflictingRequirements {
             dataClass.constraints().stream()
                 .map(each -> each.mayBeMissed() ? each.accepting(Double.POSITIVE_INFINITY) : each)
                 .toList());
-    if (!patient.options().isEmpty() && search.best(List.of(patient)) == null) {
+    if (!patient.options().isEmpty() && !search.isPossible(patient)) {
       return new Refusal(tooMuch(patient, search), null);
     }
     ConflictingRequirements conflicting = new ConflictingRequirements(dataClass, search);

@@ -16,7 +16,6 @@ import dev.synod.design.requirements.DataClass.PerDomain;
 import dev.synod.design.requirements.DataClass.Staleness;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,12 +126,14 @@ final class Constraints {
       if (need.partition() == PartitionAvailability.NONE || regions.size() < 2) {
         continue;
       }
+      List<String> callers = ClassRequirements.callers(need.operation());
       boolean everywhere = need.partition() == PartitionAvailability.EVERY_REGION;
       constraints.add(
           Constraint.that(
               "slo.partitionAvailability: " + RecordCodec.word(need.partition()),
               (placement, readPolicy) ->
-                  broken(!staysAvailable(placement, readPolicy, need, everywhere)),
+                  broken(
+                      !staysAvailable(placement, readPolicy, need, regions, callers, everywhere)),
               "%s fails for some clients while a region is cut off"
                   .formatted(need.operation().id())));
     }
@@ -142,20 +143,27 @@ final class Constraints {
    * Whether an operation stays available when any one region is cut off: for all callers, or for
    * those on the side with more regions. With two regions, one of them is enough.
    */
-  private boolean staysAvailable(
-      Placement placement, ReadPolicy readPolicy, OperationNeed need, boolean everywhere) {
-    List<String> callers = ClassRequirements.callers(need.operation());
-    List<String> regions = infrastructure.regions();
-    return regions.stream()
-        .allMatch(isolated -> {
-          Predicate<String> completes =
-              client -> OperationRouting.complete(placement, readPolicy, need, client, isolated);
-          return (!everywhere && regions.size() == 2)
-              ? regions.stream().anyMatch(completes)
-              : callers.stream()
-                  .filter(client -> everywhere || !client.equals(isolated))
-                  .allMatch(completes);
-        });
+  private static boolean staysAvailable(
+      Placement placement,
+      ReadPolicy readPolicy,
+      OperationNeed need,
+      List<String> regions,
+      List<String> callers,
+      boolean everywhere) {
+    RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
+    for (String isolated : regions) {
+      boolean inside = partitions.completes(need, isolated, true);
+      boolean outside = partitions.completes(need, isolated, false);
+      boolean stays =
+          (!everywhere && regions.size() == 2)
+              ? inside || outside
+              : (inside || !everywhere || !callers.contains(isolated))
+                  && (outside || callers.stream().allMatch(isolated::equals));
+      if (!stays) {
+        return false;
+      }
+    }
+    return true;
   }
 
   // ---- failures
@@ -327,7 +335,7 @@ final class Constraints {
     double oldest = 0;
     PlacementLatency latencies = infrastructure.latencies();
     for (String region : ClassRequirements.callers(need.operation())) {
-      Place answers = latencies.nearest(placement.all(), region);
+      Place answers = latencies.nearest(placement, region).place();
       for (Place writer : writers(placement)) {
         oldest =
             Math.max(oldest, writer.equals(answers) ? 0 : latencies.stored(writer, answers, share));

@@ -2,13 +2,17 @@ package dev.synod.advisor;
 
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.service.ManagedServices;
 import dev.synod.design.architecture.FileCheck.CheckedBy;
+import dev.synod.design.requirements.DataClass;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +49,10 @@ final class DeploymentSelection {
   private final Comparator<Score> order;
   private final List<ClassNeeds> classes;
   private final ClassLinks links;
+
+  /** The classes that are caches, a bit each. */
+  private final long caches;
+
   private final List<Candidate> candidates;
   private final Map<Long, Solution> known = new HashMap<>();
 
@@ -58,32 +66,33 @@ final class DeploymentSelection {
     this.order = order;
     this.classes = classes;
     this.links = links;
+    this.caches =
+        IntStream.range(0, classes.size())
+            .filter(index -> classes.get(index).isCache())
+            .mapToLong(index -> 1L << index)
+            .sum();
     this.candidates = candidates;
   }
 
   /**
    * A placement on an engine.
    *
-   * @param options by the index of each class that it can hold
-   * @param holds the same classes, a bit each
+   * @param options by the index of each class; null for those that it cannot hold
+   * @param holds the classes that it can hold, a bit each
    */
   record Candidate(
       Placement placement,
       EngineConfiguration engine,
       Familiarity familiarity,
-      Map<Integer, PlacementOption> options,
+      List<@Nullable PlacementOption> options,
       long holds) {
 
-    static Candidate of(
-        Placement placement,
-        EngineConfiguration engine,
-        Familiarity familiarity,
-        Map<Integer, PlacementOption> options) {
-      long holds = 0;
-      for (int index : options.keySet()) {
-        holds |= 1L << index;
+    PlacementOption option(int index) {
+      PlacementOption option = options.get(index);
+      if (option == null) {
+        throw new IllegalArgumentException("class " + index + " is not held here");
       }
-      return new Candidate(placement, engine, familiarity, new TreeMap<>(options), holds);
+      return option;
     }
   }
 
@@ -105,11 +114,7 @@ final class DeploymentSelection {
       Score score) {
 
     PlacementOption option(int index) {
-      PlacementOption option = candidate.options().get(index);
-      if (option == null) {
-        throw new IllegalArgumentException("class " + index + " is not held here");
-      }
-      return option;
+      return candidate.option(index);
     }
   }
 
@@ -134,6 +139,13 @@ final class DeploymentSelection {
       selected.add(at.first());
     }
     return selected;
+  }
+
+  /** Whether some candidate has machines for one class. */
+  static boolean isPossible(
+      Infrastructure infrastructure, ClassNeeds needs, Stream<Candidate> candidates) {
+    return candidates.anyMatch(candidate ->
+        Sized.of(infrastructure, candidate, demand(candidate, List.of(needs), List.of(0))) != null);
   }
 
   private @Nullable Solution solve(long set) {
@@ -175,6 +187,9 @@ final class DeploymentSelection {
 
   private @Nullable Solution better(
       @Nullable Solution best, Candidate candidate, long some, long set) {
+    if (best != null && order.compare(bestCase(candidate, some, set), best.score()) >= 0) {
+      return best;
+    }
     SelectedDeployment selected = selected(candidate, some);
     if (selected == null || (best != null && order.compare(selected.score(), best.score()) >= 0)) {
       return best;
@@ -189,40 +204,37 @@ final class DeploymentSelection {
         : best;
   }
 
-  private @Nullable SelectedDeployment selected(Candidate candidate, long some) {
-    ReplicaLoad load = null;
-    double stored = 0;
+  /**
+   * The score if machines cost nothing, with that of the other classes if it is known. Most
+   * candidates lose even so, and need no machines chosen.
+   */
+  private Score bestCase(Candidate candidate, long some, long set) {
+    double traffic = ManagedServices.of(candidate.engine()) == null ? traffic(candidate, some) : 0;
+    Score score = score(candidate, some, traffic);
+    Solution rest = known.get(set & ~some);
+    return rest == null ? score : score.plus(rest.score());
+  }
+
+  private static double traffic(Candidate candidate, long some) {
     double dollars = 0;
-    double slower = 0;
-    List<Integer> indexes = new ArrayList<>();
-    List<PlacementOption> options = new ArrayList<>();
     for (long left = some; left != 0; left &= left - 1) {
-      int index = Long.numberOfTrailingZeros(left);
-      PlacementOption option = candidate.options().get(index);
-      if (option == null) {
-        return null;
-      }
-      indexes.add(index);
-      load = load == null ? option.load() : load.plus(option.load());
-      stored += PlacementOption.storageGb(classes.get(index).data());
-      options.add(option);
-      dollars += option.dollars();
-      slower = Math.max(slower, option.slower());
+      dollars += candidate.option(Long.numberOfTrailingZeros(left)).dollars();
     }
-    if (load == null) {
-      return null;
-    }
-    List<ClassNeeds> held = indexes.stream().map(classes::get).toList();
-    List<String> names = held.stream().map(needs -> needs.data().id()).toList();
-    boolean undivided =
-        held.stream().anyMatch(needs -> AccessFit.needsOneShard(candidate.engine(), needs.data()));
-    Demand demand = new Demand(names, load, stored, slower, undivided);
+    return dollars;
+  }
+
+  private @Nullable SelectedDeployment selected(Candidate candidate, long some) {
+    List<Integer> indexes = BitSet.valueOf(new long[] {some}).stream().boxed().toList();
+    Demand demand = demand(candidate, classes, indexes);
     Sized sized = Sized.of(infrastructure, candidate, demand);
     if (sized == null) {
       return null;
     }
     ServiceUse use = ServiceUse.of(candidate, indexes, classes, infrastructure, sized);
-    double bill = use == null ? dollars + sized.dollars() + Bill.backup(stored) : use.dollars();
+    double bill =
+        use == null
+            ? traffic(candidate, some) + sized.dollars() + Bill.backup(demand.storageGb())
+            : use.dollars();
     return new SelectedDeployment(
         candidate,
         indexes,
@@ -231,30 +243,54 @@ final class DeploymentSelection {
         sized.machine(),
         use,
         bill,
-        score(candidate, held, options, bill));
+        score(candidate, some, bill));
   }
 
-  private Score score(
-      Candidate candidate, List<ClassNeeds> held, List<PlacementOption> options, double bill) {
-    double far = DISTANCE_DOLLARS * options.stream().mapToDouble(PlacementOption::distanceMs).sum();
-    double margin = options.stream().mapToDouble(PlacementOption::margin).min().orElseThrow();
-    double nanos = options.stream().mapToDouble(PlacementOption::nanos).sum();
-    boolean cut = links.areCutBy(held.stream().map(needs -> needs.data().id()).toList());
+  private static Demand demand(
+      Candidate candidate, List<ClassNeeds> classes, List<Integer> indexes) {
+    List<String> names = new ArrayList<>();
+    List<ReplicaLoad> loads = new ArrayList<>();
+    double stored = 0;
+    double slower = 0;
+    boolean undivided = false;
+    for (int index : indexes) {
+      DataClass data = classes.get(index).data();
+      names.add(data.id());
+      loads.add(candidate.option(index).load());
+      stored += PlacementOption.storageGb(data);
+      slower = Math.max(slower, candidate.option(index).slower());
+      undivided |= AccessFit.needsOneShard(candidate.engine(), data);
+    }
+    return new Demand(names, ReplicaLoad.sum(loads), stored, slower, undivided);
+  }
+
+  private Score score(Candidate candidate, long some, double bill) {
+    double distance = 0;
+    double margin = Double.POSITIVE_INFINITY;
+    double nanos = 0;
+    for (long left = some; left != 0; left &= left - 1) {
+      PlacementOption option = candidate.option(Long.numberOfTrailingZeros(left));
+      distance += option.distanceMs();
+      margin = Math.min(margin, option.margin());
+      nanos += option.nanos();
+    }
     double work =
-        CLUSTER_DOLLARS + (cut ? LINK_DOLLARS : 0) + operatingDollars(candidate, held, bill);
+        CLUSTER_DOLLARS
+            + (links.areCutBy(some) ? LINK_DOLLARS : 0)
+            + operatingDollars(candidate, some, bill);
     return new Score(
-        candidate.familiarity().distance() * held.size(),
+        candidate.familiarity().distance() * Long.bitCount(some),
         margin,
         bill,
-        bill + far + work,
+        bill + DISTANCE_DOLLARS * distance + work,
         complexity(candidate),
         candidate.engine().files().checkedBy() == CheckedBy.REHEARSAL ? 0 : 1,
         nanos);
   }
 
   /** The monthly cost of learning, operating and licensing an engine that is new to the team. */
-  private static double operatingDollars(Candidate candidate, List<ClassNeeds> held, double bill) {
-    boolean cache = candidate.engine().is("Redis") && held.stream().allMatch(ClassNeeds::isCache);
+  private double operatingDollars(Candidate candidate, long some, double bill) {
+    boolean cache = (some & ~caches) == 0 && candidate.engine().is("Redis");
     if (cache || candidate.familiarity() == Familiarity.RUNS) {
       return 0;
     }
@@ -271,6 +307,6 @@ final class DeploymentSelection {
     boolean runs = candidate.familiarity() == Familiarity.RUNS;
     return 1_000.0 * (runs ? 0 : candidate.engine().machinery().size())
         + 100 * (candidate.placement().kind().complexity() + conditions)
-        + candidate.placement().all().size();
+        + candidate.placement().size();
   }
 }

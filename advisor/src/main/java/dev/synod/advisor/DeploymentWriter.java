@@ -44,9 +44,10 @@ final class DeploymentWriter {
     this.selected = selected;
   }
 
-  List<Deployment> all() {
+  List<Deployment> all(Progress progress) {
     List<Deployment> deployments = new ArrayList<>();
     for (SelectedDeployment each : selected) {
+      progress.progressed("comparing engines", deployments.size(), selected.size());
       EngineConfiguration engine = each.candidate().engine();
       deployments.add(
           new Deployment(

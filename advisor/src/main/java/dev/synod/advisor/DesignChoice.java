@@ -14,6 +14,7 @@ import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Objects;
 
@@ -138,6 +139,7 @@ record DesignChoice(
     List<ClassOptions> dataClasses = new ArrayList<>(search.dataClasses());
     String decision = null;
     while (true) {
+      progress.progressed("choosing engines", 0, 1);
       conflicts.addAll(removeInfeasible(dataClasses, search, depth));
       List<SelectedDeployment> selected =
           dataClasses.isEmpty() ? List.of() : Objects.requireNonNull(search.best(dataClasses));
@@ -168,11 +170,15 @@ record DesignChoice(
       List<Conflict> conflicts,
       List<Undecided> undecided) {
     List<ClassNeeds> classes = new ArrayList<>();
+    MinimumDelays minimumDelays = new MinimumDelays(infrastructure.environment());
     for (DataClass data : requirements.dataClasses()) {
       ClassNeeds needs = ClassNeeds.of(data);
       Conflict conflict =
           ImpossibilityTheorems.of(
-              needs, infrastructure.environment(), ClassRequirements.regions(data, requirements));
+              needs,
+              infrastructure.environment(),
+              minimumDelays,
+              ClassRequirements.regions(data, requirements));
       if (conflict != null) {
         conflicts.add(conflict);
       } else if (!ClassRequirements.isCalled(data)) {
@@ -195,8 +201,8 @@ record DesignChoice(
   private static List<Conflict> removeInfeasible(
       List<ClassOptions> dataClasses, PlacementSearch search, Depth depth) {
     List<Conflict> conflicts = new ArrayList<>();
-    for (ClassOptions dataClass : List.copyOf(dataClasses)) {
-      int index = dataClasses.indexOf(dataClass);
+    for (ListIterator<ClassOptions> each = dataClasses.listIterator(); each.hasNext(); ) {
+      ClassOptions dataClass = each.next();
       Refusal refusal = ConflictingRequirements.of(dataClass, search, depth);
       if (refusal == null) {
         continue;
@@ -212,9 +218,9 @@ record DesignChoice(
       }
       ClassOptions instead = refusal == null ? weaker : refusal.nearest();
       if (instead == null) {
-        dataClasses.remove(index);
+        each.remove();
       } else {
-        dataClasses.set(index, instead);
+        each.set(instead);
       }
     }
     return conflicts;
@@ -260,7 +266,7 @@ record DesignChoice(
     List<Predictions> predictions = new ArrayList<>();
     for (int index = 0; index < dataClasses.size(); index++) {
       ClassNeeds needs = dataClasses.get(index).needs();
-      progress.progressed("predicting " + needs.data().id(), index, dataClasses.size());
+      progress.progressed("testing the load of " + needs.data().id(), index, dataClasses.size());
       SelectedDeployment holding = holding(selected, index);
       predictions.add(
           new Predictions(

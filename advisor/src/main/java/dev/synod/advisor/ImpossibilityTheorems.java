@@ -34,13 +34,16 @@ final class ImpossibilityTheorems {
   private final MinimumDelays minimumDelays;
 
   private ImpossibilityTheorems(
-      ClassNeeds needs, Environment environment, List<String> allowedRegions) {
+      ClassNeeds needs,
+      Environment environment,
+      MinimumDelays minimumDelays,
+      List<String> allowedRegions) {
     this.needs = needs;
     this.data = needs.data();
     this.demands = needs.demands();
     this.environment = environment;
     this.allowedRegions = allowedRegions;
-    this.minimumDelays = new MinimumDelays(environment);
+    this.minimumDelays = minimumDelays;
   }
 
   /**
@@ -49,8 +52,12 @@ final class ImpossibilityTheorems {
    * @param allowedRegions the regions that may hold copies
    */
   static @Nullable Conflict of(
-      ClassNeeds needs, Environment environment, List<String> allowedRegions) {
-    ImpossibilityTheorems conflicts = new ImpossibilityTheorems(needs, environment, allowedRegions);
+      ClassNeeds needs,
+      Environment environment,
+      MinimumDelays minimumDelays,
+      List<String> allowedRegions) {
+    ImpossibilityTheorems conflicts =
+        new ImpossibilityTheorems(needs, environment, minimumDelays, allowedRegions);
     Conflict found = conflicts.partition();
     found = found == null ? conflicts.copies() : found;
     found = found == null ? conflicts.distantCopy() : found;

@@ -15,7 +15,10 @@ import dev.synod.design.architecture.ClassDesign.FailureDomain;
 import dev.synod.design.architecture.Environment;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Region;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unflushed the staleness where writes do not wait for disks
  * @param electionSeconds how long the engine takes that elects another leader soonest
+ * @param failureCosts those that are known, by the identity of placements: each class asks again
  */
 record Infrastructure(
     Environment environment,
@@ -34,7 +38,11 @@ record Infrastructure(
     SchemeStaleness unflushed,
     PlacementAvailability availability,
     MachineOffers machines,
-    double electionSeconds) {
+    double electionSeconds,
+    IdentityHashMap<Placement, Map<Failure, FailureCost>> failureCosts) {
+
+  /** The loss of so many domains of one kind, for data that are read in this way. */
+  record Failure(ReadPolicy readPolicy, FailureDomain domain, int count) {}
 
   /** The availability of a node where none is given. */
   static final double NODE_AVAILABILITY = 0.999;
@@ -58,7 +66,8 @@ record Infrastructure(
             .filter(Objects::nonNull)
             .mapToDouble(EngineConfiguration.Failover::seconds)
             .min()
-            .orElse(0));
+            .orElse(0),
+        new IdentityHashMap<>());
   }
 
   /** The infrastructure of other requirements, which reuses results that still apply. */
@@ -72,7 +81,8 @@ record Infrastructure(
             unflushed,
             availability(requirements),
             new MachineOffers(requirements),
-            electionSeconds)
+            electionSeconds,
+            new IdentityHashMap<>())
         : of(requirements, other);
   }
 
@@ -110,6 +120,15 @@ record Infrastructure(
 
   /** The cost of a failure of any {@code count} domains of one kind, for a class of data. */
   FailureCost failureCost(
+      Placement placement, ReadPolicy readPolicy, FailureDomain domain, int count) {
+    return failureCosts
+        .computeIfAbsent(placement, key -> new HashMap<>())
+        .computeIfAbsent(
+            new Failure(readPolicy, domain, count),
+            key -> newFailureCost(placement, readPolicy, domain, count));
+  }
+
+  private FailureCost newFailureCost(
       Placement placement, ReadPolicy readPolicy, FailureDomain domain, int count) {
     double election =
         placement.kind().votes()

@@ -17,12 +17,10 @@ record MachineCosts(
   double withData(double storageGb) {
     MachineOffers offers = infrastructure.machines();
     Placement placement = candidate.placement();
-    double hourly = size.readers() * offers.hourly(machine, placement.home());
-    int copies = size.readers();
-    for (Place place : placement.all()) {
-      hourly += size.groups() * offers.hourly(machine, place.region());
-      copies++;
-    }
+    double hourly =
+        size.readers() * offers.hourly(machine, placement.home())
+            + size.groups() * offers.hourly(machine, placement);
+    int copies = size.readers() + placement.size();
     double volumes = machine.onFlash() ? 0 : copies * storageGb * offers.prices().storageGbMonth();
     return HOURS * hourly + volumes;
   }

@@ -3,6 +3,7 @@ package dev.synod.advisor;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.engine.EngineWork;
+import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.service.InstanceClass;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.clouds.Cloud;
@@ -53,6 +54,10 @@ final class MachineOffers {
 
   /** By identity, since a type has many properties to compare. */
   private final IdentityHashMap<MachineType, Map<String, Double>> hourly = new IdentityHashMap<>();
+
+  /** The same for one machine at each place of a placement. */
+  private final IdentityHashMap<Placement, IdentityHashMap<MachineType, Double>> groups =
+      new IdentityHashMap<>();
 
   /** For processes without data, by region. */
   private final Map<String, MachineType> small = new HashMap<>();
@@ -244,6 +249,19 @@ final class MachineOffers {
   double hourly(Machine machine, String region) {
     MachineType type = machine.type();
     return type == null ? prices.nodeHour() : hourly(type, region);
+  }
+
+  /** The price of one machine at each place of a placement, in US dollars an hour. */
+  double hourly(Machine machine, Placement placement) {
+    MachineType type = machine.type();
+    if (type == null) {
+      return placement.size() * prices.nodeHour();
+    }
+    return groups
+        .computeIfAbsent(placement, key -> new IdentityHashMap<>())
+        .computeIfAbsent(
+            type,
+            key -> placement.all().stream().mapToDouble(at -> hourly(type, at.region())).sum());
   }
 
   private double hourly(MachineType type, String region) {

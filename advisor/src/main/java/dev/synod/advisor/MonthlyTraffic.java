@@ -1,9 +1,9 @@
 package dev.synod.advisor;
 
 import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.PlacementLatency.Nearest;
 import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.core.topology.Place;
-import dev.synod.design.architecture.Environment;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.Requirements.Prices;
@@ -28,76 +28,101 @@ record MonthlyTraffic(Map<String, Double> betweenZonesGb, Map<String, Double> be
   private static final double MONTH_SECONDS = 730 * 3_600.0;
   private static final double GIGABYTE = 1L << 30;
 
+  /** Receives the gigabytes of a month that leave a zone, for the same region or for another. */
+  private interface Flows {
+    void add(String from, String to, double gigabytes);
+  }
+
   static MonthlyTraffic of(
       ClassNeeds needs, Placement placement, ReadPolicy readPolicy, Infrastructure infrastructure) {
-    MonthlyTraffic traffic = new MonthlyTraffic(new TreeMap<>(), new TreeMap<>());
-    for (OperationNeed need : needs.operations()) {
-      for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
-        if (rate.getValue() > 0) {
-          traffic.add(need, rate.getKey(), rate.getValue(), placement, readPolicy, infrastructure);
+    Map<String, Double> zones = new TreeMap<>();
+    Map<String, Double> regions = new TreeMap<>();
+    Flows flows =
+        (from, to, gigabytes) ->
+            (from.equals(to) ? zones : regions).merge(from, gigabytes, Double::sum);
+    needs.operations().forEach(need -> add(need, placement, readPolicy, infrastructure, flows));
+    return new MonthlyTraffic(zones, regions);
+  }
+
+  /** US dollars a month in all regions. The search asks this of each class on each placement. */
+  static double cost(
+      ClassNeeds needs,
+      Placement placement,
+      ReadPolicy readPolicy,
+      Infrastructure infrastructure,
+      Prices prices) {
+    double[] dollars = {0};
+    Flows flows =
+        (from, to, gigabytes) ->
+            dollars[0] +=
+                gigabytes * (from.equals(to) ? prices.betweenZonesGb() : prices.betweenRegionsGb());
+    needs.operations().forEach(need -> add(need, placement, readPolicy, infrastructure, flows));
+    return dollars[0];
+  }
+
+  private static void add(
+      OperationNeed need,
+      Placement placement,
+      ReadPolicy readPolicy,
+      Infrastructure infrastructure,
+      Flows flows) {
+    boolean led = OperationRouting.by(need, readPolicy) == AnsweredBy.LEADER;
+    double value = bytes(need.operation());
+    double request = MESSAGE_BYTES + (need.writes() ? value : 0);
+    double answer = MESSAGE_BYTES + (need.writes() ? 0 : value);
+    double all = 0;
+    for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
+      String client = rate.getKey();
+      double calls = rate.getValue();
+      if (calls > 0) {
+        Nearest nearest = infrastructure.latencies().nearest(placement, client);
+        Place answers = led ? placement.copies().getFirst() : nearest.place();
+        int without = Math.max(0, nearest.zones() - (led ? 1 : nearest.own()));
+        double crossing = answers.region().equals(client) ? (double) without / nearest.zones() : 1;
+        flows.add(client, answers.region(), crossing * gigabytes(calls, request));
+        flows.add(answers.region(), client, crossing * gigabytes(calls, answer));
+        all += calls;
+        if (!led) {
+          addCopies(need, answers, calls, placement, readPolicy, flows);
         }
       }
     }
-    return traffic;
+    if (led && all > 0) {
+      addCopies(need, placement.copies().getFirst(), all, placement, readPolicy, flows);
+    }
   }
 
-  private void add(
+  /** The messages between the copy that answers and the others. */
+  private static void addCopies(
       OperationNeed need,
-      String client,
+      Place answers,
       double calls,
       Placement placement,
       ReadPolicy readPolicy,
-      Infrastructure infrastructure) {
-    AnsweredBy by = OperationRouting.by(need, readPolicy);
-    Place answers =
-        by == AnsweredBy.LEADER
-            ? placement.copies().getFirst()
-            : infrastructure.latencies().nearest(placement.all(), client);
-    double value = bytes(need.operation());
-    int zones = zones(infrastructure.environment(), client);
-    long near =
-        by == AnsweredBy.LEADER
-            ? 1
-            : placement.all().stream().filter(copy -> copy.region().equals(client)).count();
-    double crossing = (double) Math.max(0, zones - near) / zones;
-    send(client, answers.region(), calls, MESSAGE_BYTES + (need.writes() ? value : 0), crossing);
-    send(answers.region(), client, calls, MESSAGE_BYTES + (need.writes() ? 0 : value), crossing);
+      Flows flows) {
     if (need.writes()) {
+      double sent = gigabytes(calls, MESSAGE_BYTES + bytes(need.operation()));
+      double confirmed = gigabytes(calls, MESSAGE_BYTES);
       for (Place copy : placement.all()) {
         if (!copy.equals(answers)) {
-          send(answers.region(), copy.region(), calls, MESSAGE_BYTES + value, 1);
-          send(copy.region(), answers.region(), calls, MESSAGE_BYTES, 1);
+          flows.add(answers.region(), copy.region(), sent);
+          flows.add(copy.region(), answers.region(), confirmed);
         }
       }
     } else if (readPolicy instanceof ReadPolicy.FromQuorum quorums) {
       // One copy sends the value and the others its hash.
       double others = calls * (quorums.read() - 1);
-      send(answers.region(), answers.region(), 2 * others, MESSAGE_BYTES, 1);
+      flows.add(answers.region(), answers.region(), gigabytes(2 * others, MESSAGE_BYTES));
     }
   }
 
-  private void send(String from, String to, double perSecond, double bytes, double crossing) {
-    double gigabytes = perSecond * bytes * MONTH_SECONDS / GIGABYTE;
-    if (from.equals(to)) {
-      betweenZonesGb.merge(from, gigabytes * crossing, Double::sum);
-    } else {
-      betweenRegionsGb.merge(from, gigabytes, Double::sum);
-    }
-  }
-
-  private static int zones(Environment environment, String region) {
-    return environment.places(region).size();
+  private static double gigabytes(double perSecond, double bytes) {
+    return perSecond * bytes * MONTH_SECONDS / GIGABYTE;
   }
 
   static double bytes(Operation operation) {
     Integer size = operation.sizeBytes();
     return size == null ? VALUE_BYTES : size;
-  }
-
-  /** US dollars a month. */
-  double cost(Prices prices) {
-    return sum(betweenZonesGb) * prices.betweenZonesGb()
-        + sum(betweenRegionsGb) * prices.betweenRegionsGb();
   }
 
   /** The price of the traffic that a region sends. */
@@ -109,9 +134,5 @@ record MonthlyTraffic(Map<String, Double> betweenZonesGb, Map<String, Double> be
   /** All that leaves a zone of a region. */
   double leaving(String region) {
     return betweenZonesGb.getOrDefault(region, 0.0) + betweenRegionsGb.getOrDefault(region, 0.0);
-  }
-
-  private static double sum(Map<String, Double> amounts) {
-    return amounts.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 }

@@ -105,8 +105,8 @@ record PlacementGuarantees(
         outcomes.add(
             new PartitionOutcome(
                 isolated,
-                sides(regions, region -> completes(false, region, isolated)),
-                sides(regions, region -> completes(true, region, isolated)),
+                sides(regions, false, isolated),
+                sides(regions, true, isolated),
                 consequence(),
                 Basis.THEOREM));
       }
@@ -114,13 +114,18 @@ record PlacementGuarantees(
     return outcomes;
   }
 
-  private boolean completes(boolean writes, String region, String isolated) {
+  private boolean completes(
+      RegionPartitions partitions, boolean writes, String isolated, boolean inside) {
     return needs.operations().stream()
         .filter(need -> need.writes() == writes)
-        .allMatch(need -> OperationRouting.complete(placement, readPolicy, need, region, isolated));
+        .allMatch(need -> partitions.completes(need, isolated, inside));
   }
 
-  private static Sides sides(List<String> regions, Predicate<String> completes) {
+  private Sides sides(List<String> regions, boolean writes, String isolated) {
+    RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
+    boolean inside = completes(partitions, writes, isolated, true);
+    boolean outside = completes(partitions, writes, isolated, false);
+    Predicate<String> completes = region -> region.equals(isolated) ? inside : outside;
     return new Sides(
         regions.stream().filter(completes).toList(),
         regions.stream().filter(completes.negate()).toList());

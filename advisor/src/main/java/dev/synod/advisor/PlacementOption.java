@@ -90,8 +90,8 @@ record PlacementOption(
         margin,
         nanos,
         distanceMs(needs, placement, infrastructure),
-        MonthlyTraffic.of(needs, placement, readPolicy, infrastructure)
-            .cost(infrastructure.machines().prices()),
+        MonthlyTraffic.cost(
+            needs, placement, readPolicy, infrastructure, infrastructure.machines().prices()),
         ReplicaLoad.of(needs, placement, readPolicy, infrastructure),
         0);
   }

@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Shortfall;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tests every placement for every class of data, and selects the deployments for all of them. */
@@ -233,6 +235,12 @@ final class PlacementSearch {
     return alone == null ? null : alone.getFirst();
   }
 
+  /** Whether some placement, engine and number of machines can hold a class. */
+  boolean isPossible(ClassOptions dataClass) {
+    return DeploymentSelection.isPossible(
+        infrastructure, dataClass.needs(), candidates(List.of(dataClass), engine -> true));
+  }
+
   /** The deployments for some classes; null if there are none that hold them all. */
   @Nullable List<SelectedDeployment> best(List<ClassOptions> some) {
     return best(some, engine -> true);
@@ -251,7 +259,7 @@ final class PlacementSearch {
         order,
         classes,
         ClassLinks.of(requirements, classes),
-        candidates(some, engines));
+        candidates(some, engines).toList());
   }
 
   /** The placements that an engine supports. */
@@ -271,43 +279,40 @@ final class PlacementSearch {
     return usualFailures;
   }
 
-  private List<Candidate> candidates(
+  /** They are made one by one, for callers that need only the first that fits. */
+  private Stream<Candidate> candidates(
       List<ClassOptions> some, Predicate<EngineConfiguration> engines) {
-    List<Candidate> candidates = new ArrayList<>();
-    for (Map.Entry<EngineConfiguration, BitSet> entry : supported.entrySet()) {
-      EngineConfiguration engine = entry.getKey();
-      if (!engines.test(engine)) {
-        continue;
-      }
-      Familiarity familiarity = Familiarity.of(requirements.engines(), engine);
-      List<Integer> eligible = new ArrayList<>();
-      for (int index = 0; index < some.size(); index++) {
-        ClassNeeds needs = some.get(index).needs();
-        if (lacks(engine, needs) == null && isInTime(engine, needs)) {
-          eligible.add(index);
-        }
-      }
-      for (int placement : entry.getValue().stream().toArray()) {
-        Map<Integer, PlacementOption> options = new TreeMap<>();
-        for (int index : eligible) {
-          PlacementOption option = option(some.get(index), placement, engine);
-          if (option != null) {
-            options.put(index, option);
-          }
-        }
-        if (!options.isEmpty()) {
-          candidates.add(Candidate.of(placements.get(placement), engine, familiarity, options));
-        }
-      }
+    return supported.keySet().stream().filter(engines).flatMap(engine -> candidates(some, engine));
+  }
+
+  private Stream<Candidate> candidates(List<ClassOptions> some, EngineConfiguration engine) {
+    Familiarity familiarity = Familiarity.of(requirements.engines(), engine);
+    BitSet eligible = new BitSet();
+    BitSet fresh = new BitSet();
+    for (int index = 0; index < some.size(); index++) {
+      ClassNeeds needs = some.get(index).needs();
+      eligible.set(index, lacks(engine, needs) == null && isInTime(engine, needs));
+      fresh.set(index, EngineFit.lacksFreshCopies(engine, needs) == null);
     }
-    return candidates;
+    int[] indexes = eligible.stream().toArray();
+    return supported.getOrDefault(engine, new BitSet()).stream()
+        .mapToObj(placement -> {
+          @Nullable PlacementOption[] options = new PlacementOption[some.size()];
+          long holds = 0;
+          for (int index : indexes) {
+            options[index] = option(some.get(index), placement, fresh.get(index));
+            holds |= options[index] == null ? 0 : 1L << index;
+          }
+          return new Candidate(
+              placements.get(placement), engine, familiarity, Arrays.asList(options), holds);
+        })
+        .filter(candidate -> candidate.holds() != 0);
   }
 
   /** How a class is held by an engine; null if it cannot be. */
-  private @Nullable PlacementOption option(
-      ClassOptions dataClass, int placement, EngineConfiguration engine) {
+  private @Nullable PlacementOption option(ClassOptions dataClass, int placement, boolean fresh) {
     PlacementOption option = dataClass.options().get(placement);
-    return option == null || EngineFit.lacksFreshCopies(engine, dataClass.needs()) == null
+    return option == null || fresh
         ? option
         : option.ledReads(dataClass.needs(), dataClass.constraints(), infrastructure);
   }

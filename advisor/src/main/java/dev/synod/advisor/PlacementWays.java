@@ -180,7 +180,7 @@ final class PlacementWays {
         each.values().forEach((i, value) -> accepting.set(i, accepting.get(i).accepting(value))));
     ClassOptions possible = search.accepting(dataClass, accepting);
     possible.options().keySet().retainAll(near.stream().map(each -> each.way().index()).toList());
-    return search.best(List.of(possible)) == null ? null : possible;
+    return search.isPossible(possible) ? possible : null;
   }
 
   /**

@@ -56,7 +56,7 @@ final class RejectedPlacements {
   }
 
   private static boolean smaller(PlacementOption one, PlacementOption other) {
-    int copies = one.placement().all().size() - other.placement().all().size();
+    int copies = one.placement().size() - other.placement().size();
     return copies == 0 ? one.nanos() <= other.nanos() : copies < 0;
   }
 
@@ -108,14 +108,14 @@ final class RejectedPlacements {
 
   /** Both keep everything: the difference that can be put into a number. */
   private static Rejected worse(PlacementOption option, PlacementOption chosen) {
-    int more = option.placement().all().size() - chosen.placement().all().size();
+    int more = option.placement().size() - chosen.placement().size();
     double slower = (option.nanos() - chosen.nanos()) / 1e6;
     if (more > 0 || slower <= 0) {
       return new Rejected(
           option.placement().describe(),
           "objective",
-          new Quantity(option.placement().all().size(), "copies", Basis.COMPUTED),
-          new Quantity(chosen.placement().all().size(), "copies", Basis.COMPUTED),
+          new Quantity(option.placement().size(), "copies", Basis.COMPUTED),
+          new Quantity(chosen.placement().size(), "copies", Basis.COMPUTED),
           new Quantity(more, "copies", Basis.COMPUTED),
           more > 0
               ? "it has more copies"

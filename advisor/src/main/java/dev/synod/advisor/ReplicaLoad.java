@@ -3,7 +3,6 @@ package dev.synod.advisor;
 import dev.synod.advisor.load.Zipf;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
-import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.KeySkew;
 import java.util.ArrayList;
@@ -66,37 +65,43 @@ record ReplicaLoad(List<Requests> copies, Requests leading, Requests hottest) {
 
   static ReplicaLoad of(
       ClassNeeds needs, Placement placement, ReadPolicy readPolicy, Infrastructure infrastructure) {
-    List<Place> all = placement.all();
-    Requests[] each = new Requests[all.size()];
+    Requests[] each = new Requests[placement.size()];
     Arrays.fill(each, Requests.NONE);
+    Requests stored = Requests.NONE;
     Requests leading = Requests.NONE;
     Requests hottest = Requests.NONE;
     for (OperationNeed need : needs.operations()) {
       double hot = hottestShare(need.operation().keySkew());
       double bytes = MonthlyTraffic.bytes(need.operation()) + MonthlyTraffic.MESSAGE_BYTES;
-      for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
-        double calls = rate.getValue();
-        double work = calls * (need.operation().work() == null ? 1 : need.operation().work());
-        if (need.writes()) {
-          Requests store = new Requests(0, work, calls * bytes);
-          for (int i = 0; i < each.length; i++) {
-            each[i] = each[i].plus(store);
-          }
-          leading = leading.plus(new Requests(0, 0, calls * bytes * (each.length - 1)));
-          hottest = hottest.plus(store.times(hot));
-        } else if (OperationRouting.by(need, readPolicy) == AnsweredBy.LEADER) {
-          Requests answer = new Requests(work, 0, calls * bytes);
-          leading = leading.plus(answer);
-          hottest = hottest.plus(answer.times(hot));
-        } else {
-          List<Integer> near = near(all, rate.getKey(), infrastructure);
-          int asked = readPolicy instanceof ReadPolicy.FromQuorum quorums ? quorums.read() : 1;
+      double work = need.operation().work() == null ? 1 : need.operation().work();
+      double calls = 0;
+      for (double rate : need.operation().rate().values()) {
+        calls += rate;
+      }
+      if (need.writes()) {
+        Requests store = new Requests(0, calls * work, calls * bytes);
+        stored = stored.plus(store);
+        leading = leading.plus(new Requests(0, 0, calls * bytes * (each.length - 1)));
+        hottest = hottest.plus(store.times(hot));
+      } else if (OperationRouting.by(need, readPolicy) == AnsweredBy.LEADER) {
+        Requests answer = new Requests(calls * work, 0, calls * bytes);
+        leading = leading.plus(answer);
+        hottest = hottest.plus(answer.times(hot));
+      } else {
+        int asked = readPolicy instanceof ReadPolicy.FromQuorum quorums ? quorums.read() : 1;
+        for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
+          // Each zone asks its own copy.
+          List<Integer> near =
+              infrastructure.latencies().nearest(placement, rate.getKey()).indexes();
           Requests answer =
-              new Requests(work, 0, calls * bytes).times((double) asked / near.size());
+              new Requests(work, 0, bytes).times(rate.getValue() * asked / near.size());
           near.forEach(copy -> each[copy] = each[copy].plus(answer));
           hottest = hottest.plus(answer.times(hot));
         }
       }
+    }
+    for (int i = 0; i < each.length; i++) {
+      each[i] = each[i].equals(Requests.NONE) ? stored : each[i].plus(stored);
     }
     return new ReplicaLoad(List.of(each), leading, hottest);
   }
@@ -107,35 +112,20 @@ record ReplicaLoad(List<Requests> copies, Requests leading, Requests hottest) {
         : new Zipf((long) skew.keys(), skew.zipf()).share(1);
   }
 
-  /** The copies in the region nearest to some clients: each of its zones asks its own. */
-  private static List<Integer> near(List<Place> all, String region, Infrastructure infrastructure) {
-    String nearest = infrastructure.latencies().nearest(all, region).region();
-    List<Integer> near = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i).region().equals(nearest)) {
-        near.add(i);
-      }
-    }
-    return near;
-  }
-
   /** The shares of time with an engine that orders operations in this way. */
   Shares on(Machine machine, Ordering ordering) {
-    if (ordering == Ordering.LED) {
-      return new Shares(
-          copies.stream().map(copy -> copy.on(machine)).toList(),
-          leading.on(machine),
-          hottest.on(machine));
-    }
+    boolean led = ordering == Ordering.LED;
     // Where any copy proposes, each stores a promise, the proposal and the result.
     int stores = ordering == Ordering.PROPOSED ? 3 : 1;
     double slower = machine.readsPerSecond() / machine.writesPerSecond();
-    return new Shares(
-        copies.stream()
-            .map(copy -> stores * copy.on(machine) + slower * leading.on(machine))
-            .toList(),
-        0,
-        Math.max(stores, slower) * hottest.on(machine));
+    double ordered = led ? 0 : slower * leading.on(machine);
+    List<Double> shares = new ArrayList<>(copies.size());
+    for (Requests copy : copies) {
+      shares.add(stores * copy.on(machine) + ordered);
+    }
+    return led
+        ? new Shares(shares, leading.on(machine), hottest.on(machine))
+        : new Shares(shares, 0, Math.max(stores, slower) * hottest.on(machine));
   }
 
   /** So many times the load. */
@@ -146,13 +136,19 @@ record ReplicaLoad(List<Requests> copies, Requests leading, Requests hottest) {
         hottest.times(factor));
   }
 
-  /** Both together, on the same copies. */
-  ReplicaLoad plus(ReplicaLoad other) {
-    List<Requests> sum = new ArrayList<>();
-    for (int i = 0; i < copies.size(); i++) {
-      sum.add(copies.get(i).plus(other.copies.get(i)));
+  /** At least one load together, on the same copies. */
+  static ReplicaLoad sum(List<ReplicaLoad> loads) {
+    Requests[] copies = loads.getFirst().copies.toArray(Requests[]::new);
+    Requests leading = loads.getFirst().leading;
+    Requests hottest = loads.getFirst().hottest;
+    for (ReplicaLoad load : loads.subList(1, loads.size())) {
+      for (int i = 0; i < copies.length; i++) {
+        copies[i] = copies[i].plus(load.copies.get(i));
+      }
+      leading = leading.plus(load.leading);
+      boolean hotter = load.hottest.reads + load.hottest.writes > hottest.reads + hottest.writes;
+      hottest = hotter ? load.hottest : hottest;
     }
-    boolean hotter = other.hottest.reads + other.hottest.writes > hottest.reads + hottest.writes;
-    return new ReplicaLoad(sum, leading.plus(other.leading), hotter ? other.hottest : hottest);
+    return new ReplicaLoad(List.of(copies), leading, hottest);
   }
 }

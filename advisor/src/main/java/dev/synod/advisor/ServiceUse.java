@@ -88,10 +88,9 @@ record ServiceUse(Service service, double trafficDollars, double savedByProvisio
     double traffic = 0;
     for (int index : indexes) {
       ClassNeeds needs = classes.get(index);
-      PlacementOption option = candidate.options().get(index);
-      ReadPolicy readPolicy = option == null ? new ReadPolicy.FromLeader() : option.readPolicy();
+      ReadPolicy readPolicy = candidate.option(index).readPolicy();
       loads.add(load(service, needs, placement, readPolicy, infrastructure));
-      traffic += MonthlyTraffic.of(needs, placement, readPolicy, infrastructure).cost(between);
+      traffic += MonthlyTraffic.cost(needs, placement, readPolicy, infrastructure, between);
     }
     List<Throughput> throughput = throughput(service, loads);
     long regions = placement.all().stream().map(Place::region).distinct().count();
@@ -174,7 +173,7 @@ record ServiceUse(Service service, double trafficDollars, double savedByProvisio
           String region =
               by == AnsweredBy.LEADER
                   ? placement.home()
-                  : infrastructure.latencies().nearest(placement.all(), rate.getKey()).region();
+                  : infrastructure.latencies().nearest(placement, rate.getKey()).place().region();
           reads.merge(region, rate.getValue() * units, Double::sum);
         }
       }

@@ -30,7 +30,8 @@ record Sized(ClusterSize size, Machine machine, double dollars) {
     Sized best = null;
     double least = Double.POSITIVE_INFINITY;
     for (Machine type : infrastructure.machines().of(engine, placement.home(), demand.names())) {
-      if (type.writesPerSecond() <= demand.slower()) {
+      double oneGroup = MachineCosts.HOURS * infrastructure.machines().hourly(type, placement);
+      if (type.writesPerSecond() <= demand.slower() || others + oneGroup >= least) {
         continue;
       }
       Machine machine = type.holding(storageGb);
@@ -70,7 +71,7 @@ record Sized(ClusterSize size, Machine machine, double dollars) {
   }
 
   private static int count(Placement placement, ClusterSize size) {
-    return placement.all().size() * size.groups() + size.readers();
+    return placement.size() * size.groups() + size.readers();
   }
 
   /** As in 3 m6i.large. */

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * of links are cached. Not thread-safe.
  *
  * <p>Delays that include disks use one grid of 16384 points for all links, whose step depends on
- * the longest link. {@link SchemeLatency} has a grid of 4096 points for each link. The results
- * differ only by rounding.
+ * the longest link. {@link SchemeLatency} has a grid of at most 4096 points for each link. The
+ * results differ only by rounding.
  */
 public final class LatencyModel {
 
@@ -35,6 +35,7 @@ public final class LatencyModel {
   private final CallRates demand;
   private final MessageRates traffic;
   private final ServiceTimes service;
+  private final int linkPoints;
   private final int diskPoints;
   private final int quorumPoints;
 
@@ -86,6 +87,7 @@ public final class LatencyModel {
     this.traffic = traffic;
     this.service = service;
     this.quorumPoints = quorumPoints;
+    this.linkPoints = Math.min(LINK_POINTS, quorumPoints);
     this.diskPoints = Math.min(DISK_POINTS, 2 * quorumPoints);
     this.fitting = quorumPoints < DISK_POINTS;
     // A sync, and the residual of another, which is longer than a sync.
@@ -182,8 +184,8 @@ public final class LatencyModel {
     return keep(
         "way " + key(from, to),
         () -> {
-          double step = (Queueing.reach(delay, traffic.stores()) + 1) / LINK_POINTS;
-          return Queueing.ordered(delay, traffic.stores() * 1e-9, step, LINK_POINTS);
+          double step = (Queueing.reach(delay, traffic.stores()) + 1) / linkPoints;
+          return Queueing.ordered(delay, traffic.stores() * 1e-9, step, linkPoints);
         });
   }
 
@@ -233,7 +235,7 @@ public final class LatencyModel {
     for (Place other : others) {
       answers.add(handled.apply(other, roundTrip(coordinator, other, traffic.asks())));
     }
-    return Distribution.orderStatistic(answers, quorum - 1, LINK_POINTS);
+    return Distribution.orderStatistic(answers, quorum - 1, linkPoints);
   }
 
   private record Ends(Place from, Place to) {}
@@ -251,7 +253,7 @@ public final class LatencyModel {
         : keep(
             access + " " + region + " " + leader,
             () ->
-                Distribution.sum(LINK_POINTS, trip, service.of(access, NodeLoad.ofLeader(demand))));
+                Distribution.sum(linkPoints, trip, service.of(access, NodeLoad.ofLeader(demand))));
   }
 
   /** The round trip between the clients of a region, in all its zones, and a place. */
@@ -305,9 +307,12 @@ public final class LatencyModel {
         key(from, to) + " " + perSecond,
         () -> {
           double step =
-              (Queueing.reach(out, perSecond) + Queueing.reach(back, perSecond) + 1) / LINK_POINTS;
-          Distribution there = Queueing.ordered(out, perSecond * 1e-9, step, LINK_POINTS);
-          return there.plus(Queueing.ordered(back, perSecond * 1e-9, step, LINK_POINTS));
+              (Queueing.reach(out, perSecond) + Queueing.reach(back, perSecond) + 1) / linkPoints;
+          Distribution there = Queueing.ordered(out, perSecond * 1e-9, step, linkPoints);
+          return there.plus(
+              back.equals(out)
+                  ? there
+                  : Queueing.ordered(back, perSecond * 1e-9, step, linkPoints));
         });
   }
 
@@ -336,7 +341,8 @@ public final class LatencyModel {
           double perNano = traffic.stores() * 1e-9;
           double step = fitting ? fittedStep(out, back) : diskStep;
           Distribution there = Queueing.ordered(out, perNano, step, diskPoints);
-          Distribution home = Queueing.ordered(back, perNano, step, diskPoints);
+          Distribution home =
+              back.equals(out) ? there : Queueing.ordered(back, perNano, step, diskPoints);
           return fitted(there.plus(home, fitting ? disk.on(step, diskPoints) : disk));
         });
   }

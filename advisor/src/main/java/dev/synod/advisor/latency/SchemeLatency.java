@@ -29,9 +29,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemeLatency {
 
-  /** Points of the grids of quorums and of operations. */
+  /** Points of the grids of links, quorums and operations. */
   private static final int POINTS = 1 << 12;
 
+  /** Each region needs several sums for each class, so more regions than this get coarser grids. */
+  static final int MOST_REGIONS_FOR_FINE_GRIDS = 12;
+
+  private static final int COARSE_POINTS = 1 << 10;
+
+  private final int points;
   private final Environment environment;
   private final Topology topology;
   private final CallRates demand;
@@ -61,12 +67,14 @@ public final class SchemeLatency {
    *     without calls
    */
   public SchemeLatency(Environment environment, CallRates demand) {
+    this.points =
+        environment.regions().size() > MOST_REGIONS_FOR_FINE_GRIDS ? COARSE_POINTS : POINTS;
     this.environment = environment;
     this.topology = environment.topology();
     this.demand = demand;
     this.service = new ServiceTimes(environment.service());
     MessageRates traffic = MessageRates.ofLeader(demand);
-    this.clients = new LatencyModel(environment, demand, traffic, service, POINTS);
+    this.clients = new LatencyModel(environment, demand, traffic, service, points);
     models.put(traffic, clients);
   }
 
@@ -121,7 +129,7 @@ public final class SchemeLatency {
     Distribution known = whole.get(operation);
     if (known == null) {
       Distribution trip = clients.clientRoundTrip(region, course.coordinator());
-      known = Distribution.sum(POINTS, trip, inside(configuration, course));
+      known = Distribution.sum(points, trip, inside(configuration, course));
       whole.put(operation, known);
     }
     return known;
@@ -199,17 +207,17 @@ public final class SchemeLatency {
           case SHIP -> model.shipped(coordinator, course.others(), round.quorum(), this::load);
           case AGREE -> model.agreed(coordinator, course.others(), round.quorum());
         };
-    Distribution after = Distribution.sum(POINTS, before, own, span);
+    Distribution after = Distribution.sum(points, before, own, span);
     return round.probability() == 1
         ? after
-        : before.mixedWith(after, 1 - round.probability(), POINTS);
+        : before.mixedWith(after, 1 - round.probability(), points);
   }
 
   private LatencyModel model(Scheme scheme) {
     MessageRates traffic = MessageRates.of(scheme, demand);
     LatencyModel known = models.get(traffic);
     if (known == null) {
-      known = new LatencyModel(environment, demand, traffic, service, POINTS);
+      known = new LatencyModel(environment, demand, traffic, service, points);
       models.put(traffic, known);
     }
     return known;

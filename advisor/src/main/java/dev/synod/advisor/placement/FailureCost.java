@@ -60,7 +60,7 @@ public record FailureCost(double lostWorkSeconds, double pauseSeconds) {
   private static long allowedRegions(Placement placement, FailureDomain domain) {
     return domain == FailureDomain.REGION
         ? placement.all().stream().map(Place::region).distinct().count()
-        : placement.all().size();
+        : placement.size();
   }
 
   /** How many of the copies that writes wait for may be lost together. */

@@ -116,9 +116,18 @@ public record Placement(
 
   /** All copies, the leader first. */
   public List<Place> all() {
-    List<Place> all = new ArrayList<>(copies);
+    if (followers.isEmpty()) {
+      return copies;
+    }
+    List<Place> all = new ArrayList<>(size());
+    all.addAll(copies);
     all.addAll(followers);
     return all;
+  }
+
+  /** The number of all copies. */
+  public int size() {
+    return copies.size() + followers.size();
   }
 
   /**

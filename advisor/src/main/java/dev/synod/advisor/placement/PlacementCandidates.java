@@ -8,8 +8,10 @@ import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -35,6 +37,7 @@ public final class PlacementCandidates {
   private final List<String> clients;
   private final int mostNodeFailures;
   private final int mostByzantineNodes;
+  private final Map<String, Place> firstZones = new HashMap<>();
   private final Set<Placement> placements = new LinkedHashSet<>();
 
   private PlacementCandidates(
@@ -73,16 +76,20 @@ public final class PlacementCandidates {
     return List.copyOf(family.placements);
   }
 
+  private Place firstZone(String region) {
+    return firstZones.computeIfAbsent(region, key -> environment.places(key).getFirst());
+  }
+
   /** The regions nearest to one, itself first. */
   private List<String> from(String home) {
-    Place centre = environment.places(home).getFirst();
+    Place centre = firstZone(home);
     return allowedRegions.stream()
         .sorted(Comparator.comparingDouble((String region) -> distance(centre, region)))
         .toList();
   }
 
   private double distance(Place centre, String region) {
-    Place other = environment.places(region).getFirst();
+    Place other = firstZone(region);
     return centre.equals(other)
         ? 0
         : topology.delay(centre, other).meanNanos() + topology.delay(other, centre).meanNanos();
@@ -179,7 +186,7 @@ public final class PlacementCandidates {
       List<Place> here = new ArrayList<>(copies);
       here.addAll(followers);
       if (here.stream().noneMatch(place -> place.region().equals(region))) {
-        readers.add(environment.places(region).getFirst());
+        readers.add(firstZone(region));
       }
     }
     Promotion people = promotion == Promotion.NONE ? Promotion.MANUAL : promotion;
@@ -221,7 +228,7 @@ public final class PlacementCandidates {
   }
 
   private double nearer(double nearest, String client, String region) {
-    return Math.min(nearest, distance(environment.places(client).getFirst(), region));
+    return Math.min(nearest, distance(firstZone(client), region));
   }
 
   private void groups(List<String> regions) {

@@ -8,8 +8,10 @@ import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latency of a placement without load: fast to compute, and precise enough to compare
@@ -30,6 +32,27 @@ public final class PlacementLatency {
   private final Map<Inside, Distribution> inside = new HashMap<>();
   private final Map<Whole, Double> tails = new HashMap<>();
   private final Map<Way, Double> means = new HashMap<>();
+
+  /** By identity, since a placement may have hundreds of places to compare. */
+  private final IdentityHashMap<Placement, Map<String, View>> views = new IdentityHashMap<>();
+
+  /**
+   * The copies near the clients of a region.
+   *
+   * @param place the nearest one
+   * @param indexes those in the region of the nearest one, in {@link Placement#all}
+   * @param own how many are in the clients' own region
+   * @param zones how many zones the clients have
+   */
+  public record Nearest(Place place, List<Integer> indexes, int own, int zones) {}
+
+  /** What a placement is for the clients of a region, which each class of data asks again. */
+  private static final class View {
+    private double committed = Double.NaN;
+    private double latestRead = Double.NaN;
+    private double nearRead = Double.NaN;
+    private @Nullable Nearest nearest;
+  }
 
   /** The messages between an operation's arrival at a copy and its answer. */
   private record Inside(
@@ -76,7 +99,21 @@ public final class PlacementLatency {
     };
   }
 
+  private View view(Placement placement, String region) {
+    return views
+        .computeIfAbsent(placement, key -> new HashMap<>())
+        .computeIfAbsent(region, key -> new View());
+  }
+
   private double committed(Placement placement, String region) {
+    View view = view(placement, region);
+    if (Double.isNaN(view.committed)) {
+      view.committed = newCommitted(placement, region);
+    }
+    return view.committed;
+  }
+
+  private double newCommitted(Placement placement, String region) {
     List<Place> copies = placement.copies();
     return tail(
         region,
@@ -94,6 +131,14 @@ public final class PlacementLatency {
 
   /** The 99th percentile of a read that must see every acknowledged write, in nanoseconds. */
   public double latestRead(Placement placement, String region) {
+    View view = view(placement, region);
+    if (Double.isNaN(view.latestRead)) {
+      view.latestRead = newLatestRead(placement, region);
+    }
+    return view.latestRead;
+  }
+
+  private double newLatestRead(Placement placement, String region) {
     if (placement.kind() == Placement.Kind.BYZANTINE) {
       return committed(placement, region);
     }
@@ -110,16 +155,25 @@ public final class PlacementLatency {
 
   /** The 99th percentile of a read from the nearest copy, or from a quorum near it. */
   public double nearRead(Placement placement, ReadPolicy readPolicy, String region) {
-    return readPolicy instanceof ReadPolicy.FromQuorum quorums
-        ? grouped(placement, region, quorums.read(), Access.READ)
-        : tail(region, new Inside(nearest(placement.all(), region), List.of(), 1, Task.ANSWER));
+    if (readPolicy instanceof ReadPolicy.FromQuorum quorums) {
+      return grouped(placement, region, quorums.read(), Access.READ);
+    }
+    View view = view(placement, region);
+    if (Double.isNaN(view.nearRead)) {
+      Place nearest = nearest(placement, region).place();
+      view.nearRead = tail(region, new Inside(nearest, List.of(), 1, Task.ANSWER));
+    }
+    return view.nearRead;
   }
 
+  /** Placements without a leader have no followers, so the nearest copy coordinates. */
   private double grouped(Placement placement, String region, int quorum, Access access) {
-    Place coordinator = nearest(placement.copies(), region);
+    Nearest nearest = nearest(placement, region);
+    Place coordinator = nearest.place();
     List<Place> others = new ArrayList<>();
-    for (Place copy : placement.copies()) {
-      if (copy.region().equals(coordinator.region()) && !copy.equals(coordinator)) {
+    for (int index : nearest.indexes()) {
+      Place copy = placement.copies().get(index);
+      if (!copy.equals(coordinator)) {
         others.add(copy);
       }
     }
@@ -152,8 +206,34 @@ public final class PlacementLatency {
     return known;
   }
 
+  /** The copies near the clients of a region. */
+  public Nearest nearest(Placement placement, String region) {
+    View view = view(placement, region);
+    if (view.nearest == null) {
+      List<Place> all = placement.all();
+      Place place = nearest(all, region);
+      view.nearest =
+          new Nearest(
+              place,
+              indexes(all, place.region()),
+              indexes(all, region).size(),
+              environment.places(region).size());
+    }
+    return view.nearest;
+  }
+
+  private static List<Integer> indexes(List<Place> all, String region) {
+    List<Integer> indexes = new ArrayList<>();
+    for (int index = 0; index < all.size(); index++) {
+      if (all.get(index).region().equals(region)) {
+        indexes.add(index);
+      }
+    }
+    return List.copyOf(indexes);
+  }
+
   /** The copy with the shortest mean round trip, of equal ones the one whose place comes first. */
-  public Place nearest(List<Place> copies, String region) {
+  private Place nearest(List<Place> copies, String region) {
     Place best = copies.getFirst();
     double least = Double.POSITIVE_INFINITY;
     for (Place copy : copies) {

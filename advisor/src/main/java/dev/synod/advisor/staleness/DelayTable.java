@@ -193,8 +193,20 @@ final class DelayTable {
 
   /** The last point that is not later; -1 before the first. */
   private int panel(double nanos) {
-    int found = Arrays.binarySearch(at, nanos);
-    return found >= 0 ? found : -found - 2;
+    if (nanos < at[0]) {
+      return -1;
+    }
+    int low = 0;
+    int high = at.length;
+    while (high - low > 1) {
+      int middle = (low + high) >>> 1;
+      if (at[middle] <= nanos) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   private int panelNear(int panel, double nanos) {

@@ -3,8 +3,8 @@ package dev.synod.advisor.staleness;
 import dev.synod.advisor.latency.CallRates;
 import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Scheme;
+import dev.synod.advisor.staleness.LinkTables.Pair;
 import dev.synod.core.topology.Place;
-import dev.synod.core.topology.Topology;
 import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The staleness of reads for replication schemes in an environment, by the regions of writers and
@@ -24,19 +25,44 @@ public final class SchemeStaleness {
   private static final double MOST = 0.99;
 
   private final Environment environment;
-  private final Topology topology;
-  private final DelayTable disk;
-  private final Map<String, DelayTable> links = new HashMap<>();
-  private final Map<String, DelayTable> known = new HashMap<>();
-  private final Map<Pair, DelayTable> sums = new HashMap<>();
+  private final LinkTables tables;
+  private final Map<String, List<Place>> regions = new HashMap<>();
+  private final Map<Delays, DelayTable> known = new HashMap<>();
+  private final Map<Configuration, Results> results = new HashMap<>();
 
-  /** Two delays: the same ones, and not only equal ones. */
-  private record Pair(DelayTable one, DelayTable other) {}
+  /**
+   * All that the staleness between two coordinators depends on.
+   *
+   * @param legs of each replica that the scheme waits for
+   * @param reader its index, where a leader treats the reader's replica apart from the others
+   */
+  private record Delays(Scheme scheme, List<ReplicaDelays> legs, boolean oneRegion, int reader) {}
+
+  /** The indexes of the replicas that coordinate a write and a read. */
+  private record Coordinators(int writer, int reader) {}
+
+  private record Loss(int writer, List<Place> lost) {}
+
+  /** What does not depend on rates, and serves all classes of data with one configuration. */
+  private record Results(
+      Map<Place, Integer> nearest,
+      Map<Coordinators, DelayTable> visible,
+      Map<Coordinators, Visibility.Bounds> atOnce,
+      Map<Loss, DelayTable> alone) {}
 
   public SchemeStaleness(Environment environment) {
     this.environment = environment;
-    this.topology = environment.topology();
-    this.disk = DelayTable.of(environment.fsync());
+    this.tables = new LinkTables(environment);
+  }
+
+  private List<Place> zones(String region) {
+    return regions.computeIfAbsent(region, environment::places);
+  }
+
+  private Results results(Configuration configuration) {
+    return results.computeIfAbsent(
+        configuration,
+        key -> new Results(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>()));
   }
 
   /**
@@ -49,7 +75,10 @@ public final class SchemeStaleness {
    */
   public Visibility visibility(
       Configuration configuration, String writerRegion, String readerRegion) {
-    return visibility(configuration, coordinators(configuration, writerRegion), readerRegion);
+    return visibility(
+        configuration,
+        coordinators(configuration, results(configuration), writerRegion),
+        readerRegion);
   }
 
   /**
@@ -68,23 +97,29 @@ public final class SchemeStaleness {
    */
   public UnreplicatedWrites unprotected(
       Configuration configuration, CallRates demand, Predicate<Place> lost) {
-    Map<Integer, DelayTable> alone = new HashMap<>();
+    Results kept = results(configuration);
+    List<Place> gone = configuration.replicas().stream().filter(lost).toList();
+    double end = 0;
     Map<Pair, Double> shares = new LinkedHashMap<>();
     for (Map.Entry<String, CallRates.Rates> region : demand.byRegion().entrySet()) {
-      List<Place> zones = environment.places(region.getKey());
+      List<Place> zones = zones(region.getKey());
       for (Place zone : zones) {
         int writer =
-            configuration.scheme() instanceof Scheme.Leader ? 0 : nearest(configuration, zone);
+            configuration.scheme() instanceof Scheme.Leader
+                ? 0
+                : nearest(configuration, kept, zone);
         Place place = configuration.replicas().get(writer);
         if (region.getValue().writes() > 0 && lost.test(place)) {
           DelayTable until =
-              alone.computeIfAbsent(writer, each -> alone(configuration, each, lost));
+              kept.alone()
+                  .computeIfAbsent(
+                      new Loss(writer, gone), key -> alone(configuration, writer, lost));
+          end = Math.max(end, until.end());
           double share = region.getValue().writes() / demand.writes() / zones.size();
-          shares.merge(new Pair(until, link(place, zone)), share, Double::sum);
+          shares.merge(new Pair(until, tables.link(place, zone)), share, Double::sum);
         }
       }
     }
-    double end = alone.values().stream().mapToDouble(DelayTable::end).max().orElse(0);
     if (end == 0) {
       return new UnreplicatedWrites(0, 0);
     }
@@ -109,12 +144,12 @@ public final class SchemeStaleness {
     List<Place> places = configuration.replicas();
     List<DelayTable> arrivals = new ArrayList<>();
     List<DelayTable> acknowledgements = new ArrayList<>();
-    List<ReplicaDelays> legs = legs(configuration, writer, writer);
     for (int i = 0; i < places.size(); i++) {
       if (!lost.test(places.get(i))) {
-        arrivals.add(link(places.get(writer), places.get(i)));
+        arrivals.add(tables.link(places.get(writer), places.get(i)));
       } else if (i != writer) {
-        acknowledgements.add(sum(legs.get(i).write(), legs.get(i).acknowledgement()));
+        ReplicaDelays leg = leg(places, writer, writer, i);
+        acknowledgements.add(tables.sum(leg.write(), leg.acknowledgement()));
       }
     }
     DelayTable first = DelayTable.untilOver(1, arrivals);
@@ -133,10 +168,11 @@ public final class SchemeStaleness {
   private double[] writers(Configuration configuration, CallRates demand) {
     double[] writers = new double[configuration.size()];
     double total = 0;
+    Results kept = results(configuration);
     for (Map.Entry<String, CallRates.Rates> region : demand.byRegion().entrySet()) {
       double writes = region.getValue().writes();
       total += writes;
-      double[] shares = coordinators(configuration, region.getKey());
+      double[] shares = coordinators(configuration, kept, region.getKey());
       for (int i = 0; i < shares.length; i++) {
         writers[i] += writes * shares[i];
       }
@@ -152,22 +188,33 @@ public final class SchemeStaleness {
 
   private Visibility visibility(
       Configuration configuration, double[] writers, String readerRegion) {
-    double[] readers = coordinators(configuration, readerRegion);
+    Results kept = results(configuration);
+    double[] readers = coordinators(configuration, kept, readerRegion);
     List<Visibility.Kind> kinds = new ArrayList<>();
     for (int i = 0; i < readers.length; i++) {
-      int reader = i;
       for (int j = 0; j < writers.length; j++) {
         int writer = configuration.scheme() instanceof Scheme.Leader ? 0 : j;
         if (writers[j] * readers[i] > 0) {
           kinds.add(
-              new Visibility.Kind(
-                  writers[j] * readers[i],
-                  nanos -> bounds(configuration, writer, reader, nanos),
-                  () -> between(configuration, writer, reader)));
+              kind(configuration, kept, new Coordinators(writer, i), writers[j] * readers[i]));
         }
       }
     }
     return new Visibility(kinds);
+  }
+
+  private Visibility.Kind kind(
+      Configuration configuration, Results kept, Coordinators pair, double share) {
+    int writer = pair.writer();
+    int reader = pair.reader();
+    return new Visibility.Kind(
+        share,
+        nanos ->
+            nanos == 0
+                ? kept.atOnce()
+                    .computeIfAbsent(pair, key -> bounds(configuration, writer, reader, 0))
+                : bounds(configuration, writer, reader, nanos),
+        () -> kept.visible().computeIfAbsent(pair, key -> between(configuration, writer, reader)));
   }
 
   /**
@@ -179,13 +226,13 @@ public final class SchemeStaleness {
     List<Place> places = configuration.replicas();
     Place from = places.get(writer);
     Place to = places.get(reader);
-    double news = link(from, to).survival(nanos);
+    double news = tables.link(from, to).survival(nanos);
     double late = 0;
     double heard = 0;
     for (Place place : places) {
-      late += stored(from, place).survival(nanos);
+      late += news + late < 1 ? tables.stored(from, place).survival(nanos) : 0;
       if (place.region().equals(to.region())) {
-        heard += 1 - link(to, place).exceededBy(stored(from, place), nanos);
+        heard += 1 - tables.link(to, place).exceededBy(tables.stored(from, place), nanos);
       }
     }
     double least =
@@ -198,17 +245,21 @@ public final class SchemeStaleness {
   }
 
   /** The share of a region's clients that are nearest to each replica. */
-  private double[] coordinators(Configuration configuration, String region) {
-    List<Place> zones = environment.places(region);
+  private double[] coordinators(Configuration configuration, Results kept, String region) {
+    List<Place> zones = zones(region);
     if (zones.isEmpty()) {
       throw new IllegalArgumentException(
-          "no region %s in %s".formatted(region, topology.regions()));
+          "no region %s in %s".formatted(region, environment.topology().regions()));
     }
     double[] shares = new double[configuration.size()];
     for (Place zone : zones) {
-      shares[nearest(configuration, zone)] += 1.0 / zones.size();
+      shares[nearest(configuration, kept, zone)] += 1.0 / zones.size();
     }
     return shares;
+  }
+
+  private int nearest(Configuration configuration, Results kept, Place zone) {
+    return kept.nearest().computeIfAbsent(zone, key -> nearest(configuration, zone));
   }
 
   /** The replica that a zone's clients ask; of equal ones the first place. */
@@ -218,8 +269,7 @@ public final class SchemeStaleness {
     Place chosen = configuration.replicas().getFirst();
     for (int i = 0; i < configuration.size(); i++) {
       Place place = configuration.replicas().get(i);
-      double mean =
-          topology.delay(zone, place).meanNanos() + topology.delay(place, zone).meanNanos();
+      double mean = tables.meanRoundTrip(zone, place);
       if (mean < least || (mean == least && place.compareTo(chosen) < 0)) {
         nearest = i;
         least = mean;
@@ -235,23 +285,17 @@ public final class SchemeStaleness {
         delays(configuration, writer, reader), key -> computed(configuration, writer, reader));
   }
 
-  /** The scheme and the links of each replica that it waits for, seen from both coordinators. */
-  private static String delays(Configuration configuration, int writer, int reader) {
+  private Delays delays(Configuration configuration, int writer, int reader) {
     List<Place> places = configuration.replicas();
-    Place from = places.get(writer);
-    Place to = places.get(reader);
-    boolean groups = configuration.scheme() instanceof Scheme.MultiLeader;
-    StringBuilder key = new StringBuilder(configuration.scheme().toString());
-    key.append(writer == reader ? " same" : " other");
-    for (Place place : places) {
-      if (!groups || place.region().equals(to.region())) {
-        for (String link :
-            List.of(key(from, place), key(place, from), key(to, place), key(place, to))) {
-          key.append("; ").append(link);
-        }
-      }
-    }
-    return key.toString();
+    boolean oneRegion = places.get(writer).region().equals(places.get(reader).region());
+    Scheme scheme = configuration.scheme();
+    return scheme instanceof Scheme.MultiLeader
+        ? new Delays(scheme, regional(places, writer, reader), oneRegion, 0)
+        : new Delays(
+            scheme,
+            legs(configuration, writer, reader),
+            oneRegion,
+            scheme instanceof Scheme.Leader ? reader : 0);
   }
 
   private DelayTable computed(Configuration configuration, int writer, int reader) {
@@ -259,10 +303,12 @@ public final class SchemeStaleness {
       case Scheme.Leader leader ->
           follows(leader, reader) ? follower(configuration, leader, reader) : DelayTable.ZERO;
       case Scheme.Leaderless(int read, int write) ->
-          new QuorumStaleness(legs(configuration, writer, reader), write, this::sum).visible(read);
+          new QuorumStaleness(legs(configuration, writer, reader), write, tables::sum)
+              .visible(read);
       // A register only if its quorums intersect: then reads are never stale.
       case Scheme.Abd(int read, int write) ->
-          new QuorumStaleness(legs(configuration, writer, reader), write, this::sum).visible(read);
+          new QuorumStaleness(legs(configuration, writer, reader), write, tables::sum)
+              .visible(read);
       case Scheme.LeaderlessConsensus consensus -> DelayTable.ZERO;
       case Scheme.Paxos paxos -> DelayTable.ZERO;
       case Scheme.MultiLeader groups -> multiLeader(configuration, groups, writer, reader);
@@ -280,7 +326,7 @@ public final class SchemeStaleness {
    */
   private DelayTable follower(Configuration configuration, Scheme.Leader leader, int reader) {
     List<Place> places = configuration.replicas();
-    DelayTable news = link(places.get(0), places.get(reader));
+    DelayTable news = tables.link(places.get(0), places.get(reader));
     List<ReplicaDelays> legs = new ArrayList<>(legs(configuration, 0, 0));
     ReplicaDelays follower = legs.remove(reader);
     int awaited = leader.writeQuorum();
@@ -296,7 +342,9 @@ public final class SchemeStaleness {
             ? DelayTable.ZERO
             : DelayTable.untilOver(
                 awaited,
-                legs.stream().map(each -> sum(each.write(), each.acknowledgement())).toList());
+                legs.stream()
+                    .map(each -> tables.sum(each.write(), each.acknowledgement()))
+                    .toList());
     return DelayTable.of(
         nanos -> {
           double late = news.survival(nanos);
@@ -311,55 +359,34 @@ public final class SchemeStaleness {
       Configuration configuration, Scheme.MultiLeader scheme, int writer, int reader) {
     List<Place> places = configuration.replicas();
     String region = places.get(reader).region();
-    List<ReplicaDelays> all = legs(configuration, writer, reader);
-    List<ReplicaDelays> asked = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      if (places.get(i).region().equals(region)) {
-        asked.add(all.get(i));
-      }
-    }
     int awaited = places.get(writer).region().equals(region) ? scheme.writeQuorum() : 0;
-    return new QuorumStaleness(asked, awaited, this::sum).visible(scheme.readQuorum());
+    return new QuorumStaleness(regional(places, writer, reader), awaited, tables::sum)
+        .visible(scheme.readQuorum());
   }
 
-  /** The delays between two coordinators and all replicas; none between one and itself. */
+  /** The legs of the replicas in the reader's region. */
+  private List<ReplicaDelays> regional(List<Place> places, int writer, int reader) {
+    return IntStream.range(0, places.size())
+        .filter(replica -> places.get(replica).region().equals(places.get(reader).region()))
+        .mapToObj(replica -> leg(places, writer, reader, replica))
+        .toList();
+  }
+
   private List<ReplicaDelays> legs(Configuration configuration, int writer, int reader) {
-    List<Place> places = configuration.replicas();
+    return IntStream.range(0, configuration.size())
+        .mapToObj(replica -> leg(configuration.replicas(), writer, reader, replica))
+        .toList();
+  }
+
+  /** The delays between two coordinators and a replica; none between one and itself. */
+  private ReplicaDelays leg(List<Place> places, int writer, int reader, int replica) {
     Place from = places.get(writer);
     Place to = places.get(reader);
-    List<ReplicaDelays> legs = new ArrayList<>();
-    for (int i = 0; i < places.size(); i++) {
-      Place place = places.get(i);
-      legs.add(
-          new ReplicaDelays(
-              i == writer ? disk : stored(from, place),
-              i == writer ? DelayTable.ZERO : link(place, from),
-              i == reader ? DelayTable.ZERO : link(to, place),
-              i == reader ? DelayTable.ZERO : link(place, to)));
-    }
-    return legs;
-  }
-
-  private DelayTable sum(DelayTable one, DelayTable other) {
-    return one == DelayTable.ZERO
-        ? other
-        : other == DelayTable.ZERO
-            ? one
-            : sums.computeIfAbsent(new Pair(one, other), pair -> one.plus(other));
-  }
-
-  private DelayTable stored(Place from, Place to) {
-    return sum(link(from, to), disk);
-  }
-
-  private DelayTable link(Place from, Place to) {
-    return links.computeIfAbsent(key(from, to), key -> DelayTable.of(topology.delay(from, to)));
-  }
-
-  private static String key(Place from, Place to) {
-    if (from.region().equals(to.region())) {
-      return from.zone().equals(to.zone()) ? "within a zone" : "between zones";
-    }
-    return from.region() + " > " + to.region();
+    Place place = places.get(replica);
+    return new ReplicaDelays(
+        replica == writer ? tables.disk() : tables.stored(from, place),
+        replica == writer ? DelayTable.ZERO : tables.link(place, from),
+        replica == reader ? DelayTable.ZERO : tables.link(to, place),
+        replica == reader ? DelayTable.ZERO : tables.link(place, to));
   }
 }

@@ -1,6 +1,9 @@
 package dev.synod.advisor.staleness;
 
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,18 +49,22 @@ public final class Visibility {
 
   private DelayTable all() {
     if (all == null) {
-      List<DelayTable> tables = kinds.stream().map(kind -> kind.visible.get()).toList();
+      // Zones often are alike, and share a table.
+      Map<DelayTable, Double> merged = new LinkedHashMap<>();
+      kinds.forEach(kind -> merged.merge(kind.visible.get(), kind.share, Double::sum));
+      DelayTable[] tables = merged.keySet().toArray(DelayTable[]::new);
+      double[] shares = merged.values().stream().mapToDouble(Double::doubleValue).toArray();
       all =
           DelayTable.of(
               nanos -> {
                 double stale = 0;
-                for (int i = 0; i < tables.size(); i++) {
-                  stale += kinds.get(i).share * tables.get(i).survival(nanos);
+                for (int i = 0; i < tables.length; i++) {
+                  stale += shares[i] * tables[i].survival(nanos);
                 }
                 return stale;
               },
               0,
-              tables.stream().mapToDouble(DelayTable::end).max().orElse(1));
+              Arrays.stream(tables).mapToDouble(DelayTable::end).max().orElse(1));
     }
     return all;
   }

@@ -3,6 +3,7 @@ package dev.synod.advisor.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Scheme;
@@ -11,6 +12,7 @@ import dev.synod.advisor.replication.Scheme.LeaderlessConsensus;
 import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +136,27 @@ class SchemeLatencyTest {
     assertThat(busier.read(led, "d").quantile(0.01)).isInfinite();
     assertThat(busier.write(led, "a").quantile(0.01)).isInfinite();
     assertThat(busier.read(led(2, LeaderReads.FOLLOWER), "d").quantile(0.5)).isFinite();
+  }
+
+  @Test
+  void theCoarseGridsOfManyRegionsChangeLatenciesByLessThanAPercent() {
+    CallRates demand = new CallRates(Map.of("r0", new CallRates.Rates(300, 100)));
+    int regions = SchemeLatency.MOST_REGIONS_FOR_FINE_GRIDS;
+    SchemeLatency fine = new SchemeLatency(TestEnvironments.near(regions), demand);
+    SchemeLatency coarse = new SchemeLatency(TestEnvironments.near(regions + 1), demand);
+    Configuration led =
+        new Configuration(
+            led(2, LeaderReads.READ_INDEX).scheme(),
+            List.of(new Place("r0", "x"), new Place("r1", "x"), new Place("r2", "x")));
+
+    for (Access access : Access.values()) {
+      for (String region : List.of("r0", "r5")) {
+        for (double share : new double[] {0.5, 0.9, 0.99, 0.999}) {
+          assertThat(coarse.of(led, access, region).quantile(share))
+              .isCloseTo(fine.of(led, access, region).quantile(share), withinPercentage(1));
+        }
+      }
+    }
   }
 
   @Test

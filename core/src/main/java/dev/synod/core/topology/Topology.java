@@ -1,5 +1,7 @@
 package dev.synod.core.topology;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +33,8 @@ public record Topology(
    */
   public Topology {
     regions = List.copyOf(regions);
-    links = java.util.Collections.unmodifiableMap(new TreeMap<>(links));
+    // Sorted for those who iterate, and hashed for those who look up.
+    links = Collections.unmodifiableMap(new LinkedHashMap<>(new TreeMap<>(links)));
     for (String from : regions) {
       for (String to : regions) {
         if (!from.equals(to) && !links.containsKey(new Link(from, to))) {

@@ -5,11 +5,25 @@ import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 import org.snakeyaml.engine.v2.schema.JsonSchema;
+import org.snakeyaml.engine.v2.schema.Schema;
 
 /** Writes YAML and JSON, always the same bytes for the same content. */
 public final class YamlWriter {
+
+  /** Quotes all texts that the reader takes for something else. */
+  private static final Schema QUOTING =
+      new CoreSchema() {
+        // The library would make a new one for each scalar.
+        private final ScalarResolver resolver = super.getScalarResolver();
+
+        @Override
+        public ScalarResolver getScalarResolver() {
+          return resolver;
+        }
+      };
 
   private YamlWriter() {}
 
@@ -22,8 +36,7 @@ public final class YamlWriter {
             .setIndent(2)
             .setBestLineBreak("\n")
             .setDereferenceAliases(true)
-            .setSchema(
-                new CoreSchema()) // quotes all texts that the reader takes for something else
+            .setSchema(QUOTING)
             .build();
     return new Dump(settings).dumpToString(document);
   }

@@ -2,6 +2,7 @@ package dev.synod.checker.format;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The characters of a file, or of one line of it, with their places. */
@@ -21,7 +22,10 @@ final class CharacterSource {
   /** Tokens that were read lately: most come again and again. */
   private final @Nullable String[] known;
 
-  private char[] buffer;
+  /** Room for all integers that the buffer can have, each with its column. */
+  private final long[] integers;
+
+  private final char[] buffer;
   private int index;
   private int limit;
   private long line;
@@ -34,6 +38,7 @@ final class CharacterSource {
     this.rest = rest;
     this.known = new String[rest == null ? 1 : TOKENS_KNOWN];
     this.buffer = buffer;
+    this.integers = new long[buffer.length + 1];
     this.limit = limit;
     this.line = start.line();
     this.column = start.column();
@@ -108,6 +113,15 @@ final class CharacterSource {
     return character;
   }
 
+  /** Takes blanks and commas, and returns the next character. */
+  int skipBlanksAndCommas() throws IOException {
+    while (index < limit && (buffer[index] == ' ' || buffer[index] == ',')) {
+      index++;
+      column++;
+    }
+    return peek();
+  }
+
   /** What a line has left, which need not be EDN; null if that is nothing. */
   @Nullable Form rest() throws IOException {
     while (Character.isWhitespace(peek())) {
@@ -170,6 +184,39 @@ final class CharacterSource {
     index = end;
     number = sign == 0 ? value : -value;
     return true;
+  }
+
+  /**
+   * Takes a vector of integers from 0 with blanks or commas between them.
+   *
+   * @param most the most integers to take
+   * @return null if something else follows, or if it goes on behind the characters at hand
+   */
+  @Nullable IntegerForms takeIntegers(int most) {
+    int count = 0;
+    int at = index + 1;
+    while (at < limit && buffer[at] != ']') {
+      if (buffer[at] == ' ' || buffer[at] == ',') {
+        at++;
+        continue;
+      }
+      int start = at;
+      long value = 0;
+      while (at < limit && buffer[at] >= '0' && buffer[at] <= '9') {
+        value = 10 * value + buffer[at++] - '0';
+      }
+      if (at == start || at - start > MOST_DIGITS || count == 2 * most) {
+        return null;
+      }
+      integers[count++] = value;
+      integers[count++] = (long) column + start - index;
+    }
+    if (at == limit) {
+      return null;
+    }
+    column += at + 1 - index;
+    index = at + 1;
+    return new IntegerForms(line, Arrays.copyOf(integers, count));
   }
 
   /** The integer that was taken last. */

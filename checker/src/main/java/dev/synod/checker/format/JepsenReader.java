@@ -217,7 +217,8 @@ final class JepsenReader {
 
   /** Whether a process is the one of Jepsen that injects faults. */
   private static boolean isNemesis(Form process) {
-    return String.valueOf(process.name()).contains("nemesis");
+    String name = process.name();
+    return name != null && name.contains("nemesis");
   }
 
   private int process(Form form) {

@@ -3,7 +3,6 @@ package dev.synod.checker.format;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +135,7 @@ final class ResultTypes implements Sink {
       case Operation.Transaction(List<Operation> operations)
           when result instanceof Value.Sequence(List<Value> results)
               && results.size() == operations.size() ->
-          readAll(operations, results);
+          readAll(operations, results, result);
       default -> result;
     };
   }
@@ -146,12 +145,12 @@ final class ResultTypes implements Sink {
     return result instanceof Value.Text;
   }
 
-  private Value readAll(List<Operation> operations, List<Value> results) {
-    List<Value> converted = new ArrayList<>(results.size());
-    for (int i = 0; i < results.size(); i++) {
-      converted.add(read(operations.get(i), results.get(i)));
+  private Value readAll(List<Operation> operations, List<Value> results, Value result) {
+    Value[] converted = new Value[results.size()];
+    for (int i = 0; i < converted.length; i++) {
+      converted[i] = read(operations.get(i), results.get(i));
     }
-    return new Value.Sequence(converted);
+    return conversion == Conversion.NONE ? result : new Value.Sequence(List.of(converted));
   }
 
   private Value read(Value found) {

@@ -40,6 +40,9 @@ final class ValueReader {
   }
 
   private Value sequence(List<Form> elements) {
+    if (elements instanceof IntegerForms integers) {
+      return integers.value();
+    }
     List<Value> values = new ArrayList<>(elements.size());
     for (Form element : elements) {
       values.add(of(element));

@@ -19,6 +19,9 @@ import dev.synod.cli.terminal.Version;
 import dev.synod.cli.transaction.RequestCommand;
 import dev.synod.cli.transaction.SagaCommand;
 import dev.synod.cli.transaction.TransactionCommand;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -57,8 +60,8 @@ public final class Main {
   }
 
   static int run(Terminal terminal, Interrupt interrupt, String... arguments) {
-    CommandLine line = commandLine(terminal, interrupt);
-    int status = arguments.length == 0 ? line.execute("--help") : line.execute(arguments);
+    String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
+    int status = commandLine(terminal, interrupt, given[0]).execute(given);
     terminal.flush();
     if (interrupt.requested()) {
       return ExitStatus.INTERRUPTED;
@@ -70,24 +73,37 @@ public final class Main {
     return status;
   }
 
-  private static CommandLine commandLine(Terminal terminal, Interrupt interrupt) {
-    CommandLine line =
-        new CommandLine(new Main())
-            .addSubcommand(new InitCommand(terminal, interrupt, System.getenv()))
-            .addSubcommand(new ReviewCommand(terminal, interrupt, System.getenv()))
-            .addSubcommand(new MeasureCommand(terminal, interrupt, System.getenv()))
-            .addSubcommand(new DesignCommand(terminal, interrupt))
-            .addSubcommand(new ProveCommand(terminal, interrupt))
-            .addSubcommand(new RehearseCommand(terminal, interrupt))
-            .addSubcommand(new CompareCommand(terminal, interrupt))
-            .addSubcommand(new CheckCommand(terminal, interrupt))
-            .addSubcommand(new PartitionCommand(terminal, interrupt))
-            .addSubcommand(new QuorumCommand(terminal))
-            .addSubcommand(new RequestCommand(terminal, System.getenv()))
-            .addSubcommand(new SagaCommand(terminal, System.getenv()))
-            .addSubcommand(
-                new TransactionCommand(terminal, System.getenv(), TransactionCommand::database))
-            .addSubcommand(new McpCommand(terminal, interrupt, new InProcessRunner()));
+  /** By name, in the order of the help. */
+  private static Map<String, Supplier<Object>> subcommands(Terminal terminal, Interrupt interrupt) {
+    Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+    all.put("init", () -> new InitCommand(terminal, interrupt, System.getenv()));
+    all.put("review", () -> new ReviewCommand(terminal, interrupt, System.getenv()));
+    all.put("measure", () -> new MeasureCommand(terminal, interrupt, System.getenv()));
+    all.put("design", () -> new DesignCommand(terminal, interrupt));
+    all.put("prove", () -> new ProveCommand(terminal, interrupt));
+    all.put("rehearse", () -> new RehearseCommand(terminal, interrupt));
+    all.put("compare", () -> new CompareCommand(terminal, interrupt));
+    all.put("check", () -> new CheckCommand(terminal, interrupt));
+    all.put("partition", () -> new PartitionCommand(terminal, interrupt));
+    all.put("quorum", () -> new QuorumCommand(terminal));
+    all.put("request", () -> new RequestCommand(terminal, System.getenv()));
+    all.put("saga", () -> new SagaCommand(terminal, System.getenv()));
+    all.put(
+        "transaction",
+        () -> new TransactionCommand(terminal, System.getenv(), TransactionCommand::database));
+    all.put("mcp", () -> new McpCommand(terminal, interrupt, new InProcessRunner()));
+    return all;
+  }
+
+  /** Loading all subcommands takes longer than most checks, so one that is named stands alone. */
+  private static CommandLine commandLine(Terminal terminal, Interrupt interrupt, String first) {
+    CommandLine line = new CommandLine(new Main());
+    Map<String, Supplier<Object>> all = subcommands(terminal, interrupt);
+    all.forEach((name, command) -> {
+      if (name.equals(first) || !all.containsKey(first)) {
+        line.addSubcommand(name, command.get());
+      }
+    });
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setUsageHelpWidth(Math.max(60, Math.min(100, terminal.columns())));

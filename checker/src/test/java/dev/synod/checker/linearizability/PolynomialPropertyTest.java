@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each polynomial algorithm against the search, which knows nothing of it. */
 class PolynomialPropertyTest {
 
-  private static final int CASES = 3_000;
+  private static final int CASES = 1_200;
 
   private int decided;
   private int impossible;

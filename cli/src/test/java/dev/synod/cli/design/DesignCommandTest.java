@@ -11,11 +11,14 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Order(2) // the longest work begins early
 class DesignCommandTest {
 
   /** With fewer samples a 99th percentile is off by more than a tenth by chance. */
@@ -32,10 +35,30 @@ class DesignCommandTest {
 
   /** The main job, with fewer seeds. */
   @Test
+  @Tag("soak")
   void simulatedShopMatchesThePrediction() throws IOException {
-    Outcome outcome =
-        Synod.run(
-            "design", Synod.example("shop"), "--prove", "--seeds", "1", "--json", "-o", out());
+    assertSimulatedAsPredicted(
+        Synod.example("shop"), "orders", "inventory", "payments", "carts", "catalogue", "sessions");
+  }
+
+  /** The shop's other classes are replicated like these. */
+  @Test
+  void aClassOfEachKindOfTheShopMatchesThePrediction() throws IOException {
+    Path shop = Path.of(Synod.example("shop"));
+    String table = "data/aws-2020-06-05.tsv";
+    Files.createDirectory(folder.resolve("data"));
+    Files.copy(shop.resolveSibling(table), folder.resolve(table));
+    String some =
+        Files.readString(shop)
+            .replaceAll(
+                "(?m)^(  - id: (inventory|payments|sessions)|transactions:)\n(  .*\n)+", "");
+    Path file = Files.writeString(folder.resolve("shop.yaml"), some);
+
+    assertSimulatedAsPredicted(file.toString(), "orders", "carts", "catalogue");
+  }
+
+  private void assertSimulatedAsPredicted(String file, String... classes) throws IOException {
+    Outcome outcome = Synod.run("design", file, "--prove", "--seeds", "1", "--json", "-o", out());
 
     assertThat(outcome.status()).isZero();
     assertThat(outcome.err()).doesNotContain("not simulated");
@@ -49,10 +72,8 @@ class DesignCommandTest {
       assertAsPredicted(evidence);
       assertAsStaleAsPredicted(evidence);
     }
-    assertThat(subjects)
-        .containsExactlyInAnyOrder(
-            "orders", "inventory", "payments", "carts", "catalogue", "sessions");
-    assertThat(Files.readString(folder.resolve("out/report.html"))).contains("inventory");
+    assertThat(subjects).containsExactlyInAnyOrder(classes);
+    assertThat(Files.readString(folder.resolve("out/report.html"))).contains(classes);
     assertThat(folder.resolve("out").toFile().list())
         .containsExactlyInAnyOrder("build", "design.yaml", "report.html", "requirements.yaml");
   }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One short rehearsal; {@link AllRehearsalsTest} has those of all engines. */
 @RequiresTool({"mmdebstrap", "ip"})
 @EnabledIfSystemProperty(named = "user.name", matches = "root")
+@Order(1) // it mostly waits, while other tests work
 class RehearseTest {
 
   private static final String CLASS =

@@ -95,7 +95,8 @@
  *
  * <p>Galera and group replication also keep commits, but decide by the clock of the node that gets
  * the request. This store was not tested with them and guarantees nothing there. It is tested with
- * MariaDB 10.11 and MySQL 9.6; statements about other versions follow the manuals.
+ * MariaDB 10.11 and MySQL 9.6, and the tests for MySQL also passed once with 8.0.33 and 8.4.2.
+ * Statements about other versions follow the manuals.
  *
  * <h2>Inside the caller's transaction</h2>
  *

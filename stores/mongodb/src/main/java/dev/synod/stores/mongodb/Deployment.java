@@ -1,0 +1,45 @@
+package dev.synod.stores.mongodb;
+
+import dev.synod.patterns.store.Capabilities.Replication;
+import dev.synod.patterns.store.StoreException;
+import java.util.List;
+import org.bson.Document;
+
+/**
+ * The servers, as one of them describes them.
+ *
+ * @param replicaSet whether they are a replica set, even of one member
+ * @param replication what a write survives that a majority has
+ */
+record Deployment(boolean replicaSet, Replication replication) {
+
+  private static final int WIRE_VERSION_OF_5_0 = 13;
+
+  /**
+   * Reads the answer to the command {@code hello}.
+   *
+   * @throws StoreException if the store cannot keep its contract there
+   */
+  static Deployment of(Document hello) {
+    if ("isdbgrid".equals(hello.getString("msg"))) {
+      throw new StoreException(
+          "found a router of a sharded cluster, expected a replica set or a single server: each"
+              + " router would end leases by its own clock",
+          false,
+          null);
+    }
+    long version = Fields.number(hello, "maxWireVersion");
+    if (version < WIRE_VERSION_OF_5_0) {
+      throw new StoreException(
+          "found a server of wire version %d, expected MongoDB 5.0 or newer".formatted(version),
+          false,
+          null);
+    }
+    int members =
+        hello.getList("hosts", String.class, List.of()).size()
+            + hello.getList("passives", String.class, List.of()).size();
+    return new Deployment(
+        hello.containsKey("setName"),
+        members > 1 ? Replication.LINEARIZABLE : Replication.SINGLE_NODE);
+  }
+}

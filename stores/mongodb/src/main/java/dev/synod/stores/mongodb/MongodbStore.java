@@ -1,0 +1,168 @@
+package dev.synod.stores.mongodb;
+
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import dev.synod.patterns.store.Capabilities;
+import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.OrderedScan;
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.StoreException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** A coordination store in a collection of MongoDB. The package description has the details. */
+public final class MongodbStore implements CoordinationStore, OrderedScan {
+
+  private static final Limits LIMITS = Limits.STANDARD;
+
+  /** The server's code for a command that the user has no right to. */
+  private static final int UNAUTHORIZED = 13;
+
+  private final Entries entries;
+  private final Runnable closeClient;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("synod mongodb").daemon().factory());
+
+  private MongodbStore(MongoClient client, Settings settings, Runnable closeClient) {
+    this.entries = explained("opening the store", () -> checked(new Entries(client, settings)));
+    this.closeClient = closeClient;
+  }
+
+  private static Entries checked(Entries entries) {
+    entries.checkSchema();
+    return entries;
+  }
+
+  /**
+   * Creates the collection and its indexes, unless they exist. Several processes may do so at once.
+   *
+   * @throws StoreException if the server did not answer, or refused
+   */
+  public static void createSchema(MongoClient client, Settings settings) {
+    explained(
+        "creating the collection",
+        () -> {
+          new Entries(client, settings).createSchema();
+          return settings;
+        });
+  }
+
+  /**
+   * Opens a store over the application's client, which it does not close.
+   *
+   * @throws StoreException if the server did not answer or is a router, or the collection is not
+   *     set up
+   */
+  public static MongodbStore over(MongoClient client, Settings settings) {
+    return new MongodbStore(client, settings, () -> {});
+  }
+
+  /**
+   * Opens a store with a client of its own.
+   *
+   * @throws StoreException as {@link #over} does
+   */
+  public static MongodbStore open(MongoClientSettings connection, Settings settings) {
+    MongoClient client = MongoClients.create(connection);
+    try {
+      return new MongodbStore(client, settings, client::close);
+    } catch (RuntimeException failure) {
+      client.close();
+      throw failure;
+    }
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return new Capabilities(
+        entries.deployment().replication(), Revisions.CLOCK_SEEDED, Durability.POWER_LOSS, LIMITS);
+  }
+
+  @Override
+  public Result apply(Operation operation) {
+    LIMITS.check(operation);
+    try {
+      return call("changing '" + operation.key() + "'", () -> entries.apply(operation));
+    } catch (StoreException failure) {
+      if (failure.isPassing()) {
+        return new Result.Unknown(String.valueOf(failure.getMessage()));
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public Optional<Entry> read(String key) {
+    LIMITS.checkKey(key);
+    return call("reading '" + key + "'", () -> entries.read(key));
+  }
+
+  @Override
+  public int cleanUp(int limit) {
+    LIMITS.checkRows(limit);
+    return call("cleaning up", () -> entries.cleanUp(limit));
+  }
+
+  @Override
+  public Optional<OrderedScan> orderedScan() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public List<Entry> byKey(String prefix, String after, int limit) {
+    LIMITS.checkPrefix(prefix);
+    LIMITS.checkPrefix(after);
+    LIMITS.checkRows(limit);
+    return call("scanning", () -> entries.byKey(prefix, after, limit));
+  }
+
+  @Override
+  public List<Entry> due(String prefix, int limit) {
+    LIMITS.checkPrefix(prefix);
+    LIMITS.checkRows(limit);
+    return call("scanning", () -> entries.due(prefix, limit));
+  }
+
+  @Override
+  public void close() {
+    threads.shutdown();
+    closeClient.run();
+  }
+
+  /** In another thread, since an interrupt would make the driver give up the call. */
+  private <T> T call(String action, Supplier<T> call) {
+    try {
+      return CompletableFuture.supplyAsync(() -> explained(action, call), threads).join();
+    } catch (RejectedExecutionException shutDown) {
+      throw StoreException.closed();
+    } catch (CompletionException failure) {
+      throw failure.getCause() instanceof StoreException cause ? cause : failure;
+    }
+  }
+
+  /** A refused login passes, since passwords are rotated. A missing right does not. */
+  private static <T> T explained(String action, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (MongoException | IllegalStateException failure) {
+      // The second is what a client throws that was closed, perhaps during the call.
+      boolean passing =
+          !(failure instanceof MongoException mongo && mongo.getCode() == UNAUTHORIZED);
+      throw new StoreException(
+          "MongoDB, %s: %s".formatted(action, failure.getMessage()), passing, failure);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.synod.stores.mongodb;
+
+import com.mongodb.MongoClientSettings;
+import dev.synod.patterns.conformance.ConnectionLossContract;
+import dev.synod.patterns.conformance.FaultyProxy;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.RequiresTool;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** With the driver's own retries, which a replica set allows. */
+@RequiresTool("mongod")
+class MongodbConnectionLossTest implements ConnectionLossContract, OnMongodb {
+
+  private final FaultyProxy proxy = FaultyProxy.to(MongodbServer.shared().port());
+  private MongodbStore store;
+
+  @BeforeEach
+  void open() {
+    MongodbServer.emptied(MongodbServer.shared().client());
+    MongoClientSettings connection = MongodbServer.connection(proxy.port()).build();
+    Settings impatient = MongodbServer.SETTINGS.withPatience(Duration.ofSeconds(1));
+    for (int attempt = 1; store == null; attempt++) {
+      try {
+        store = MongodbStore.open(connection, impatient);
+      } catch (StoreException busyMachine) {
+        if (attempt == 60) {
+          throw busyMachine;
+        }
+      }
+    }
+  }
+
+  @AfterEach
+  void closeTheProxy() {
+    store.close();
+    proxy.close();
+  }
+
+  @Override
+  public FaultyProxy proxy() {
+    return proxy;
+  }
+
+  @Override
+  public CoordinationStore store() {
+    return store;
+  }
+}

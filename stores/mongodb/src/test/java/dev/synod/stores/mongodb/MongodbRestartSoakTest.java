@@ -1,0 +1,52 @@
+package dev.synod.stores.mongodb;
+
+import dev.synod.patterns.conformance.CoordinationStoreContract;
+import dev.synod.patterns.conformance.RestartContract;
+import dev.synod.patterns.reference.Engine;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.RequiresTool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+
+/** The whole contract on a server that is no replica set, and is killed. */
+@Tag("soak")
+@RequiresTool("mongod")
+class MongodbRestartSoakTest implements CoordinationStoreContract, RestartContract, OnMongodb {
+
+  private static MongodbServer server;
+  private MongodbStore store;
+
+  @BeforeAll
+  static void start() {
+    server = MongodbServer.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @BeforeEach
+  void open() {
+    MongodbServer.emptied(server.client());
+    store = MongodbStore.over(server.client(), MongodbServer.SETTINGS);
+  }
+
+  @Override
+  public void killAndRestart() {
+    server.kill();
+    server.launch();
+  }
+
+  @Override
+  public Engine engine() {
+    return MongodbStoreTest.ENGINE;
+  }
+
+  @Override
+  public CoordinationStore store() {
+    return store;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.synod.stores.mongodb;
+
+import static dev.synod.patterns.conformance.StoreUnderTest.claim;
+import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.mongodb.client.MongoClient;
+import dev.synod.patterns.conformance.CoordinationStoreContract;
+import dev.synod.patterns.reference.Engine;
+import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.patterns.store.Capabilities.Replication;
+import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.RequiresTool;
+import java.time.Duration;
+import java.util.List;
+import org.bson.Document;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@RequiresTool("mongod")
+class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
+
+  static final Engine ENGINE =
+      new Engine(
+          "MongoDB",
+          List.of(Replication.SINGLE_NODE, Replication.LINEARIZABLE),
+          List.of(Durability.POWER_LOSS),
+          Revisions.CLOCK_SEEDED,
+          List.of(Engine.Port.KEY_SCAN, Engine.Port.DUE_SCAN),
+          new Engine.RoundTrips("1, or 3 for a new key", "1", "1"));
+
+  private final MongoClient client = MongodbServer.shared().client();
+  private MongodbStore store;
+
+  @BeforeEach
+  void open() {
+    MongodbServer.emptied(client);
+    store = MongodbStore.over(client, SETTINGS);
+  }
+
+  @Override
+  public Engine engine() {
+    return ENGINE;
+  }
+
+  @Override
+  public CoordinationStore store() {
+    return store;
+  }
+
+  @Override
+  @Test
+  @Tag("soak")
+  public void ofManyClaimsOfOneAbsentKeyOneIsApplied() throws Exception {
+    CoordinationStoreContract.super.ofManyClaimsOfOneAbsentKeyOneIsApplied();
+  }
+
+  @Override
+  @Test
+  @Tag("soak")
+  public void noIncrementByCompareAndSetIsLost() throws Exception {
+    CoordinationStoreContract.super.noIncrementByCompareAndSetIsLost();
+  }
+
+  @Override
+  @Test
+  @Tag("soak")
+  public void sixteenClaimersSeeOneLockWithAscendingTokens() throws Exception {
+    CoordinationStoreContract.super.sixteenClaimersSeeOneLockWithAscendingTokens();
+  }
+
+  @Override
+  @Test
+  @Tag("soak")
+  public void sixteenClaimersSeeOneLockAlsoWhenRepliesAreLost() throws Exception {
+    CoordinationStoreContract.super.sixteenClaimersSeeOneLockAlsoWhenRepliesAreLost();
+  }
+
+  @Test
+  void anInterruptEndsNoCallAndIsKept() {
+    Thread.currentThread().interrupt();
+    try {
+      applied(claim("key", 1));
+      assertThat(entry("key").held()).isTrue();
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+  }
+
+  @Test
+  void aKeyThatLooksLikeAnExpressionIsText() {
+    applied(claim("$$NOW", 1));
+    applied(claim("0", 2));
+
+    assertThat(store.byKey("$", "", 9)).singleElement().matches(one -> one.key().equals("$$NOW"));
+    assertThat(store.byKey("", "", 9)).hasSize(2);
+  }
+
+  @Test
+  void aCollectionThatIsNotSetUpIsNamed() {
+    assertThatExceptionOfType(StoreException.class)
+        .isThrownBy(() -> MongodbStore.over(client, SETTINGS.withCollection("other")))
+        .withMessageContainingAll("shop.other", "createSchema")
+        .matches(failure -> !failure.isPassing());
+  }
+
+  @Test
+  void routersAndOldServersAreRefused() {
+    assertThatExceptionOfType(StoreException.class)
+        .isThrownBy(() -> Deployment.of(Document.parse("{msg: 'isdbgrid', maxWireVersion: 25}")))
+        .withMessageContaining("sharded cluster");
+    assertThatExceptionOfType(StoreException.class)
+        .isThrownBy(() -> Deployment.of(Document.parse("{maxWireVersion: 9}")))
+        .withMessageContaining("5.0 or newer");
+  }
+
+  @Test
+  void badSettingsAreNamed() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Settings.in("a.b"))
+        .withMessageContaining("database 'a.b'");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SETTINGS.withCollection("$cmd"))
+        .withMessageContaining("collection '$cmd'");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SETTINGS.withPatience(Duration.ZERO))
+        .withMessageContaining("patience PT0S");
+  }
+}

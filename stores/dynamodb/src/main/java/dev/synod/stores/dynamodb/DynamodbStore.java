@@ -1,0 +1,134 @@
+package dev.synod.stores.dynamodb;
+
+import dev.synod.patterns.store.Capabilities;
+import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.patterns.store.Capabilities.Replication;
+import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.OrderedScan;
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.StoreException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
+
+/** A coordination store in a table of DynamoDB. The package description has the details. */
+public final class DynamodbStore implements CoordinationStore {
+
+  /** An item has at most 400 KB, with its keys. Clean-ups and due entries take a request each. */
+  private static final Limits LIMITS =
+      new Limits(
+          Limits.STANDARD.keyBytes(),
+          384 << 10,
+          Limits.STANDARD.leastLease(),
+          Limits.STANDARD.greatestLease(),
+          Limits.STANDARD.greatestRetention(),
+          Limits.EVERYWHERE.operations(),
+          Limits.EVERYWHERE.rows());
+
+  private final Requests requests;
+  private final Entries entries;
+
+  private DynamodbStore(DynamoDbClient client, Settings settings, Runnable closeClient) {
+    Table table = new Table(client, settings);
+    this.requests = new Requests(settings, closeClient);
+    this.entries = new Entries(table);
+    try {
+      requests.run("opening the store", new Schema(client, settings)::check);
+      requests.run("opening the store", table::floor);
+    } catch (RuntimeException failure) {
+      requests.close();
+      throw failure;
+    }
+  }
+
+  /**
+   * Creates the table, billed per request, unless it exists, and waits for up to five minutes until
+   * it is ready. Several processes may do so at once.
+   *
+   * @throws StoreException if the service did not answer, or refused
+   */
+  public static void createSchema(DynamoDbClient client, Settings settings) {
+    try (Requests requests = new Requests(settings, () -> {})) {
+      requests.run("creating the table", new Schema(client, settings)::create);
+    }
+  }
+
+  /**
+   * Opens a store over the application's client, which it does not close.
+   *
+   * @throws StoreException if the service did not answer, or the table is missing or unsuitable
+   */
+  public static DynamodbStore over(DynamoDbClient client, Settings settings) {
+    return new DynamodbStore(client, settings, () -> {});
+  }
+
+  /**
+   * Opens a store with a client of its own.
+   *
+   * @throws StoreException as {@link #over} does
+   */
+  public static DynamodbStore open(DynamoDbClientBuilder builder, Settings settings) {
+    DynamoDbClient client = builder.build();
+    return new DynamodbStore(client, settings, client::close);
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return new Capabilities(
+        Replication.LINEARIZABLE, Revisions.CLOCK_SEEDED, Durability.POWER_LOSS, LIMITS);
+  }
+
+  @Override
+  public Result apply(Operation operation) {
+    LIMITS.check(operation);
+    return requests.change(operation.key(), () -> entries.apply(operation));
+  }
+
+  @Override
+  public Optional<Entry> read(String key) {
+    LIMITS.checkKey(key);
+    return requests.ask("reading '" + key + "'", () -> entries.read(key));
+  }
+
+  @Override
+  public int cleanUp(int limit) {
+    LIMITS.checkRows(limit);
+    return requests.ask("cleaning up", () -> entries.cleanUp(limit));
+  }
+
+  @Override
+  public Optional<OrderedScan> orderedScan() {
+    return Optional.of(new Scan());
+  }
+
+  @Override
+  public void close() {
+    requests.close();
+  }
+
+  private final class Scan implements OrderedScan {
+
+    @Override
+    public List<Entry> byKey(String prefix, String after, int limit) {
+      LIMITS.checkPrefix(after);
+      return scan(prefix, limit, () -> entries.byKey(prefix, after, limit));
+    }
+
+    @Override
+    public List<Entry> due(String prefix, int limit) {
+      return scan(prefix, limit, () -> entries.due(prefix, limit));
+    }
+
+    private List<Entry> scan(String prefix, int limit, Supplier<List<Entry>> scan) {
+      LIMITS.checkPrefix(prefix);
+      LIMITS.checkRows(limit);
+      return requests.ask("scanning '" + prefix + "'", scan);
+    }
+  }
+}

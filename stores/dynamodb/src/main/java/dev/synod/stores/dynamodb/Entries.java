@@ -1,0 +1,140 @@
+package dev.synod.stores.dynamodb;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.Stored;
+import dev.synod.stores.dynamodb.Table.Page;
+import dev.synod.stores.dynamodb.Table.Seen;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/** Operations, scans and clean-up, made of reads and conditional writes of single items. */
+final class Entries {
+
+  /** Each further round means that another client has changed the entry. */
+  private static final int MOST_ROUNDS = 32;
+
+  private final Table table;
+
+  Entries(Table table) {
+    this.table = table;
+  }
+
+  Result apply(Operation operation) {
+    for (int round = 0; round < MOST_ROUNDS; round++) {
+      Optional<Result> result = decideAndWrite(operation);
+      if (result.isPresent()) {
+        return result.get();
+      }
+    }
+    return new Result.Unknown(
+        "others changed '%s' %d times in a row".formatted(operation.key(), MOST_ROUNDS));
+  }
+
+  /** Empty if another client wrote between the read and the write. */
+  private Optional<Result> decideAndWrite(Operation operation) {
+    Seen seen = table.read(operation.key());
+    Optional<Stored> current = seen.item().stored();
+    return switch (seen.time().decide(current.orElse(null), operation, 0)) {
+      case Stored.Decision.Answer(Result result) -> Optional.of(result);
+      case Stored.Decision.Write(Stored next) ->
+          current.isPresent() ? write(seen.item(), next, seen.time()) : create(seen, operation);
+    };
+  }
+
+  /**
+   * The floor is read while a placeholder stands, which the entry then replaces. So the floor
+   * covers every entry that had this key before, however long this process pauses.
+   */
+  private Optional<Result> create(Seen seen, Operation operation) {
+    Item placeholder = seen.item();
+    if (!placeholder.exists()) {
+      placeholder = Item.placeholder(table.namespace(), operation.key(), seen.time());
+      if (!table.replace(seen.item(), placeholder)) {
+        return Optional.empty();
+      }
+    }
+    Seen floor = table.floor();
+    return switch (floor.time().decide(null, operation, floor.item().revision())) {
+      case Stored.Decision.Answer(Result result) -> Optional.of(result);
+      case Stored.Decision.Write(Stored next) -> write(placeholder, next, floor.time());
+    };
+  }
+
+  private Optional<Result> write(Item seen, Stored next, ServiceTime time) {
+    return table.replace(seen, Item.of(table.namespace(), next))
+        ? Optional.of(new Result.Applied(time.entry(next)))
+        : Optional.empty();
+  }
+
+  Optional<Entry> read(String key) {
+    Seen seen = table.read(key);
+    return seen.item().stored().map(seen.time()::entry);
+  }
+
+  List<Entry> byKey(String prefix, String after, int limit) {
+    boolean within = !after.isEmpty() && after.startsWith(prefix);
+    if (!within && Arrays.compareUnsigned(after.getBytes(UTF_8), prefix.getBytes(UTF_8)) > 0) {
+      return List.of();
+    }
+    Map<String, AttributeValue> next =
+        within ? Item.primaryKey(table.namespace(), after) : Map.of();
+    List<Entry> found = new ArrayList<>();
+    do {
+      Page page = table.byKey(prefix, next, limit - found.size());
+      for (Item item : page.items()) {
+        item.stored().map(page.time()::entry).ifPresent(found::add);
+      }
+      next = page.next();
+    } while (found.size() < limit && !next.isEmpty());
+    return found;
+  }
+
+  /** The index may be behind a renewal, so the table has the last word on each entry. */
+  List<Entry> due(String prefix, int limit) {
+    return fromIndex(
+        Item.DUE,
+        limit,
+        item ->
+            Optional.of(item.key())
+                .filter(key -> key.startsWith(prefix))
+                .flatMap(this::read)
+                .filter(entry -> !entry.held() && !entry.released()));
+  }
+
+  /** Raises the floor, and then deletes the items that are still as the index shows them. */
+  int cleanUp(int limit) {
+    List<Item> found = fromIndex(Item.FORGETTABLE, limit, Optional::of);
+    found.stream().mapToLong(Item::revision).max().ifPresent(table::raiseFloor);
+    int deleted = 0;
+    for (Item item : found) {
+      deleted += table.delete(item) ? 1 : 0;
+    }
+    return deleted;
+  }
+
+  /** Selects from the items whose instant in the index has come, the earliest first. */
+  private <T> List<T> fromIndex(String index, int limit, Function<Item, Optional<T>> selection) {
+    ServiceTime now = table.floor().time();
+    List<T> selected = new ArrayList<>();
+    Map<String, AttributeValue> next = Map.of();
+    do {
+      Page page = table.until(now, index, next);
+      for (Item item : page.items()) {
+        if (selected.size() < limit) {
+          selection.apply(item).ifPresent(selected::add);
+        }
+      }
+      next = page.next();
+    } while (selected.size() < limit && !next.isEmpty());
+    return selected;
+  }
+}

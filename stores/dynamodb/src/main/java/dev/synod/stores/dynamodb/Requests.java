@@ -1,0 +1,89 @@
+package dev.synod.stores.dynamodb;
+
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.StoreException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/**
+ * Runs requests in threads of the store, since an interrupt would make the SDK give them up, and
+ * turns their failures into those of the contract.
+ */
+final class Requests implements AutoCloseable {
+
+  /** All other failures may pass, also refused credentials, which are rotated. */
+  private static final List<String> LASTING =
+      List.of("ResourceNotFoundException", "AccessDeniedException", "ValidationException");
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("synod dynamodb").daemon().factory());
+  private final String table;
+  private final Runnable closeClient;
+
+  Requests(Settings settings, Runnable closeClient) {
+    this.table = settings.table();
+    this.closeClient = closeClient;
+  }
+
+  Result change(String key, Supplier<Result> requests) {
+    try {
+      return ask("changing '" + key + "'", requests);
+    } catch (StoreException failure) {
+      if (!failure.isPassing()) {
+        throw failure;
+      }
+      return new Result.Unknown(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  void run(String action, Runnable requests) {
+    ask(
+        action,
+        () -> {
+          requests.run();
+          return true;
+        });
+  }
+
+  <T> T ask(String action, Supplier<T> requests) {
+    try {
+      return CompletableFuture.supplyAsync(requests, threads).join();
+    } catch (CompletionException failure) {
+      throw switch (failure.getCause()) {
+        case StoreException own -> own;
+        case AwsServiceException refusal -> explained(action, refusal, !isLasting(refusal));
+        case SdkException noAnswer -> explained(action, noAnswer, true);
+        // The client was closed, perhaps during the call.
+        case IllegalStateException closed -> explained(action, closed, true);
+        case null, default -> failure;
+      };
+    } catch (RejectedExecutionException shutDown) {
+      throw StoreException.closed();
+    }
+  }
+
+  private static boolean isLasting(AwsServiceException refusal) {
+    return refusal.awsErrorDetails() != null
+        && LASTING.contains(String.valueOf(refusal.awsErrorDetails().errorCode()));
+  }
+
+  private StoreException explained(String action, RuntimeException failure, boolean passing) {
+    return new StoreException(
+        "DynamoDB, table %s, %s: %s".formatted(table, action, failure.getMessage()),
+        passing,
+        failure);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdown();
+    closeClient.run();
+  }
+}

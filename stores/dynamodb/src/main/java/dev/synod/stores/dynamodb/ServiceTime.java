@@ -1,0 +1,88 @@
+package dev.synod.stores.dynamodb;
+
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Mutation;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.Stored;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkResponse;
+
+/**
+ * The time of the service when it read an item, in whole seconds. Conditions of DynamoDB know no
+ * clock, but the header {@code Date} of each answer shows one.
+ *
+ * @param micros the earliest time that it may have been, since 1970
+ * @param margin by how much it may have been later
+ */
+record ServiceTime(long micros, Duration margin) {
+
+  /** A second that the header cuts off, and a second by which Amazon's servers may disagree. */
+  private static final Duration MARGIN = Duration.ofSeconds(2);
+
+  private static final Duration INSTANT = ChronoUnit.MICROS.getDuration();
+
+  /**
+   * Reads the header. A slow answer may be dated long after the read, and must not make a lease
+   * seem ended that was renewed in between.
+   *
+   * @param took from sending the request to its answer
+   * @throws StoreException if there is none
+   */
+  static ServiceTime of(SdkResponse response, Duration took) {
+    String date = response.sdkHttpResponse().firstMatchingHeader("Date").orElse("");
+    try {
+      long second = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond();
+      return new ServiceTime(
+          TimeUnit.SECONDS.toMicros(second - took.toSeconds()),
+          MARGIN.plusSeconds(took.toSeconds()));
+    } catch (DateTimeParseException unreadable) {
+      throw new StoreException(
+          "DynamoDB answered with the header Date '%s', expected the time by which leases end"
+              .formatted(date),
+          false,
+          unreadable);
+    }
+  }
+
+  /** Decides as every store does, but stores leases that are longer by the margin. */
+  Stored.Decision decide(@Nullable Stored current, Operation operation, long floor) {
+    Mutation longer =
+        switch (operation.mutation()) {
+          case Mutation.Put(Bytes value, Duration lease, Duration retention) ->
+              new Mutation.Put(value, lease.plus(margin), retention);
+          case Mutation.Renew(Duration lease) -> new Mutation.Renew(lease.plus(margin));
+          case Mutation.Release release -> release;
+        };
+    Operation stored = new Operation(operation.key(), operation.nonce(), operation.guard(), longer);
+    Stored.Decision decision = Stored.decide(current, stored, micros, Math.max(micros, floor + 1));
+    if (!(decision instanceof Stored.Decision.Answer(Result result))) {
+      return decision;
+    }
+    Optional<Entry> entry = Optional.ofNullable(current).map(this::entry);
+    return new Stored.Decision.Answer(
+        result instanceof Result.Applied
+            ? new Result.Applied(entry.orElseThrow())
+            : new Result.Refused(entry));
+  }
+
+  /** The entry with the lease that is surely left. During the margin it is held for an instant. */
+  Entry entry(Stored stored) {
+    Duration left = Duration.ZERO;
+    if (stored.isHeld(micros)) {
+      Duration sure = stored.entry(micros).leaseLeft().minus(margin);
+      left = sure.isPositive() ? sure : INSTANT;
+    }
+    return new Entry(
+        stored.key(), stored.value(), stored.revision(), stored.nonce(), stored.released(), left);
+  }
+}

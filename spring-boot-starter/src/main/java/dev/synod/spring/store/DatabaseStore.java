@@ -57,8 +57,8 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
   private static StartRefusedException unknown(Product product) {
     return new StartRefusedException(
         "The application's database is %s, on which Synod has no store.".formatted(product.name()),
-        "Set synod.store.url to a Redis, etcd or ZooKeeper, or define a bean of type"
-            + " CoordinationStore over a data source for H2, PostgreSQL, MariaDB or MySQL.",
+        "Set synod.store.url to a Redis, etcd, ZooKeeper, MongoDB or DynamoDB, or define a bean of"
+            + " type CoordinationStore over a data source for H2, PostgreSQL, MariaDB or MySQL.",
         null);
   }
 

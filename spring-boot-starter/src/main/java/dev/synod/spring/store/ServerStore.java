@@ -1,16 +1,27 @@
 package dev.synod.spring.store;
 
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.stores.dynamodb.DynamodbStore;
 import dev.synod.stores.etcd.EtcdStore;
+import dev.synod.stores.mongodb.MongodbStore;
 import dev.synod.stores.redis.RedisStore;
 import dev.synod.stores.zookeeper.ZooKeeperStore;
 import io.etcd.jetcd.Client;
 import io.lettuce.core.RedisURI;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.springframework.util.ClassUtils;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
 /**
  * A store on a separate server.
@@ -18,8 +29,9 @@ import org.springframework.util.ClassUtils;
  * @param url the URL, which names the engine and its servers
  * @param namespace the application's namespace on the server
  * @param timeout the timeout of a call
+ * @param createSchema whether to create a collection or table that is missing
  */
-record ServerStore(String url, String namespace, Duration timeout) {
+record ServerStore(String url, String namespace, Duration timeout, boolean createSchema) {
 
   private static final String PACKAGE = "dev.synod.stores.";
 
@@ -40,19 +52,30 @@ record ServerStore(String url, String namespace, Duration timeout) {
         require("zookeeper", "zookeeper.ZooKeeperStore");
         yield OnZooKeeper.open(this, servers);
       }
+      case "mongodb", "mongodb+srv" -> {
+        require("mongodb", "mongodb.MongodbStore");
+        yield OnMongodb.open(this);
+      }
+      case "dynamodb" -> {
+        require("dynamodb", "dynamodb.DynamodbStore");
+        yield OnDynamodb.open(this);
+      }
       default ->
           throw new StartRefusedException(
               "synod.store.url is '%s', which names no engine that Synod knows."
                   .formatted(withoutPassword(url)),
-              "Let it begin with redis://, rediss://, redis-sentinel://, redis-cluster://, etcd://"
-                  + " or zookeeper://; or leave it out to use the application's database.",
+              "Let it begin with redis://, rediss://, redis-sentinel://, redis-cluster://, etcd://,"
+                  + " zookeeper://, mongodb://, mongodb+srv:// or dynamodb://; or leave it out to"
+                  + " use the application's database.",
               null);
     };
   }
 
   /** For people, and logs. */
   static String withoutPassword(String url) {
-    return url.replaceAll("(//|,)[^,/]*@", "$1…@");
+    // MongoDB has one user for all servers, whose password may have commas.
+    String users = url.startsWith("mongodb") ? "(//).*@" : "(//|,)[^,/]*@";
+    return url.replaceAll(users, "$1…@").replaceAll("(?i)(password|properties)=[^&]*", "$1=…");
   }
 
   private void require(String module, String type) {
@@ -97,6 +120,75 @@ record ServerStore(String url, String namespace, Duration timeout) {
           String.join(",", servers),
           dev.synod.stores.zookeeper.Settings.at("/" + asked.namespace())
               .withPatience(asked.timeout()));
+    }
+  }
+
+  private static final class OnMongodb {
+
+    static CoordinationStore open(ServerStore asked) {
+      ConnectionString url = parse(asked.url());
+      String database = url.getDatabase();
+      if (database == null) {
+        throw new IllegalArgumentException("found no database, expected mongodb://host/database");
+      }
+      var settings =
+          new dev.synod.stores.mongodb.Settings(
+              database, "synod_" + asked.namespace(), asked.timeout());
+      MongoClientSettings connection =
+          MongoClientSettings.builder().applyConnectionString(url).build();
+      if (asked.createSchema()) {
+        try (MongoClient client = MongoClients.create(connection)) {
+          MongodbStore.createSchema(client, settings);
+        }
+      }
+      return MongodbStore.open(connection, settings);
+    }
+
+    /** The driver's message may quote a password that it took for a host. */
+    private static ConnectionString parse(String url) {
+      try {
+        return new ConnectionString(url);
+      } catch (IllegalArgumentException malformed) {
+        throw url.contains("@")
+            ? new IllegalArgumentException(
+                "the URL is malformed, expected mongodb://user:password@host/database, with"
+                    + " special characters of user and password percent-encoded")
+            : malformed;
+      }
+    }
+  }
+
+  private static final class OnDynamodb {
+
+    static CoordinationStore open(ServerStore asked) {
+      String[] parts = asked.url().substring("dynamodb://".length()).split("[?&]", -1);
+      var settings =
+          new dev.synod.stores.dynamodb.Settings(parts[0], asked.namespace(), asked.timeout());
+      DynamoDbClientBuilder builder = DynamoDbClient.builder();
+      Arrays.stream(parts).skip(1).forEach(option -> set(builder, option));
+      try {
+        if (asked.createSchema()) {
+          try (DynamoDbClient client = builder.build()) {
+            DynamodbStore.createSchema(client, settings);
+          }
+        }
+        return DynamodbStore.open(builder, settings);
+      } catch (SdkException noClient) {
+        throw new IllegalArgumentException(noClient.getMessage(), noClient);
+      }
+    }
+
+    private static void set(DynamoDbClientBuilder builder, String option) {
+      String value = option.substring(option.indexOf('=') + 1);
+      if (option.matches("region=[a-z0-9-]+")) {
+        builder.region(Region.of(value));
+      } else if (option.matches("endpoint=https?://.+")) {
+        builder.endpointOverride(URI.create(value));
+      } else {
+        throw new IllegalArgumentException(
+            "found the option '%s', expected region=NAME or endpoint=URL"
+                .formatted(withoutPassword(option)));
+      }
     }
   }
 }

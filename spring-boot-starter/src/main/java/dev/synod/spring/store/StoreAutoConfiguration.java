@@ -76,7 +76,8 @@ public final class StoreAutoConfiguration {
     if (url != null) {
       String application = environment.getProperty("spring.application.name", "synod");
       String namespace = Objects.requireNonNullElse(properties.namespace(), application);
-      ServerStore server = new ServerStore(url, namespace, properties.timeout());
+      ServerStore server =
+          new ServerStore(url, namespace, properties.timeout(), properties.createSchema());
       return openOrExplain(ServerStore.withoutPassword(url), server::open);
     }
     Path file = properties.file();
@@ -104,8 +105,8 @@ public final class StoreAutoConfiguration {
       throw new StartRefusedException(
           "Synod cannot store data in %s: %s".formatted(where, failure.getMessage()),
           "Start the server, or change what is said above. If the application may not create"
-              + " tables, give the schema.sql of its store to a migration, and set"
-              + " synod.store.create-schema=false.",
+              + " tables, let a migration do so, by the schema.sql or createSchema of its store,"
+              + " and set synod.store.create-schema=false.",
           failure);
     }
   }

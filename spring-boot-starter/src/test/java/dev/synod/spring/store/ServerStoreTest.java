@@ -1,0 +1,87 @@
+package dev.synod.spring.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.spring.Applications;
+import dev.synod.stores.dynamodb.Dynalite;
+import dev.synod.stores.mongodb.MongodbServer;
+import dev.synod.testing.RequiresTool;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Stores on MongoDB and DynamoDB. Other tests show that their clients alone change nothing. */
+class ServerStoreTest {
+
+  /** The SDK takes these before it looks anywhere else. */
+  private static ApplicationContextRunner application(String url) {
+    return Applications.bare()
+        .withSystemProperties(
+            "aws.accessKeyId=a",
+            "aws.secretAccessKey=b",
+            "aws.region=us-east-1",
+            "aws.endpointUrl=http://127.0.0.1:1",
+            "aws.disableEc2Metadata=true")
+        .withPropertyValues(
+            "spring.application.name=orders", "synod.store.timeout=1m", "synod.store.url=" + url);
+  }
+
+  @Test
+  @RequiresTool("mongod")
+  void aUrlOfMongodbGivesLocksInACollectionOfTheApplication() {
+    try (MongodbServer server = MongodbServer.start()) {
+      checkLocks(
+          "mongodb://" + server.address() + "/shop",
+          "shop.synod_orders is not set up",
+          "Mongodb (SINGLE_NODE, POWER_LOSS)");
+    }
+  }
+
+  @Test
+  @RequiresTool("dynalite")
+  void aUrlOfDynamodbGivesLocksInItsTable() {
+    checkLocks(
+        "dynamodb://locks?region=eu-west-1&endpoint=http://127.0.0.1:" + Dynalite.port(),
+        "table locks",
+        "Dynamodb (LINEARIZABLE, POWER_LOSS)");
+  }
+
+  private static void checkLocks(String url, String withoutSchema, String description) {
+    application(url)
+        .withPropertyValues("synod.store.create-schema=false")
+        .run(refused -> assertThat(refused).getFailure().hasStackTraceContaining(withoutSchema));
+    application(url)
+        .run(application -> {
+          CoordinationStore store = application.getBean(CoordinationStore.class);
+          assertThat(new StoreDescription(store)).hasToString(description);
+          DistributedLock lock = application.getBean(DistributedLock.class);
+          boolean held = lock.run("stock", handle -> store.read("lock/stock").orElseThrow().held());
+          assertThat(held).isTrue();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          mongodb://ann:hush,hush@127.0.0.1:1/?proxyHost=127.0.0.1&proxyUsername=a&proxyPassword=hush | found no database
+          mongodb://ann:hush/hush@127.0.0.1:1/shop   | percent-encoded
+          dynamodb://?region=eu-west-1               | table '', expected 3 to 255
+          dynamodb://locks?zone=a                    | found the option 'zone=a', expected region=NAME
+          """)
+  void aMalformedUrlIsExplainedWithoutItsPassword(String url, String explanation) {
+    application(url)
+        .run(refused -> {
+          assertThat(refused).getFailure().hasStackTraceContaining(explanation);
+          for (Throwable cause = refused.getStartupFailure();
+              cause != null;
+              cause = cause.getCause()) {
+            assertThat(cause.getMessage()).doesNotContain("hush");
+          }
+        });
+  }
+}

@@ -3,6 +3,7 @@ package dev.synod.spring;
 import java.util.Objects;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -18,13 +19,19 @@ final class StartRefusedAnalyzer extends AbstractFailureAnalyzer<StartRefusedExc
     return new FailureAnalysis(description + askedBy(rootFailure), cause.action(), cause);
   }
 
-  /** The code of the application that needs it: the innermost injection. */
+  /** The code of the application that needs it: the innermost injection of its own. */
   private static String askedBy(Throwable rootFailure) {
     String where = "";
     for (Throwable failure = rootFailure; failure != null; failure = failure.getCause()) {
       if (failure instanceof UnsatisfiedDependencyException unsatisfied) {
         InjectionPoint point = unsatisfied.getInjectionPoint();
-        where = point == null ? where : "\n\nIt is needed by " + point.getMember() + ".";
+        if (point != null
+            && !point
+                .getMember()
+                .getDeclaringClass()
+                .isAnnotationPresent(AutoConfiguration.class)) {
+          where = "\n\nIt is needed by " + point.getMember() + ".";
+        }
       }
     }
     return where;

@@ -42,6 +42,8 @@ final class Guides {
     PAGES.put("spring-boot", "Locks, idempotent requests, jobs, sagas and calls in Spring Boot.");
     PAGES.put("replication", "What each way to replicate guarantees, costs and loses.");
     PAGES.put("stores", "How to open a store for the libraries on each engine.");
+    PAGES.put("production", "The rights, pools and timeouts that a store needs on each engine.");
+    PAGES.put("from-shedlock", "How to move from ShedLock and Resilience4j without downtime.");
   }
 
   private static final String REQUIREMENTS = "requirements";

@@ -254,7 +254,11 @@ class AssistantQuestionsTest {
                 "dollars a month")),
         ask(
             "How do we use locks in our Spring Boot service?",
-            guide("spring-boot", "DistributedLock lock", "synod-spring-boot-starter")));
+            guide("spring-boot", "DistributedLock lock", "synod-spring-boot-starter")),
+        ask(
+            "We use ShedLock, and keep our data in MongoDB. How do we move?",
+            guide("from-shedlock", "@OnOneInstance"),
+            guide("production", "createRole")));
   }
 
   @ParameterizedTest

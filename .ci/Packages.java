@@ -27,7 +27,9 @@ import org.w3c.dom.NodeList;
  * the libraries of the BOM and all that they use, and a zip with the command. The same jars give
  * the same bytes.
  *
- * <pre>java .ci/Packages.java ROOT FOLDER</pre>
+ * <pre>java .ci/Packages.java ROOT FOLDER [TARGET]</pre>
+ *
+ * <p>{@code TARGET} is the folder of each module that has its jars, by default {@code target}.
  */
 final class Packages {
 
@@ -38,18 +40,21 @@ final class Packages {
 
   private final Path root;
   private final Path folder;
+  private final String target;
   private final String version;
 
-  private Packages(Path root, Path folder) throws Exception {
+  private Packages(Path root, Path folder, String target) throws Exception {
     this.root = root;
     this.folder = folder;
+    this.target = target;
     version = child(document(root.resolve("bom/pom.xml")), "version");
   }
 
   public static void main(String[] arguments) throws Exception {
     // A zip has local times.
     TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
-    Packages packages = new Packages(Path.of(arguments[0]), Path.of(arguments[1]));
+    String target = arguments.length > 2 ? arguments[2] : "target";
+    Packages packages = new Packages(Path.of(arguments[0]), Path.of(arguments[1]), target);
     System.out.println("libraries  " + packages.repository());
     System.out.println("command    " + packages.zip());
   }
@@ -63,7 +68,7 @@ final class Packages {
     Map<String, Path> modules = modules();
     Deque<String> open = new ArrayDeque<>();
     Path bom = root.resolve("bom/pom.xml");
-    publish(group, "synod-bom", bom, bom.resolveSibling("target"));
+    publish(group, "synod-bom", bom, bom.resolveSibling(target));
     open.addAll(ours(document(bom)));
     while (!open.isEmpty()) {
       String artifact = open.remove();
@@ -87,8 +92,7 @@ final class Packages {
     NodeList names = document(root.resolve("pom.xml")).getElementsByTagName("module");
     for (int index = 0; index < names.getLength(); index++) {
       Path module = root.resolve(names.item(index).getTextContent());
-      modules.put(
-          child(document(module.resolve("pom.xml")), "artifactId"), module.resolve("target"));
+      modules.put(child(document(module.resolve("pom.xml")), "artifactId"), module.resolve(target));
     }
     return modules;
   }
@@ -144,7 +148,7 @@ final class Packages {
       add(root.resolve(".ci/packaged-synod"), top.resolve("bin/synod"), true);
       add(root.resolve(".ci/find-jdk"), top.resolve("lib/find-jdk"), true);
       add(root.resolve(".ci/launch"), top.resolve("lib/launch"), false);
-      Path cli = root.resolve("cli/target");
+      Path cli = root.resolve("cli").resolve(target);
       Path jar = cli.resolve("synod-cli-" + version + ".jar");
       add(jar, top.resolve("lib").resolve(jar.getFileName().toString()), false);
       for (Path each : files(cli.resolve("lib"), ".jar")) {

@@ -35,7 +35,7 @@ public final class CallsBuilder {
   private Jitter jitter = Jitter.FULL;
   private double retryBudget = 0.1;
   private double tolerance = USUAL_TOLERANCE;
-  private Predicate<? super Exception> passing = CallsBuilder::passes;
+  private Predicate<? super Exception> passing = CallsBuilder::isTransient;
   private @Nullable Hedge hedge;
   private boolean apart;
   private @Nullable Admission admission;
@@ -208,7 +208,8 @@ public final class CallsBuilder {
     return Durations.nanos(what, time);
   }
 
-  private static boolean passes(Exception failure) {
+  /** The default of {@link #retryOnException}, for predicates that extend it. */
+  public static boolean isTransient(Exception failure) {
     Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
     return (cause instanceof IOException && !isInterrupt(cause))
         || failure instanceof TimeoutException

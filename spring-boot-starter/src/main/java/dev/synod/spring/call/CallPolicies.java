@@ -57,7 +57,8 @@ public final class CallPolicies {
             .timeoutDuration(service.timeoutDuration())
             .maxAttempts(service.maxAttempts())
             .waitDuration(service.waitDuration())
-            .retryBudget(service.retryBudget());
+            .retryBudget(service.retryBudget())
+            .retryOnException(TransientFailures::include);
     if (service.deadline() != null) {
       calls.deadline(service.deadline());
     }

@@ -11,10 +11,18 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.ObservationTextPublisher;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.HttpServerErrorException;
+import org.springframework.web.client.ResourceAccessException;
 
 class CallAutoConfigurationTest {
 
@@ -40,6 +48,39 @@ class CallAutoConfigurationTest {
           assertThat(meters.get("synod.call").tag("name", "stock").timer().count()).isEqualTo(1);
           assertThat(meters.get("synod.limit").tag("name", "stock").gauge().value()).isPositive();
         });
+  }
+
+  @Test
+  void transientFailuresAreRetriedAlsoInTheExceptionsOfSpringsClients() {
+    Applications.bare()
+        .withPropertyValues(
+            "synod.calls.stock.max-attempts=2", "synod.calls.stock.wait-duration=0s")
+        .run(application -> {
+          Calls stock = application.getBean(CallPolicies.class).to("stock");
+          assertThat(attempts(stock, new ResourceAccessException("", new ConnectException())))
+              .isEqualTo(2);
+          assertThat(attempts(stock, new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
+              .isEqualTo(2);
+          assertThat(
+                  attempts(
+                      stock,
+                      new CannotGetJdbcConnectionException("", new SQLException("", "08001"))))
+              .isEqualTo(2);
+          assertThat(attempts(stock, new HttpClientErrorException(HttpStatus.NOT_FOUND))).isOne();
+          assertThat(attempts(stock, new DuplicateKeyException("", new SQLException("", "23505"))))
+              .isOne();
+        });
+  }
+
+  private static int attempts(Calls calls, RuntimeException failure) {
+    AtomicInteger attempts = new AtomicInteger();
+    assertThatThrownBy(() ->
+            calls.idempotent(() -> {
+              attempts.incrementAndGet();
+              throw failure;
+            }))
+        .isSameAs(failure);
+    return attempts.get();
   }
 
   @Test

@@ -86,9 +86,27 @@ public record Engine(
           List.of(Port.SEVERAL_KEYS, Port.WATCH),
           new RoundTrips("1, or 2 for another's tombstone", "1 or 2", "1"));
 
+  public static final Engine MONGODB =
+      new Engine(
+          "MongoDB",
+          List.of(Replication.SINGLE_NODE, Replication.LINEARIZABLE),
+          List.of(Durability.POWER_LOSS),
+          Revisions.CLOCK_SEEDED,
+          List.of(Port.KEY_SCAN, Port.DUE_SCAN),
+          new RoundTrips("1, or 3 for a new key", "1", "1"));
+
+  public static final Engine DYNAMODB =
+      new Engine(
+          "DynamoDB",
+          List.of(Replication.LINEARIZABLE),
+          List.of(Durability.POWER_LOSS),
+          Revisions.CLOCK_SEEDED,
+          List.of(Port.KEY_SCAN, Port.DUE_SCAN),
+          new RoundTrips("2, or 4 for a new key", "1", "2"));
+
   /** All of them. */
   public static final List<Engine> ALL =
-      List.of(MEMORY, H2, POSTGRESQL, MARIADB, REDIS, ETCD, ZOOKEEPER);
+      List.of(MEMORY, H2, POSTGRESQL, MARIADB, REDIS, ETCD, ZOOKEEPER, MONGODB, DYNAMODB);
 
   public Engine {
     replications = List.copyOf(replications);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A scan of entries by key. It takes one round trip and reads a snapshot. The answer may be out of
- * date when it arrives, so act on it only under a guard.
+ * A scan of entries by key. On most engines it takes one round trip and reads a snapshot. The
+ * answer may be out of date when it arrives, so act on it only under a guard.
  */
 public interface KeyScan {
 

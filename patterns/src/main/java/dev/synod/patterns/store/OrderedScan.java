@@ -7,7 +7,7 @@ public interface OrderedScan extends KeyScan {
 
   /**
    * Returns unreleased entries whose lease has ended, sorted by the end of the lease and then by
-   * key. It takes one round trip and reads a snapshot.
+   * key. On most engines it takes one round trip and reads a snapshot.
    *
    * @param prefix of all keys; empty for every key
    * @param limit 1 to {@link Limits#rows}

@@ -43,7 +43,8 @@
  *
  * <p>Operations and reads of each key are linearizable, unless the {@link
  * dev.synod.patterns.store.Capabilities} have {@code ASYNC_REPLICA} and there is a failover. {@link
- * dev.synod.patterns.store.SeveralKeys} changes several keys atomically. A scan reads a snapshot.
+ * dev.synod.patterns.store.SeveralKeys} changes several keys atomically. A scan shows all that was
+ * acknowledged before it began, and reads a snapshot except on MongoDB and DynamoDB.
  *
  * <h2>Revisions are fencing tokens</h2>
  *
@@ -56,13 +57,12 @@
  *
  * <h2>Leases follow the store's clock</h2>
  *
- * <p>Only the store's clock ends a lease; clients never send instants. The store checks a lease at
- * an instant between the call of an operation and its effect. So a delayed renewal may succeed
- * after a reader saw the lease ended, but of a renewal and a takeover only one succeeds. A lease
- * that has ended for an operation cannot be renewed: its owner has to claim again, and gets a new
- * revision. A client counts from the instant at which it sent the request, by its own monotonic
- * clock. It therefore gives up the lease before the store does, if both clocks run at the same
- * rate.
+ * <p>Only the store's clock ends a lease; no client's clock counts. The store checks a lease at an
+ * instant between the call of an operation and its effect. So a delayed renewal may succeed after a
+ * reader saw the lease ended, but of a renewal and a takeover only one succeeds. A lease that has
+ * ended for an operation cannot be renewed: its owner has to claim again, and gets a new revision.
+ * A client counts from the instant at which it sent the request, by its own monotonic clock. It
+ * therefore gives up the lease before the store does, if both clocks run at the same rate.
  *
  * <h2>Nonces and unknown outcomes</h2>
  *
@@ -118,6 +118,9 @@
  *   <tr><td>etcd, otherwise</td><td>2</td><td>2</td><td>2 on a majority</td></tr>
  *   <tr><td>ZooKeeper</td><td>1 to 3</td><td>1 to 2, forced</td><td>1 to 3 on a majority; its
  *   reads force 1</td></tr>
+ *   <tr><td>MongoDB</td><td>1, or 3 for a new key</td><td>1, forced</td><td>1 or 2 on a majority;
+ *   its reads force 1</td></tr>
+ *   <tr><td>DynamoDB</td><td>2, or 4 for a new key</td><td>1</td><td>1 or 2</td></tr>
  * </table>
  *
  * <p>Sources: Gray and Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed

@@ -2,13 +2,9 @@ package dev.synod.stores.dynamodb;
 
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
-import dev.synod.patterns.store.Capabilities.Durability;
-import dev.synod.patterns.store.Capabilities.Replication;
-import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,13 +40,7 @@ class DynamodbStoreTest implements CoordinationStoreContract {
 
   @Override
   public Engine engine() {
-    return new Engine(
-        "DynamoDB",
-        List.of(Replication.LINEARIZABLE),
-        List.of(Durability.POWER_LOSS),
-        Revisions.CLOCK_SEEDED,
-        List.of(Engine.Port.KEY_SCAN, Engine.Port.DUE_SCAN),
-        new Engine.RoundTrips("2, or 4 for a new key", "1", "2"));
+    return Engine.DYNAMODB;
   }
 
   @Override

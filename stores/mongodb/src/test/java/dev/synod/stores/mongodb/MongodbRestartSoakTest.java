@@ -42,7 +42,7 @@ class MongodbRestartSoakTest implements CoordinationStoreContract, RestartContra
 
   @Override
   public Engine engine() {
-    return MongodbStoreTest.ENGINE;
+    return Engine.MONGODB;
   }
 
   @Override

@@ -9,14 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.mongodb.client.MongoClient;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
-import dev.synod.patterns.store.Capabilities.Durability;
-import dev.synod.patterns.store.Capabilities.Replication;
-import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
-import java.util.List;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,15 +20,6 @@ import org.junit.jupiter.api.Test;
 
 @RequiresTool("mongod")
 class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
-
-  static final Engine ENGINE =
-      new Engine(
-          "MongoDB",
-          List.of(Replication.SINGLE_NODE, Replication.LINEARIZABLE),
-          List.of(Durability.POWER_LOSS),
-          Revisions.CLOCK_SEEDED,
-          List.of(Engine.Port.KEY_SCAN, Engine.Port.DUE_SCAN),
-          new Engine.RoundTrips("1, or 3 for a new key", "1", "1"));
 
   private final MongoClient client = MongodbServer.shared().client();
   private MongodbStore store;
@@ -45,7 +32,7 @@ class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
 
   @Override
   public Engine engine() {
-    return ENGINE;
+    return Engine.MONGODB;
   }
 
   @Override

@@ -3,6 +3,7 @@ import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.JarFile;
 
 /**
@@ -13,10 +14,13 @@ public final class SharedCheckers {
 
   private SharedCheckers() {}
 
-  /** Adds the jars of the class path that a file lists. */
+  /** Adds the jars of the class path that a file lists; none if Maven has to fetch some again. */
   public static void premain(String file, Instrumentation jvm) throws IOException {
-    for (String jar : Files.readString(Path.of(file)).strip().split(File.pathSeparator)) {
-      jvm.appendToSystemClassLoaderSearch(new JarFile(jar));
+    List<String> jars = List.of(Files.readString(Path.of(file)).strip().split(File.pathSeparator));
+    if (jars.stream().map(Path::of).allMatch(Files::isRegularFile)) {
+      for (String jar : jars) {
+        jvm.appendToSystemClassLoaderSearch(new JarFile(jar));
+      }
     }
   }
 }

@@ -32,9 +32,10 @@ public final class PlacementLatency {
   private final Map<Inside, Distribution> inside = new HashMap<>();
   private final Map<Whole, Double> tails = new HashMap<>();
   private final Map<Way, Double> means = new HashMap<>();
+  private final Map<Placement, Map<String, View>> views = new HashMap<>();
 
-  /** By identity, since a placement may have hundreds of places to compare. */
-  private final IdentityHashMap<Placement, Map<String, View>> views = new IdentityHashMap<>();
+  /** The same by identity, since a placement may have hundreds of places to compare. */
+  private final IdentityHashMap<Placement, Map<String, View>> seen = new IdentityHashMap<>();
 
   /**
    * The copies near the clients of a region.
@@ -100,9 +101,12 @@ public final class PlacementLatency {
   }
 
   private View view(Placement placement, String region) {
-    return views
-        .computeIfAbsent(placement, key -> new HashMap<>())
-        .computeIfAbsent(region, key -> new View());
+    Map<String, View> byRegion = seen.get(placement);
+    if (byRegion == null) {
+      byRegion = views.computeIfAbsent(placement, key -> new HashMap<>());
+      seen.put(placement, byRegion);
+    }
+    return byRegion.computeIfAbsent(region, key -> new View());
   }
 
   private double committed(Placement placement, String region) {

@@ -16,13 +16,16 @@ final class CharacterSource {
   /** Integers of so many digits fit into 64 bits. */
   private static final int MOST_DIGITS = 18;
 
+  /** Longer vectors are read element by element. */
+  private static final int MOST_INTEGERS = 2048;
+
   private final String file;
   private final @Nullable Utf8 rest;
 
   /** Tokens that were read lately: most come again and again. */
   private final @Nullable String[] known;
 
-  /** Room for all integers that the buffer can have, each with its column. */
+  /** The integers of a vector, each followed by its column. */
   private final long[] integers;
 
   private final char[] buffer;
@@ -38,7 +41,7 @@ final class CharacterSource {
     this.rest = rest;
     this.known = new String[rest == null ? 1 : TOKENS_KNOWN];
     this.buffer = buffer;
-    this.integers = new long[buffer.length + 1];
+    this.integers = new long[2 * Math.min(buffer.length / 2, MOST_INTEGERS)];
     this.limit = limit;
     this.line = start.line();
     this.column = start.column();
@@ -193,6 +196,7 @@ final class CharacterSource {
    * @return null if something else follows, or if it goes on behind the characters at hand
    */
   @Nullable IntegerForms takeIntegers(int most) {
+    int room = Math.min(2 * most, integers.length);
     int count = 0;
     int at = index + 1;
     while (at < limit && buffer[at] != ']') {
@@ -205,7 +209,7 @@ final class CharacterSource {
       while (at < limit && buffer[at] >= '0' && buffer[at] <= '9') {
         value = 10 * value + buffer[at++] - '0';
       }
-      if (at == start || at - start > MOST_DIGITS || count == 2 * most) {
+      if (at == start || at - start > MOST_DIGITS || count == room) {
         return null;
       }
       integers[count++] = value;

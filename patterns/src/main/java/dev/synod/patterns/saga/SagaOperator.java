@@ -117,6 +117,22 @@ public final class SagaOperator {
     return all;
   }
 
+  /**
+   * Lists the sagas that {@link #cancel} can undo.
+   *
+   * @param after empty for the first page
+   * @param most cases in the page, 1 to the store's limit
+   * @throws IllegalStateException if the store has no scan by key
+   */
+  public Page listCancellable(String after, int most) {
+    return list(
+        after,
+        most,
+        progress ->
+            (progress.phase() == Phase.FORWARD || progress.phase() == Phase.PARKED_FORWARD)
+                && progress.at(Phase.FORWARD, progress.index()).canBeUndone());
+  }
+
   private Page list(String after, int most, Predicate<Progress> which) {
     KeyScan scan =
         leases

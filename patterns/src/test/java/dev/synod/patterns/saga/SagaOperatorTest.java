@@ -104,6 +104,7 @@ class SagaOperatorTest {
       shop.host.start("customer", () -> order("17"));
       shop.host.sleep(Duration.ofSeconds(1));
       Case running = shop.operator().findOpen(KEY).orElseThrow();
+      assertThat(shop.operator().listCancellable("", 10).cases()).containsExactly(running);
       assertThatIllegalArgumentException()
           .isThrownBy(() -> shop.operator().skip(running, "ann"))
           .withMessageContaining("a process is at work on it");
@@ -124,6 +125,7 @@ class SagaOperatorTest {
       order("17");
       Case parked = shop.operator().findOpen(KEY).orElseThrow();
 
+      assertThat(shop.operator().listCancellable("", 10).cases()).isEmpty();
       assertThatIllegalArgumentException()
           .isThrownBy(() -> shop.operator().cancel(parked, "ann"))
           .withMessage(

@@ -54,6 +54,7 @@ public record Overview(
    * @param step that failed, or is running
    * @param isCompensating whether the step is undone
    * @param isParked whether it waits for a decision
+   * @param canBeUndone whether it can be cancelled
    * @param reason of the last failure, or what it waits for
    * @param decisions of operators before, the first one first
    */
@@ -63,6 +64,7 @@ public record Overview(
       String step,
       boolean isCompensating,
       boolean isParked,
+      boolean canBeUndone,
       String reason,
       List<String> decisions) {}
 }

@@ -84,10 +84,8 @@ final class StoreReader {
   }
 
   private List<OpenSaga> sagas(SagaOperator.Page page) {
-    Set<String> parked =
-        sagas.list("", most).cases().stream()
-            .map(SagaOperator.Case::key)
-            .collect(Collectors.toSet());
+    Set<String> parked = keys(sagas.list("", most));
+    Set<String> cancellable = keys(sagas.listCancellable("", most));
     return page.cases().stream()
         .map(each ->
             new OpenSaga(
@@ -96,9 +94,14 @@ final class StoreReader {
                 each.step(),
                 each.compensating(),
                 parked.contains(each.key()),
+                cancellable.contains(each.key()),
                 each.reason(),
                 each.interventions()))
         .toList();
+  }
+
+  private static Set<String> keys(SagaOperator.Page page) {
+    return page.cases().stream().map(SagaOperator.Case::key).collect(Collectors.toSet());
   }
 
   /** Adds what is held; false if there is more. */

@@ -221,6 +221,7 @@ class OperationsEndpointTest {
     assertThat(order("17")).isInstanceOf(SagaOutcome.Parked.class);
     JsonNode parked = overview().get("sagas").get(0);
     assertThat(parked.get("isParked").asBoolean()).isTrue();
+    assertThat(parked.get("canBeUndone").asBoolean()).isFalse();
 
     assertThat(decide("retry", parked, " ").statusCode()).isEqualTo(400);
     shop.getBean(Shop.class).paper.set(true);

@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 /** A running observer of an election. */
 public final class Following implements AutoCloseable {
 
+  /** A store with a coarse clock shows the end of a lease as an instant, for seconds. */
+  private static final long LEAST_PAUSE_NANOS = 50_000_000;
+
   private final LeaderElection election;
   private final Consumer<Optional<Leader>> listener;
   private final Host host;
@@ -63,7 +66,7 @@ public final class Following implements AutoCloseable {
   private long next(Optional<Leader> leader) {
     long scan = changes.nextRead(election.options().scanPeriod().toNanos());
     return leader
-        .map(found -> host.nanoTime() + found.leaseLeft().toNanos())
+        .map(found -> host.nanoTime() + Math.max(LEAST_PAUSE_NANOS, found.leaseLeft().toNanos()))
         .filter(end -> end - scan < 0)
         .orElse(scan);
   }

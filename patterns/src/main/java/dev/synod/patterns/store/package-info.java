@@ -44,7 +44,8 @@
  * <p>Operations and reads of each key are linearizable, unless the {@link
  * dev.synod.patterns.store.Capabilities} have {@code ASYNC_REPLICA} and there is a failover. {@link
  * dev.synod.patterns.store.SeveralKeys} changes several keys atomically. A scan shows all that was
- * acknowledged before it began, and reads a snapshot except on MongoDB and DynamoDB.
+ * acknowledged before it began, and reads a snapshot except on MongoDB and DynamoDB. On DynamoDB, a
+ * scan of what is due may miss entries while an index is behind.
  *
  * <h2>Revisions are fencing tokens</h2>
  *
@@ -100,7 +101,8 @@
  * {@link dev.synod.patterns.store.Limits#EVERYWHERE} fits any store. After a broken connection or a
  * timeout, or while the engine recovers, an operation returns {@code Unknown}, and a read or scan
  * throws a {@link dev.synod.patterns.store.StoreException}. A closed store, or one without its
- * schema, throws {@code StoreException} from all methods. An interrupt does not end a call.
+ * schema, throws {@code StoreException} from all methods; a collection of MongoDB that is dropped
+ * while its store is open looks empty. An interrupt does not end a call.
  *
  * <h2>Cost</h2>
  *

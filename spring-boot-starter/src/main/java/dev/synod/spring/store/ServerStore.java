@@ -75,7 +75,8 @@ record ServerStore(String url, String namespace, Duration timeout, boolean creat
   static String withoutPassword(String url) {
     // MongoDB has one user for all servers, whose password may have commas.
     String users = url.startsWith("mongodb") ? "(//).*@" : "(//|,)[^,/]*@";
-    return url.replaceAll(users, "$1…@").replaceAll("(?i)(password|properties)=[^&]*", "$1=…");
+    return url.replaceAll("(?i)((?:^|[?&;])\\w*(?:password|properties))=[^&]*", "$1=…")
+        .replaceAll(users, "$1…@");
   }
 
   private void require(String module, String type) {

@@ -84,4 +84,14 @@ class ServerStoreTest {
           }
         });
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mongodb://h/shop?proxyPassword=ab@cd&w=1, mongodb://h/shop?proxyPassword=…&w=1",
+    "mongodb://ann:mypassword=1@h/shop, mongodb://…@h/shop",
+    "password=secret, password=…"
+  })
+  void noPartOfAPasswordIsShown(String url, String shown) {
+    assertThat(ServerStore.withoutPassword(url)).isEqualTo(shown);
+  }
 }

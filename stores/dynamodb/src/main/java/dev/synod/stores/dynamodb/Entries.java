@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Operations, scans and clean-up, made of reads and conditional writes of single items. */
@@ -100,41 +100,48 @@ final class Entries {
 
   /** The index may be behind a renewal, so the table has the last word on each entry. */
   List<Entry> due(String prefix, int limit) {
-    return fromIndex(
+    List<Entry> due = new ArrayList<>();
+    fromIndex(
         Item.DUE,
-        limit,
-        item ->
-            Optional.of(item.key())
-                .filter(key -> key.startsWith(prefix))
-                .flatMap(this::read)
-                .filter(entry -> !entry.held() && !entry.released()));
+        items -> {
+          for (Item item : items) {
+            if (due.size() < limit && item.key().startsWith(prefix)) {
+              read(item.key())
+                  .filter(entry -> !entry.held() && !entry.released())
+                  .ifPresent(due::add);
+            }
+          }
+          return due.size() < limit;
+        });
+    return due;
   }
 
-  /** Raises the floor, and then deletes the items that are still as the index shows them. */
+  /**
+   * Raises the floor, and then deletes the items that are still as the index shows them. It goes on
+   * past the others, since callers take a short count for the end of the work.
+   */
   int cleanUp(int limit) {
-    List<Item> found = fromIndex(Item.FORGETTABLE, limit, Optional::of);
-    found.stream().mapToLong(Item::revision).max().ifPresent(table::raiseFloor);
-    int deleted = 0;
-    for (Item item : found) {
-      deleted += table.delete(item) ? 1 : 0;
-    }
-    return deleted;
+    List<Item> deleted = new ArrayList<>();
+    fromIndex(
+        Item.FORGETTABLE,
+        items -> {
+          items.stream().mapToLong(Item::revision).max().ifPresent(table::raiseFloor);
+          for (Item item : items) {
+            if (deleted.size() < limit && table.delete(item)) {
+              deleted.add(item);
+            }
+          }
+          return deleted.size() < limit;
+        });
+    return deleted.size();
   }
 
-  /** Selects from the items whose instant in the index has come, the earliest first. */
-  private <T> List<T> fromIndex(String index, int limit, Function<Item, Optional<T>> selection) {
+  /** Passes pages of the items whose instant in the index has come, while more are wanted. */
+  private void fromIndex(String index, Predicate<List<Item>> wantsMore) {
     ServiceTime now = table.floor().time();
-    List<T> selected = new ArrayList<>();
-    Map<String, AttributeValue> next = Map.of();
-    do {
-      Page page = table.until(now, index, next);
-      for (Item item : page.items()) {
-        if (selected.size() < limit) {
-          selection.apply(item).ifPresent(selected::add);
-        }
-      }
-      next = page.next();
-    } while (selected.size() < limit && !next.isEmpty());
-    return selected;
+    Page page = table.until(now, index, Map.of());
+    while (wantsMore.test(page.items()) && !page.next().isEmpty()) {
+      page = table.until(now, index, page.next());
+    }
   }
 }

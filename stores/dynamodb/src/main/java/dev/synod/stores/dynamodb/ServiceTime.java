@@ -2,6 +2,7 @@ package dev.synod.stores.dynamodb;
 
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
@@ -56,6 +57,14 @@ record ServiceTime(long micros, Duration margin) {
 
   /** Decides as every store does, but stores leases that are longer by the margin. */
   Stored.Decision decide(@Nullable Stored current, Operation operation, long floor) {
+    long dated = micros + TimeUnit.MICROSECONDS.convert(margin.minus(MARGIN));
+    if (operation.guard() instanceof Guard.Owner
+        && current != null
+        && current.isHeld(micros)
+        && !current.isHeld(dated)) {
+      // Others may have seen the lease ended before this slow request was sent.
+      return new ServiceTime(dated, MARGIN).decide(current, operation, floor);
+    }
     Mutation longer =
         switch (operation.mutation()) {
           case Mutation.Put(Bytes value, Duration lease, Duration retention) ->
@@ -65,6 +74,9 @@ record ServiceTime(long micros, Duration margin) {
         };
     Operation stored = new Operation(operation.key(), operation.nonce(), operation.guard(), longer);
     Stored.Decision decision = Stored.decide(current, stored, micros, Math.max(micros, floor + 1));
+    if (decision instanceof Stored.Decision.Write(Stored next) && next.released()) {
+      return new Stored.Decision.Write(releasedAtTheLatest(next));
+    }
     if (!(decision instanceof Stored.Decision.Answer(Result result))) {
       return decision;
     }
@@ -73,6 +85,18 @@ record ServiceTime(long micros, Duration margin) {
         result instanceof Result.Applied
             ? new Result.Applied(entry.orElseThrow())
             : new Result.Refused(entry));
+  }
+
+  /** So that the retention does not end early. */
+  private Stored releasedAtTheLatest(Stored tombstone) {
+    return new Stored(
+        tombstone.key(),
+        tombstone.value(),
+        tombstone.revision(),
+        tombstone.nonce(),
+        true,
+        micros + TimeUnit.MICROSECONDS.convert(margin),
+        tombstone.retentionMicros());
   }
 
   /** The entry with the lease that is surely left. During the margin it is held for an instant. */

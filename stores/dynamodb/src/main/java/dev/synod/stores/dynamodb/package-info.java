@@ -58,7 +58,8 @@
  *   <tr><td>put of a new key</td><td>2</td><td>2</td></tr>
  *   <tr><td>any other operation that is applied</td><td>1</td><td>1</td></tr>
  *   <tr><td>refusal, read, scan by key of up to 1 MB</td><td>1</td><td>0</td></tr>
- *   <tr><td>scan that finds n due entries</td><td>2 + n</td><td>0</td></tr>
+ *   <tr><td>scan that finds n due entries</td><td>2 + n, and 1 for each 500 due entries with other
+ *   prefixes</td><td>0</td></tr>
  *   <tr><td>clean-up that deletes n entries</td><td>2</td><td>1 + n</td></tr>
  * </table>
  *

@@ -101,6 +101,19 @@ class DynamodbRequestsTest implements StoreUnderTest {
         .hasSameElementsAs(sent);
   }
 
+  @Test
+  void aCleanUpGoesOnPastItemsThatOthersHaveDeleted() {
+    for (String key : List.of("a", "b", "c")) {
+      applied(claim(key, 1));
+    }
+    wire.pass(Duration.ofDays(400));
+    try (DynamodbStore other = DynamodbStore.over(wire.client(), settings)) {
+      wire.before(3, () -> assertThat(other.cleanUp(1)).isOne());
+
+      wire.sentBy(() -> assertThat(store.cleanUp(2)).isEqualTo(2));
+    }
+  }
+
   private long releasedForgettably(long nonce) {
     Entry held = applied(Operation.claim("key", nonce(nonce), Bytes.EMPTY, LONG, Duration.ZERO));
     return applied(Operation.release(held, nonce(nonce + 1))).revision();

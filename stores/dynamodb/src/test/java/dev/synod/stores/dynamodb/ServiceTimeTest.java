@@ -1,11 +1,15 @@
 package dev.synod.stores.dynamodb;
 
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
+import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.Stored;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
@@ -42,5 +46,27 @@ class ServiceTimeTest {
 
     assertThat(stored.leaseEndMicros()).isEqualTo(claimed(at(10, 0)).leaseEndMicros());
     assertThat(late.leaseLeft()).isEqualTo(Duration.ofNanos(1_000));
+  }
+
+  @Test
+  void aSlowAnswerDoesNotRenewALeaseThatOthersSawEnded() {
+    Stored stored = claimed(at(10, 0));
+    Operation renewal = Operation.renew(at(10, 0).entry(stored), nonce(2), LEASE);
+
+    assertThat(at(21, 4).decide(stored, renewal, 0)).isInstanceOf(Stored.Decision.Write.class);
+    assertThat(at(24, 4).decide(stored, renewal, 0))
+        .isEqualTo(
+            new Stored.Decision.Answer(new Result.Refused(Optional.of(at(24, 0).entry(stored)))));
+  }
+
+  @Test
+  void aTombstoneIsKeptFromTheLatestTimeOfItsRelease() {
+    Stored stored = claimed(at(10, 0));
+    Operation release = Operation.release(at(10, 0).entry(stored), nonce(2));
+
+    Stored tombstone = ((Stored.Decision.Write) at(15, 4).decide(stored, release, 0)).next();
+
+    assertThat(tombstone.forgettableAtMicros())
+        .isEqualTo(at(17, 0).micros() + stored.retentionMicros());
   }
 }

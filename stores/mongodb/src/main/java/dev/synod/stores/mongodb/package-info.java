@@ -1,6 +1,7 @@
 /**
  * A coordination store in a collection of MongoDB, 5.0 or newer. On a replica set it is
- * linearizable, and keeps all locks when the primary fails.
+ * linearizable, and with three voting members that hold data it keeps all locks when the primary
+ * fails. With an arbiter in place of one, writes stop when either of the others fails.
  *
  * <pre>{@code
  * Settings settings = Settings.in("shop");

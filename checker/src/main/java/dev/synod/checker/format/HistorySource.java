@@ -67,6 +67,14 @@ public final class HistorySource {
    * @throws IOException if the content cannot be read
    */
   public TransactionHistory readTransactions(@Nullable Value initial) throws IOException {
+    try (InputStream in = content.open()) {
+      TransactionHistory usual =
+          ElleLines.read(PlainText.of(name, in), TransactionSink.builder(initial));
+      if (usual != null) {
+        remarks = new Remarks();
+        return usual;
+      }
+    }
     TransactionSink sink = new TransactionSink(name, initial);
     ResultTypes types = new ResultTypes(sink);
     readInto(types);

@@ -39,13 +39,14 @@ final class TransactionSink implements Sink {
   }
 
   private final String file;
-  private final TransactionHistoryBuilder builder = TransactionHistory.builder();
+  private final TransactionHistoryBuilder builder;
   private final Places places = new Places();
   private final Map<Integer, Exchange> open = new HashMap<>();
   private int calls;
 
   TransactionSink(String file) {
     this.file = file;
+    this.builder = TransactionHistory.builder();
   }
 
   /**
@@ -55,12 +56,14 @@ final class TransactionSink implements Sink {
    *     that nobody wrote
    */
   TransactionSink(String file, @Nullable Value initial) {
-    this(file);
-    if (initial == null) {
-      builder.initiallyAsRead();
-    } else {
-      builder.initially(builder.value(initial));
-    }
+    this.file = file;
+    this.builder = builder(initial);
+  }
+
+  /** A builder for tables that were filled before, as above. */
+  static TransactionHistoryBuilder builder(@Nullable Value initial) {
+    TransactionHistoryBuilder builder = TransactionHistory.builder();
+    return initial == null ? builder.initiallyAsRead() : builder.initially(builder.value(initial));
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Schedules drawn by swarm, against the echo protocol. */
 class FaultsSimulationTest {
 
-  private static final int SEEDS = 150;
+  private static final int SEEDS = 60;
 
   @Test
   void everyKindOfFaultTakesEffect() {
@@ -39,7 +39,7 @@ class FaultsSimulationTest {
   void aKindTakesEffectWithoutTheOthers(FaultKind kind) {
     FaultMix mix = FaultMix.parse(kind.label() + "=100");
     long count = 0;
-    for (long seed = 0; seed < 30; seed++) {
+    for (long seed = 0; seed < 30 && count == 0; seed++) {
       FaultSchedule schedule = EchoWorlds.schedule(seed, mix);
       World world = EchoWorlds.world(seed, schedule, WorldSpec.PROMISES);
       world.runUntil(EchoWorlds.END_NANOS);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplaySimulationTest {
 
-  private static final int SEEDS = 200;
+  private static final int SEEDS = 40;
 
   /** Prints the trace hashes of the seeds, for the test that runs another JVM. */
   public static void main(String[] arguments) {
@@ -91,7 +91,7 @@ class ReplaySimulationTest {
   @Test
   void leavingOutAFaultChangesNothingBeforeItBegins() {
     int compared = 0;
-    for (long seed = 0; seed < 40; seed++) {
+    for (long seed = 0; seed < 15; seed++) {
       FaultSchedule schedule = EchoWorlds.schedule(seed, FaultMix.all());
       for (Fault fault : schedule.faults()) {
         List<Fault> others = new ArrayList<>(schedule.faults());

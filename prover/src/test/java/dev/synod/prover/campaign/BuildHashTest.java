@@ -3,8 +3,13 @@ package dev.synod.prover.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.tools.JavaCompiler;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,18 +23,23 @@ class BuildHashTest {
     return Files.writeString(file, text);
   }
 
-  private String hash(String tree) throws IOException, InterruptedException {
+  /** Compiles the program once: a JVM that compiles it for each tree takes seconds. */
+  private Method program() throws ReflectiveOperationException, IOException {
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    String[] arguments = {"-proc:none", "-d", folder.toString(), "src/build/SourceHash.java"};
+    assertThat(compiler.run(null, null, null, arguments)).isZero();
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+      Method main = loader.loadClass("SourceHash").getMethod("main", String[].class);
+      main.setAccessible(true);
+      return main;
+    }
+  }
+
+  private String hash(Method program, String tree)
+      throws ReflectiveOperationException, IOException {
     Path target = folder.resolve("hash-of-" + tree);
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "src/build/SourceHash.java",
-                target.toString(),
-                folder.resolve(tree).toString(),
-                "module")
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    assertThat(process.waitFor()).isZero();
+    Object arguments = new String[] {target.toString(), folder.resolve(tree).toString(), "module"};
+    program.invoke(null, arguments);
     return Files.readString(target);
   }
 
@@ -43,7 +53,7 @@ class BuildHashTest {
 
   @Test
   void equalSourcesHaveEqualHashesWhereverTheyAreAndOthersHaveOthers()
-      throws IOException, InterruptedException {
+      throws IOException, ReflectiveOperationException {
     source("here", "A.java", "class A {\n}\n");
     source("here", "p/B.java", "class B {}\n");
     source("there", "p/B.java", "class B {}\r\n");
@@ -53,9 +63,10 @@ class BuildHashTest {
     source("renamed", "A.java", "class A {\n}\n");
     source("renamed", "q/B.java", "class B {}\n");
 
-    String hash = hash("here");
-    assertThat(hash).matches("[0-9a-f]{64}").isEqualTo(hash("there"));
-    assertThat(hash("changed")).isNotEqualTo(hash);
-    assertThat(hash("renamed")).isNotEqualTo(hash);
+    Method program = program();
+    String hash = hash(program, "here");
+    assertThat(hash).matches("[0-9a-f]{64}").isEqualTo(hash(program, "there"));
+    assertThat(hash(program, "changed")).isNotEqualTo(hash);
+    assertThat(hash(program, "renamed")).isNotEqualTo(hash);
   }
 }

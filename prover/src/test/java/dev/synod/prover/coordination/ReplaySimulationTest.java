@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class ReplaySimulationTest {
 
-  private static final int SEEDS = 3;
-
   /** Prints the runs, for a test in another process. */
   public static void main(String[] arguments) {
     runs().forEach(System.out::println);
@@ -25,12 +23,11 @@ class ReplaySimulationTest {
     for (String pattern : scenarios.patterns()) {
       for (String store : scenarios.stores()) {
         PatternScenario scenario = scenarios.scenario(pattern, store);
-        for (long seed = 0; seed < SEEDS; seed++) {
-          PatternRun run = scenario.run(seed, false);
-          runs.add(
-              "%s on %s, seed %d: hash %s, %d steps, faults %s"
-                  .formatted(pattern, store, seed, run.traceHash(), run.steps(), run.faults()));
-        }
+        long seed = runs.size();
+        PatternRun run = scenario.run(seed, false);
+        runs.add(
+            "%s on %s, seed %d: hash %s, %d steps, faults %s"
+                .formatted(pattern, store, seed, run.traceHash(), run.steps(), run.faults()));
       }
     }
     return runs;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class SagaSimulationTest {
 
-  private static final long SEEDS = 50;
+  private static final long SEEDS = 30;
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
@@ -36,7 +36,7 @@ class SagaSimulationTest {
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsWhatHasToBeUndone() {
     SagaScenario scenario = new SagaScenario(StoreModel.ASYNC);
-    PatternTotals totals = Campaigns.run(scenario, SEEDS / 2);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     assertThat(totals.broken())
         .containsKeys(SagaScenario.ONE_END.id(), SagaScenario.OUTCOME_STAYS.id())

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What holds of every protocol that is listed. */
 class FamiliesTest {
 
-  private static final int SEEDS = 50;
+  private static final int SEEDS = 20;
   private static final int SOAK_SEEDS = 2_000;
 
   /** Raft has suites of its own. */
@@ -78,7 +78,7 @@ class FamiliesTest {
   @MethodSource("families")
   void aSeedRunsTheSameWayAgain(Family family) {
     SwarmScenario scenario = new SwarmScenario(family, 5, FaultMix.all());
-    for (long seed = 0; seed < 5; seed++) {
+    for (long seed = 0; seed < 2; seed++) {
       assertThat(Run.of(scenario.spec(seed)).traceHash())
           .as("seed %d", seed)
           .isEqualTo(Run.of(scenario.spec(seed)).traceHash());

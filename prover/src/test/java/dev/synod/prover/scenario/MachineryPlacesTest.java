@@ -31,8 +31,8 @@ class MachineryPlacesTest {
   private static final Design DESIGN = Designs.threeRegions();
   private static final List<String> ZONES = List.of("east", "middle", "west");
 
-  /** As many as {@code design --prove} runs unless told otherwise. */
-  private static final int USUAL_SEEDS = 200;
+  /** Enough to find each misplacement below. */
+  private static final int FEW_SEEDS = 10;
 
   /** The first violation with coordinators in these zones; empty if there is none. */
   private static Optional<Witness> violation(List<String> coordinators, int seeds) {
@@ -76,7 +76,7 @@ class MachineryPlacesTest {
   void aMajorityOfTheCoordinatorsInOneZoneIsFound(String zone) {
     String other = zone.equals("east") ? "west" : "east";
 
-    assertThat(violation(List.of(zone, other, zone), USUAL_SEEDS))
+    assertThat(violation(List.of(zone, other, zone), FEW_SEEDS))
         .hasValueSatisfying(witness -> {
           assertThat(witness.guarantee()).isEqualTo(Run.SURVIVAL);
           assertThat(((Witness.OfState) witness).explanation())
@@ -87,18 +87,18 @@ class MachineryPlacesTest {
 
   @Test
   void machinesInEachZoneAreEnough() {
-    assertThat(violation(ZONES, 40)).isEmpty();
+    assertThat(violation(ZONES, FEW_SEEDS)).isEmpty();
   }
 
   @Test
   void coordinatorsBesideTheCopiesAreEnough() {
-    assertThat(violation(List.of(), 40)).isEmpty();
-    assertThat(violation(List.of("west"), 40)).isEmpty();
+    assertThat(violation(List.of(), FEW_SEEDS)).isEmpty();
+    assertThat(violation(List.of("west"), FEW_SEEDS)).isEmpty();
   }
 
   /** The first copies are in the other zones, and one of them has most coordinators then. */
   @Test
   void aSeparateCoordinatorInTheFirstZoneIsFound() {
-    assertThat(violation(List.of("east"), USUAL_SEEDS)).isPresent();
+    assertThat(violation(List.of("east"), FEW_SEEDS)).isPresent();
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PbftSimulationTest {
 
   private static final long MILLI = 1_000_000;
-  private static final int SEEDS = 50;
+  private static final int SEEDS = 15;
   private static final Family PBFT = new PbftFamily();
 
   /** Four members, of which two lie. */

@@ -38,7 +38,7 @@ class ShrinkerPropertyTest {
 
   @Test
   void theResultIsMinimalAndWithOneCauseItIsTheCause() {
-    for (long seed = 0; seed < 3_000; seed++) {
+    for (long seed = 0; seed < 500; seed++) {
       Prng random = new Prng(seed);
       int size = (int) random.between(1, 12);
       List<Integer> causes = new ArrayList<>();

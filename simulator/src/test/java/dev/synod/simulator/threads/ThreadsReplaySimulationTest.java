@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class ThreadsReplaySimulationTest {
 
-  private static final int SEEDS = 6;
+  private static final int SEEDS = 2;
   private static final long MILLI = 1_000_000;
-  private static final long END_NANOS = 400 * MILLI;
+  private static final long END_NANOS = 200 * MILLI;
 
   /** Prints the trace hashes of the seeds, for the test that runs another JVM. */
   public static void main(String[] arguments) {

@@ -96,7 +96,7 @@ final class ByzantineSender {
 
   /** What the node takes note of when it receives something; null for nothing. */
   @Nullable Event noticed(@Nullable Event received) {
-    if (received == null || active.stream().noneMatch(lie -> lie.kind() == FaultKind.CENSORSHIP)) {
+    if (received == null || !censors()) {
       return received;
     }
     Event noticed = lies.neglect(received);
@@ -104,6 +104,15 @@ final class ByzantineSender {
       world.countFault(FaultKind.CENSORSHIP);
     }
     return noticed;
+  }
+
+  private boolean censors() {
+    for (Fault.Lie lie : active) {
+      if (lie.kind() == FaultKind.CENSORSHIP) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -33,6 +33,11 @@ final class Replica {
 
   Service service;
 
+  /** The slot that was asked for last: most messages in a row are about the same one. */
+  private @Nullable Slot recent;
+
+  private long recentSequence;
+
   Replica(NodeId self, PbftConfig config) {
     this.self = self;
     this.config = config;
@@ -61,7 +66,13 @@ final class Replica {
   }
 
   Slot slot(long sequence) {
-    return log.computeIfAbsent(sequence, any -> new Slot());
+    Slot slot = recent;
+    if (slot == null || sequence != recentSequence || sequence <= stable) {
+      slot = log.computeIfAbsent(sequence, any -> new Slot());
+      recent = slot;
+      recentSequence = sequence;
+    }
+    return slot;
   }
 
   Signature signature() {

@@ -1,13 +1,10 @@
 package dev.synod.protocols.pbft;
 
-import dev.synod.core.protocol.NodeId;
 import dev.synod.protocols.pbft.PbftMessage.Commit;
 import dev.synod.protocols.pbft.PbftMessage.PrePrepare;
 import dev.synod.protocols.pbft.PbftMessage.Prepare;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A member's state for one sequence number. */
@@ -25,9 +22,9 @@ final class Slot {
   /**
    * The latest prepare of each backup. Some may belong to views that this member has not entered.
    */
-  private final SortedMap<NodeId, Prepare> prepares = new TreeMap<>();
+  private final ByMember<Prepare> prepares = new ByMember<>();
 
-  private final SortedMap<NodeId, Commit> commits = new TreeMap<>();
+  private final ByMember<Commit> commits = new ByMember<>();
 
   void add(Prepare prepare) {
     Prepare other = prepares.get(prepare.replica());

@@ -8,17 +8,27 @@ import dev.synod.checker.specification.SetOfValues;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
+import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
+import dev.synod.core.history.Operation;
+import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.core.protocol.Protocol.Content;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** A consistency model, for a store that is empty at first. */
-public record ConsistencyProperty(Consistency level, Checker checker, Budget budget)
-    implements HistoryProperty {
+public record ConsistencyProperty(Consistency level, Checker checker) implements HistoryProperty {
 
-  private static final long MOST_STEPS = 50_000_000;
+  /** A step takes microseconds, and usual histories take about one for each call. */
+  private static final long MOST_STEPS = 2_000_000;
+
+  private static final long STEPS_OF_A_CALL = 100;
+
+  /** With more writes of unknown outcome than this, a check without most of them comes first. */
+  private static final int FEW_UNKNOWN = 16;
 
   /** Linearizability of a key-value map. */
   public static final ConsistencyProperty LINEARIZABLE =
@@ -34,8 +44,7 @@ public record ConsistencyProperty(Consistency level, Checker checker, Budget bud
               case REGISTERS -> new KeyValueMap(Value.NIL);
               case SETS -> new SetOfValues(List.of());
               case COUNTERS -> new Counter(0);
-            }),
-        Budget.STANDARD.withSteps(MOST_STEPS));
+            }));
   }
 
   @Override
@@ -45,6 +54,47 @@ public record ConsistencyProperty(Consistency level, Checker checker, Budget bud
 
   @Override
   public Verdict judge(History history, BooleanSupplier stop) {
-    return checker.check(history, budget.until(stop));
+    Budget budget = Budget.STANDARD.until(stop);
+    long steps = STEPS_OF_A_CALL * history.size();
+    if (level == Consistency.LINEARIZABLE) {
+      List<Call> likely = withoutUnseenWrites(history);
+      if (history.size() - likely.size() > FEW_UNKNOWN
+          && checker.check(new History(likely), budget.withSteps(steps))
+              instanceof Verdict.Holds holds) {
+        return holds;
+      }
+    }
+    return checker.check(history, budget.withSteps(MOST_STEPS + steps));
+  }
+
+  /**
+   * The calls but for writes of unknown outcome whose values nobody saw. These need not take
+   * effect, so an order of the others explains the whole history. Hundreds of them make the search
+   * slow.
+   */
+  private static List<Call> withoutUnseenWrites(History history) {
+    List<Call> calls = history.calls();
+    if (calls.stream().filter(ConsistencyProperty::isUnknown).count() <= FEW_UNKNOWN) {
+      return calls;
+    }
+    Set<Value> seen = new HashSet<>();
+    for (Call call : calls) {
+      if (call.outcome() instanceof Outcome.Ok(Value result)) {
+        seen.add(result);
+      }
+      if (call.operation() instanceof Operation.CompareAndSet change) {
+        seen.add(change.expected());
+      }
+    }
+    return calls.stream()
+        .filter(call ->
+            !(isUnknown(call)
+                && call.operation() instanceof Operation.Write write
+                && !seen.contains(write.value())))
+        .toList();
+  }
+
+  private static boolean isUnknown(Call call) {
+    return call.outcome() instanceof Outcome.Unknown;
   }
 }

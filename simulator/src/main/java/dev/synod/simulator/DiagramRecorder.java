@@ -148,6 +148,7 @@ final class DiagramRecorder {
           drift.rates().size() == 1 ? laneOf.get(drift.rates().getFirst().node()) : null;
       case Fault.ClockSkew skew -> laneOf.get(skew.node());
       case Fault.ClockJump jump -> laneOf.get(jump.node());
+      case Fault.ClockTie tie -> null;
     };
   }
 

@@ -70,7 +70,10 @@ final class FaultInjector {
 
   /** Clocks are set before the first event, so that they never run backwards. */
   private static boolean isFromTheStart(Fault fault) {
-    boolean ofClocks = fault instanceof Fault.ClockDrift || fault instanceof Fault.ClockSkew;
+    boolean ofClocks =
+        fault instanceof Fault.ClockDrift
+            || fault instanceof Fault.ClockSkew
+            || fault instanceof Fault.ClockTie;
     return ofClocks && fault.fromNanos() == 0;
   }
 
@@ -99,6 +102,7 @@ final class FaultInjector {
       case Fault.ClockDrift drift -> drift.rates().forEach(rate -> world.machine(rate.node()));
       case Fault.ClockSkew skew -> world.machine(skew.node());
       case Fault.ClockJump jump -> world.machine(jump.node());
+      case Fault.ClockTie tie -> {}
     }
   }
 
@@ -129,6 +133,7 @@ final class FaultInjector {
       case Fault.ClockDrift drift -> drift.rates().forEach(this::drift);
       case Fault.ClockSkew skew -> jump(skew.node(), skew.offsetNanos(), FaultKind.CLOCK_SKEW);
       case Fault.ClockJump jump -> jump(jump.node(), jump.nanos(), FaultKind.CLOCK_JUMP);
+      case Fault.ClockTie tie -> tie(tie.tickNanos());
     }
   }
 
@@ -154,6 +159,7 @@ final class FaultInjector {
       case Fault.ClockDrift drift -> {}
       case Fault.ClockSkew skew -> {}
       case Fault.ClockJump jump -> {}
+      case Fault.ClockTie tie -> {}
     }
   }
 
@@ -271,6 +277,13 @@ final class FaultInjector {
     world.countFault(FaultKind.CLOCK_DRIFT);
     NodeTimers timers = world.machine(rate.node()).timers();
     timers.adjustClock(clock -> clock.drift(world.now(), rate.perMillion()));
+  }
+
+  private void tie(long tickNanos) {
+    world.countFault(FaultKind.CLOCK_TIE);
+    for (Machine machine : world.machines()) {
+      machine.timers().adjustClock(clock -> clock.tie(tickNanos));
+    }
   }
 
   private void jump(NodeId node, long nanos, FaultKind kind) {

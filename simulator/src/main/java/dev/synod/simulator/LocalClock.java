@@ -10,6 +10,9 @@ public final class LocalClock {
   private long driftPerMillion;
   private long floor;
 
+  /** The step in which the clock shows the virtual time; 0 if it has a time of its own. */
+  private long tick;
+
   /** A clock with an offset in nanoseconds and no drift. */
   public LocalClock(long offset) {
     localBase = offset;
@@ -18,7 +21,12 @@ public final class LocalClock {
 
   /** The reading at an instant of virtual time. */
   public long read(long instant) {
-    return Math.max(floor, raw(instant));
+    return tick > 0 ? instant - instant % tick : Math.max(floor, raw(instant));
+  }
+
+  /** Makes the clock show the virtual time in steps, without offset or drift. Before its use. */
+  void tie(long tickNanos) {
+    tick = tickNanos;
   }
 
   /** Whether the clock drifts. */
@@ -52,6 +60,9 @@ public final class LocalClock {
 
   /** The first instant at which the clock reads {@code reading} or more. */
   public long instantOf(long reading) {
+    if (tick > 0) {
+      return Math.ceilDiv(reading, tick) * tick;
+    }
     long elapsed = reading - localBase;
     if (driftPerMillion == 0) {
       return trueBase + elapsed;

@@ -56,6 +56,14 @@ class WorldClockTest {
   }
 
   @Test
+  void clocksThatTieIgnoreTheirOwnFaultsAndFireTimersAtTheirTicks() {
+    Fault tie = new Fault.ClockTie(300 * MILLI);
+    assertThat(firedAt(tie)).containsExactly(1_200 * MILLI);
+    assertThat(firedAt(new Fault.ClockSkew(N0, 7 * MILLI), tie, new Fault.ClockDrift(N0, 250_000)))
+        .containsExactly(1_200 * MILLI);
+  }
+
+  @Test
   void aJumpForwardMakesTimersEarlyAndOneBackLate() {
     assertThat(firedAt(new Fault.ClockJump(100 * MILLI, N0, 400 * MILLI)))
         .containsExactly(600 * MILLI);

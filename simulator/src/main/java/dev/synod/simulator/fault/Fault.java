@@ -307,6 +307,23 @@ public sealed interface Fault
     }
   }
 
+  /** From the start all clocks show the same time, in steps of this span, whatever else occurs. */
+  record ClockTie(long tickNanos) implements Starting {
+    public ClockTie {
+      Spans.require("a tick", 1, tickNanos);
+    }
+
+    @Override
+    public FaultKind kind() {
+      return FaultKind.CLOCK_TIE;
+    }
+
+    @Override
+    public long atNanos() {
+      return 0;
+    }
+  }
+
   /** The node's clock jumps ahead. With a negative span it stands still until it has caught up. */
   record ClockJump(long atNanos, NodeId node, long nanos) implements Starting {
     public ClockJump {

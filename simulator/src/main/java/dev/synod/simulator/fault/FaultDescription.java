@@ -54,6 +54,8 @@ final class FaultDescription {
       case Fault.ClockDrift drift -> drift(drift);
       case Fault.ClockSkew skew ->
           "the clock of %s is off by %s".formatted(skew.node(), Spans.text(skew.offsetNanos()));
+      case Fault.ClockTie tie ->
+          "all clocks are equal and tick every " + Spans.text(tie.tickNanos());
       case Fault.ClockJump jump ->
           "the clock of %s jumps by %s at %s"
               .formatted(jump.node(), Spans.text(jump.nanos()), Spans.text(jump.atNanos()));

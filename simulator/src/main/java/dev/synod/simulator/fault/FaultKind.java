@@ -48,6 +48,8 @@ public enum FaultKind {
   CLOCK_SKEW,
   /** A clock jumps. */
   CLOCK_JUMP,
+  /** All clocks show the same time in coarse steps, so that timestamps and timers tie. */
+  CLOCK_TIE,
   /**
    * Byzantine: a member sends different messages to different members. This kind and the next ones
    * affect only protocols that tolerate them.

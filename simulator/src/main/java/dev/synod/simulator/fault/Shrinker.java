@@ -175,6 +175,7 @@ public final class Shrinker {
       case Fault.ClockDrift it -> it;
       case Fault.ClockSkew it -> it;
       case Fault.ClockJump it -> it;
+      case Fault.ClockTie it -> it;
     };
   }
 

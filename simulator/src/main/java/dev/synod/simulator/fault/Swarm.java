@@ -121,11 +121,9 @@ public final class Swarm {
       case BIT_ROT -> bitRot();
       case CLOCK_DRIFT -> draws.timesInAll(4, this::clockDrift);
       case CLOCK_SKEW -> target.nodes().forEach(this::clockSkew);
-      case CLOCK_JUMP -> {
-        if (target.clocksMayJump()) {
-          draws.times(3, this::clockJump);
-        }
-      }
+      case CLOCK_JUMP -> ifClocksMayJump(() -> draws.times(3, this::clockJump));
+      case CLOCK_TIE ->
+          ifClocksMayJump(() -> faults.add(new Fault.ClockTie(draws.span(0.002, 0.06))));
       case EQUIVOCATION, FORGERY, CENSORSHIP -> liars.forEach(liar -> lie(kind, liar, ALWAYS));
       case WITHHOLDING, REPLAY, FALSE_ANSWER ->
           liars.forEach(liar -> lie(kind, liar, draws.perMillion(20_000, ALWAYS)));
@@ -281,6 +279,12 @@ public final class Swarm {
   }
 
   // ---- clocks
+
+  private void ifClocksMayJump(Runnable add) {
+    if (target.clocksMayJump()) {
+      add.run();
+    }
+  }
 
   /** The first drift is from the start, others begin while nodes rely on their clocks. */
   private void clockDrift() {

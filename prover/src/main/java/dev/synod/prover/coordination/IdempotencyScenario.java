@@ -44,6 +44,12 @@ public record IdempotencyScenario(StoreModel store) implements PatternScenario {
           "A different request with a used key is refused and does not run.",
           "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.7");
 
+  static final Guarantee RETENTION =
+      new Guarantee.Safety(
+          "retention",
+          "A key is taken in its own scope only, for the retention after its result and no longer.",
+          "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.3");
+
   static final int CLIENTS = 4;
   static final int REQUESTS = 30;
   static final long LEASE_NANOS = LockScenario.LEASE_NANOS;
@@ -66,7 +72,13 @@ public record IdempotencyScenario(StoreModel store) implements PatternScenario {
   @Override
   public List<Guarantee> guarantees() {
     return List.of(
-        ONE_EFFECT, ONE_EFFECT_BY_KEY, SAME_RESULT, ANSWER_STAYS, MISUSE, StoreWorld.PROGRESS);
+        ONE_EFFECT,
+        ONE_EFFECT_BY_KEY,
+        SAME_RESULT,
+        ANSWER_STAYS,
+        MISUSE,
+        RETENTION,
+        StoreWorld.PROGRESS);
   }
 
   @Override

@@ -12,7 +12,6 @@ import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
 import dev.synod.patterns.idempotency.ResultCodec;
-import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
@@ -87,6 +86,8 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     }
     if (member.number() == 0) {
       repeatOpenCases(member);
+    } else if (member.number() == 1) {
+      member.start("script", new ScriptedRetention(arena, member)::run);
     }
   }
 
@@ -101,12 +102,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   }
 
   private Idempotency idempotency(Member member, int number) {
-    Leases leases =
-        new Leases(
-            member.store(),
-            member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
-            LeaseOptions.USUAL);
+    Leases leases = arena.leases(member);
     IdempotencyOptions options =
         new IdempotencyOptions(
             LEASE,

@@ -51,6 +51,12 @@ public record LockScenario(StoreModel store) implements PatternScenario {
               + " other threads of the process do.",
           "the documentation of the package");
 
+  static final Guarantee ONCE_A_PERIOD =
+      new Guarantee.Safety(
+          "once-a-period",
+          "A scheduled job starts at most once in its period, however short it is.",
+          "the documentation of DistributedLock.tryRun");
+
   static final int CLIENTS = 4;
   static final long LEASE_NANOS = 1_000_000_000L;
   private static final long HEAL_NANOS = 15 * LEASE_NANOS;
@@ -78,6 +84,7 @@ public record LockScenario(StoreModel store) implements PatternScenario {
         OWN_CLAIM,
         TOKEN_STAYS,
         KEPT,
+        ONCE_A_PERIOD,
         StoreWorld.PROGRESS);
   }
 

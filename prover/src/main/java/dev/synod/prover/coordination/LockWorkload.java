@@ -1,6 +1,5 @@
 package dev.synod.prover.coordination;
 
-import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.lock.LeaseLostException;
@@ -24,10 +23,14 @@ final class LockWorkload implements StoreWorld.Workload {
   private static final int RESOURCES = 2;
   private static final Duration LEASE = Duration.ofNanos(LockScenario.LEASE_NANOS);
   private static final Duration WAIT = LEASE.multipliedBy(2);
+  private static final Duration PERIOD = LEASE;
 
   private final List<LockedResources> workplaces = new ArrayList<>();
   private final StoreWorld arena;
   private final ExclusionChecker holdings;
+
+  /** When the call began that ran the scheduled job last. */
+  private long lastAskedNanos;
 
   LockWorkload(StoreWorld arena) {
     this.arena = arena;
@@ -41,12 +44,7 @@ final class LockWorkload implements StoreWorld.Workload {
 
   @Override
   public void live(Member member) {
-    Leases leases =
-        new Leases(
-            member.store(),
-            member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
-            LeaseOptions.USUAL);
+    Leases leases = arena.leases(member);
     DistributedLock lock = new DistributedLock(leases, Purpose.GUARDED_CORRECTNESS);
     while (!arena.healed()) {
       work(member, lock, (int) member.random().between(0, RESOURCES - 1));
@@ -58,6 +56,32 @@ final class LockWorkload implements StoreWorld.Workload {
       }
     }
     workForLong(member, lock);
+    member.start("schedule", () -> runOnSchedule(member, lock));
+  }
+
+  /** Starts a short job that is to run once in a period, until it has run here. */
+  private void runOnSchedule(Member member, DistributedLock lock) throws InterruptedException {
+    boolean ran = false;
+    while (!ran) {
+      member.sleep(member.random().between(0, PERIOD.toNanos()));
+      long asked = arena.now();
+      ran = lock.tryRun("job", PERIOD, () -> judgeStart(member, asked));
+    }
+  }
+
+  /** The store gave each turn between the call and the start of its job. */
+  private void judgeStart(Member member, long askedNanos) {
+    long sinceNanos = arena.now() - lastAskedNanos;
+    if (sinceNanos < StoreEngine.atLeast(PERIOD.toNanos())) {
+      arena
+          .violations()
+          .broke(
+              LockScenario.ONCE_A_PERIOD,
+              member.name(),
+              "a job with a period of %d ms started again after %d ms"
+                  .formatted(PERIOD.toMillis(), sinceNanos / MILLI));
+    }
+    lastAskedNanos = askedNanos;
   }
 
   /** Works for several leases, while virtual threads wait for a processor. */

@@ -58,6 +58,12 @@ public record SagaScenario(StoreModel store) implements PatternScenario {
               + " process takes the saga over, and none gives up while the step has attempts left.",
           "the documentation of the package: leases are renewed, and attempts count for one step");
 
+  static final Guarantee ONE_HOLDER =
+      new Guarantee.Safety(
+          "semantic-lock",
+          "A resource is held by one saga at a time, until that saga ends.",
+          "the documentation of SemanticLocks");
+
   static final int CLIENTS = 4;
   static final int SAGAS = 24;
 
@@ -96,6 +102,7 @@ public record SagaScenario(StoreModel store) implements PatternScenario {
         TAKE_OVER,
         NO_PERSON,
         NO_WASTE,
+        ONE_HOLDER,
         StoreWorld.PROGRESS);
   }
 

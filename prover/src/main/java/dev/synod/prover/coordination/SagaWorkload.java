@@ -14,7 +14,6 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.store.Capabilities.Replication;
-import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
 import dev.synod.prover.coordination.StoreWorld.Member;
@@ -25,9 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +33,7 @@ final class SagaWorkload implements StoreWorld.Workload {
 
   private static final long MILLI = 1_000_000;
   private static final int RECENT = 3;
+  private static final String EARLIER = "flight,hotel,card!,ticket+,mail+";
   private static final Duration LEASE = Duration.ofNanos(SagaScenario.LEASE_NANOS);
 
   /** No retries, so that the outcome of a write is often unknown. */
@@ -46,21 +44,20 @@ final class SagaWorkload implements StoreWorld.Workload {
   private final StoreWorld arena;
   private final SagaParticipants participants;
   private final Absences absences;
+  private final ScriptedHolds holds;
+  private final SagaWriters writers;
 
   /** Whether some processes have a new definition, and others do not know it. */
   private final boolean renewed;
+
+  /** Whether the new definition migrates earlier sagas, instead of running them as they are. */
+  private final boolean migrates;
 
   /** Whether all processes wait for absent participants, however long it takes. */
   private final boolean patient;
 
   /** The reported outcomes of finished sagas. */
   private final Map<Integer, SagaOutcome<Trip>> told = new TreeMap<>();
-
-  /** The process that wrote each revision. */
-  private final Map<Long, String> writers = new TreeMap<>();
-
-  /** The revisions of sagas that wait for an operator. Any process can act as one. */
-  private final Set<Long> parked = new TreeSet<>();
 
   /**
    * The data of a saga.
@@ -86,7 +83,10 @@ final class SagaWorkload implements StoreWorld.Workload {
             SagaScenario.HEAL_NANOS);
     renewed = random.chance(500_000);
     patient = random.chance(500_000);
-    arena.engine().judgePuts(this::judgePut);
+    migrates = random.chance(500_000);
+    holds = new ScriptedHolds(arena);
+    writers = new SagaWriters(arena);
+    arena.engine().judgePuts(writers::judge);
   }
 
   @Override
@@ -117,7 +117,9 @@ final class SagaWorkload implements StoreWorld.Workload {
       useIdsAgain(agency);
     } else if (member.number() == 1) {
       // In a thread of its own, since this one may still be interrupted.
-      member.process().start("script", new ScriptedSaga(arena, member)::run);
+      member.start("script", new ScriptedSaga(arena, member)::run);
+    } else {
+      member.start("holds", () -> holds.compete(member));
     }
   }
 
@@ -165,9 +167,13 @@ final class SagaWorkload implements StoreWorld.Workload {
     if (!renewed) {
       return new Sagas<>(leases, options, saga(member, steps), List.of());
     }
-    return member.number() % 2 == 0
-        ? new Sagas<>(leases, options, saga(member, steps), List.of(saga(member, fewer)))
-        : new Sagas<>(leases, options, saga(member, fewer), List.of());
+    if (member.number() % 2 == 1) {
+      return new Sagas<>(leases, options, saga(member, fewer), List.of());
+    }
+    Saga<Trip> saga = saga(member, steps);
+    return migrates
+        ? new Sagas<>(leases, options, saga.replacing(EARLIER, Trip.class, at -> at), List.of())
+        : new Sagas<>(leases, options, saga, List.of(saga(member, fewer)));
   }
 
   private Saga<Trip> saga(Member member, List<String> steps) {
@@ -236,8 +242,7 @@ final class SagaWorkload implements StoreWorld.Workload {
 
   private boolean operate(Agency agency) throws InterruptedException {
     for (SagaOperator.Case each : agency.operator().list("", SagaScenario.SAGAS).cases()) {
-      parked.add(each.token());
-      arena.trace().counted("parked");
+      writers.parked(each.token());
       if (patient) {
         arena
             .violations()
@@ -359,22 +364,6 @@ final class SagaWorkload implements StoreWorld.Workload {
           "its outcome was " + known + " first, and later " + outcome);
     }
     return over;
-  }
-
-  private void judgePut(StoreEngine.Put put) {
-    Entry last = put.replaced().filter(Entry::held).orElse(null);
-    if (last != null && !parked.contains(last.revision())) {
-      String holder = writers.getOrDefault(last.revision(), "");
-      if (!holder.equals(put.who())) {
-        arena
-            .violations()
-            .broke(
-                SagaScenario.TAKE_OVER,
-                put.who(),
-                "%s changed %s, although %s holds it".formatted(put.who(), last.key(), holder));
-      }
-    }
-    writers.put(put.revision(), put.who());
   }
 
   private void broke(Guarantee guarantee, Member member, int number, String what) {

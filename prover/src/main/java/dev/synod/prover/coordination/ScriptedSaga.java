@@ -1,7 +1,6 @@
 package dev.synod.prover.coordination;
 
 import dev.synod.patterns.lease.Backoff;
-import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
@@ -46,7 +45,7 @@ final class ScriptedSaga {
   }
 
   /** Runs the saga while a rival looks for sagas to take over, and checks its calls. */
-  void run() {
+  void run() throws InterruptedException {
     boolean refused = random.chance(500_000);
     Saga<Nothing> saga = saga(refused);
     SagaRecovery rival = sagas(saga).recoverEvery(LEASE.dividedBy(4));
@@ -67,8 +66,6 @@ final class ScriptedSaga {
                 "with %d attempts for each step, a saga needed the calls %s, made %s, and was %s"
                     .formatted(ATTEMPTS, needed, calls, outcome));
       }
-    } catch (InterruptedException unexpected) {
-      throw new IllegalStateException(unexpected);
     }
   }
 
@@ -107,12 +104,7 @@ final class ScriptedSaga {
   }
 
   private Sagas<Nothing> sagas(Saga<Nothing> saga) {
-    Leases leases =
-        new Leases(
-            member.store(),
-            member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
-            LeaseOptions.USUAL);
+    Leases leases = arena.leases(member);
     Backoff backoff = new Backoff(Duration.ofMillis(20), LEASE.dividedBy(2));
     SagaOptions options =
         new SagaOptions(

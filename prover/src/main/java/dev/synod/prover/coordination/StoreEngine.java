@@ -88,6 +88,11 @@ final class StoreEngine {
     clock = clock();
   }
 
+  /** The least virtual time that a span of the store's clock takes, since that clock drifts. */
+  static long atLeast(long spanNanos) {
+    return spanNanos - spanNanos / 1_000;
+  }
+
   private LocalClock clock() {
     LocalClock fresh = new LocalClock(EPOCH_NANOS);
     fresh.jump(scheduler.now(), random.between(0, MOST_SKEW_NANOS));

@@ -1,6 +1,8 @@
 package dev.synod.prover.coordination;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.lease.LeaseOptions;
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.prover.campaign.PatternRun;
 import dev.synod.simulator.random.Prng;
@@ -77,6 +79,11 @@ final class StoreWorld {
     void afterFaults(ProcessControl control);
   }
 
+  /** Work after the faults. */
+  interface Script {
+    void run() throws InterruptedException;
+  }
+
   /**
    * One run of a process, from its start to its crash.
    *
@@ -94,6 +101,19 @@ final class StoreWorld {
 
     String name() {
       return process.name();
+    }
+
+    /** Does work that nobody interrupts, in a thread of its own. */
+    void start(String name, Script script) {
+      process.start(
+          name,
+          () -> {
+            try {
+              script.run();
+            } catch (InterruptedException unexpected) {
+              throw new IllegalStateException(unexpected);
+            }
+          });
     }
 
     /** Sleeps without being interrupted. */
@@ -149,6 +169,15 @@ final class StoreWorld {
 
   StoreEngine engine() {
     return engine;
+  }
+
+  /** Leases with the usual options, whose events are in the trace. */
+  Leases leases(Member member) {
+    return new Leases(
+        member.store(),
+        member.host(),
+        event -> trace.note(member.name(), event::toString),
+        LeaseOptions.USUAL);
   }
 
   /** Whether a request may reach the store after its timeout. */

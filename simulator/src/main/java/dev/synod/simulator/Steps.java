@@ -9,9 +9,9 @@ import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Timer;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of all nodes of a world: what they reached, and limits that end endless ones. */
@@ -31,7 +31,7 @@ public final class Steps {
     void emitted(Effect effect);
   }
 
-  private final Set<String> milestones = new HashSet<>();
+  private final Map<String, long[]> milestones = new HashMap<>();
   private Class<?>[] messages = {};
   private @Nullable Observer observer;
   private long instant;
@@ -47,7 +47,13 @@ public final class Steps {
 
   /** The kinds of milestones that nodes have announced, in natural order. */
   public List<String> milestones() {
-    return milestones.stream().sorted().toList();
+    return milestones.keySet().stream().sorted().toList();
+  }
+
+  /** How often nodes have announced a kind of milestone. */
+  public long announced(String kind) {
+    long[] count = milestones.get(kind);
+    return count == null ? 0 : count[0];
   }
 
   /** The types of messages that nodes have sent, in the order of their first use. */
@@ -106,7 +112,7 @@ public final class Steps {
     if (effect instanceof Effect.Send send) {
       sent(send.message().getClass());
     } else if (effect instanceof Effect.Announce announce) {
-      milestones.add(announce.milestone().kind());
+      milestones.computeIfAbsent(announce.milestone().kind(), kind -> new long[1])[0]++;
     }
     if (observer != null) {
       observer.emitted(effect);

@@ -21,6 +21,7 @@ import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantLibrary;
 import dev.synod.report.Report;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,7 +32,6 @@ record PatternRuns(
   /** After a violation a timed campaign runs so many seeds, to show what else is violated. */
   private static final long SEEDS_WITH_VIOLATION = 1_000;
 
-  private static final String DEFAULT_STORE = "linearizable";
   private static final PatternScenarios ALL = new Scenarios();
 
   /** The names of the patterns. */
@@ -42,6 +42,7 @@ record PatternRuns(
   int prove(String pattern, ProveOptions options) {
     PatternScenario scenario = scenario(pattern, options);
     Long single = options.seed;
+    UnaryOperator<Evidence> compared = Baseline.judge(options, scenario.description());
     page.prepare();
     if (single != null) {
       return replay(scenario, single);
@@ -59,7 +60,7 @@ record PatternRuns(
             soFar -> options.seeds != null || !isEnough(scenario, soFar),
             () -> interrupt.requested() || length.isOver());
     progress.clear();
-    Evidence evidence = PatternFindings.evidence(scenario, first, totals);
+    Evidence evidence = compared.apply(PatternFindings.evidence(scenario, first, totals));
     return finish(
         evidence,
         PatternFindings.unpromised(scenario, totals),
@@ -73,7 +74,7 @@ record PatternRuns(
   }
 
   private PatternScenario scenario(String pattern, ProveOptions options) {
-    String store = options.store == null ? DEFAULT_STORE : options.store;
+    String store = options.store == null ? Mutant.USUAL_STORE : options.store;
     if (!ALL.stores().contains(store)) {
       throw new BadInput(
           "--store: found %s, expected one of %s"

@@ -17,7 +17,6 @@ import dev.synod.prover.proof.DesignProof;
 import dev.synod.prover.run.Reach;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
-import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.report.Report;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,13 +110,16 @@ public final class ProveCommand implements Callable<Integer> {
     if (options.mutations) {
       long budget = options.budgetSeconds == null ? BUDGET_SECONDS : options.budgetSeconds;
       return new MutantRuns(terminal, interrupt, workers, json)
-          .score(protocol, this::scenario, budget, options.mutant);
+          .score(protocol, options::scenario, budget, options.mutant);
     }
     String bug = options.mutant;
     Scenario scenario =
         described.apply(
-            bug == null ? scenario(protocol) : MutantRuns.scenario(protocol, bug, this::scenario));
+            bug == null
+                ? options.scenario(protocol)
+                : MutantRuns.scenario(protocol, bug, options::scenario));
     Shard shard = options.shardOrWhole();
+    UnaryOperator<Evidence> compared = Baseline.judge(options, scenario.description());
     ProofPage page = page(null);
     page.prepare();
     Watchdog watchdog = new Watchdog(interrupt, Watchdog.PATIENCE);
@@ -132,7 +134,8 @@ public final class ProveCommand implements Callable<Integer> {
       ProtocolRuns.Proof proof = watchdog.await(() -> campaign(runs, watched, shard));
       Reach reach = Reach.of(proof.activity(), protocol.milestones());
       String known = options.jars == null ? target : "";
-      return finish(proof.evidence(), Thoroughness.of(proof.evidence(), known, reach), page);
+      Evidence evidence = compared.apply(proof.evidence());
+      return finish(evidence, Thoroughness.of(evidence, known, reach), page);
     } catch (Watchdog.Hang hang) {
       return finish(runs.hung(scenario, hang), Thoroughness.NONE, page);
     }
@@ -144,11 +147,6 @@ public final class ProveCommand implements Callable<Integer> {
     return shards != null
         ? runs.merged(scenario, shards)
         : runs.campaign(scenario, first, options.length(), shard, options.results);
-  }
-
-  private Scenario scenario(Family family) {
-    return new SwarmScenario(
-        family, options.nodesOrUsual(), options.mix(), options.settings(), options.level());
   }
 
   private int finish(Evidence evidence, Thoroughness thoroughness, ProofPage page) {

@@ -6,6 +6,8 @@ import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Lies;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.proof.ReplayOptions;
+import dev.synod.prover.scenario.AlternatingScenario;
+import dev.synod.prover.scenario.Scenario;
 import dev.synod.prover.scenario.Settings;
 import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.simulator.fault.FaultKind;
@@ -32,7 +34,9 @@ public final class ProveOptions {
   @Option(
       names = "--nodes",
       paramLabel = "COUNT",
-      description = "Protocols: number of voting nodes at the start (default: 5).")
+      description =
+          "Protocols: number of voting nodes at the start (default: 5; in odd seeds the fewest"
+              + " that bear a fault, except for raft and paxos, or with --set or --jar).")
   @Nullable Integer nodes;
 
   @Option(
@@ -144,6 +148,14 @@ public final class ProveOptions {
   @Nullable List<Path> merge;
 
   @Option(
+      names = "--baseline",
+      paramLabel = "FILE",
+      description =
+          "With --seeds: what --json printed for the same seeds before a change. More elections,"
+              + " take-overs or parked sagas are a violation.")
+  @Nullable Path baseline;
+
+  @Option(
       names = "--mutations",
       description = "Protocols: run all mutants, which are known bugs, and report which are found.")
   boolean mutations;
@@ -174,6 +186,7 @@ public final class ProveOptions {
     refuse("--nodes", nodes, design);
     refuse("--set", set, design);
     refuse("--level", level, design);
+    refuse("--baseline", baseline, design);
     if (faults != null && !(seed != null && faults.equals("none"))) {
       throw new BadInput(
           "--faults: found " + faults + " with a design, expected none, and --seed with it");
@@ -255,6 +268,7 @@ public final class ProveOptions {
     refuse("--chance", chance, with);
     refuse("--shard", shard, with);
     refuse("--results", results, with);
+    refuse("--baseline", baseline, with);
   }
 
   private void requireForRuns() {
@@ -268,6 +282,9 @@ public final class ProveOptions {
       throw new BadInput("--keep needs --seed");
     } else if (chance != null) {
       throw new BadInput("--chance needs --seed");
+    }
+    if (baseline != null && (seeds == null || seconds != null || shard != null)) {
+      throw new BadInput("--baseline needs --seeds, without --seconds and --shard");
     }
     requireCount("--seeds", seeds == null ? 1 : seeds);
     BadInput.requireRange("--seconds", seconds == null ? 1 : seconds, 1, MAX_SECONDS);
@@ -340,6 +357,13 @@ public final class ProveOptions {
                         SwarmScenario.levels().stream()
                             .map(Guarantee::id)
                             .collect(Collectors.joining(", ")))));
+  }
+
+  /** The runs of a protocol. */
+  Scenario scenario(Family family) {
+    return nodes == null && set == null && jars == null
+        ? AlternatingScenario.ofSizes(family, mix(), level())
+        : new SwarmScenario(family, nodesOrUsual(), mix(), settings(), level());
   }
 
   int nodesOrUsual() {

@@ -10,6 +10,7 @@ import java.util.List;
  * @param title the bug in one line
  * @param origin where such a bug was found, or the rule of the paper that it breaks
  * @param caughtBy the ids of the guarantees that may find it, the likeliest first
+ * @param store the kind of store on which a bug of a pattern shows
  * @param equivalent why no run can distinguish it from the original; empty otherwise
  * @param edits of the sources
  */
@@ -18,8 +19,12 @@ public record Mutant(
     String title,
     String origin,
     List<String> caughtBy,
+    String store,
     String equivalent,
     List<Edit> edits) {
+
+  /** The store of bugs that name none. */
+  public static final String USUAL_STORE = "linearizable";
 
   public Mutant {
     caughtBy = List.copyOf(caughtBy);
@@ -31,9 +36,9 @@ public record Mutant(
 
   /**
    * Parses a mutant. The file has header lines {@code title:}, {@code origin:}, {@code caught-by:}
-   * (ids, separated by commas) and optionally {@code equivalent:}. Each edit follows as a line
-   * {@code edit FILE}, the text to find, a line {@code ----}, the replacement, and a line {@code
-   * ====}.
+   * (ids, separated by commas) and optionally {@code store:} and {@code equivalent:}. Each edit
+   * follows as a line {@code edit FILE}, the text to find, a line {@code ----}, the replacement,
+   * and a line {@code ====}.
    *
    * @throws IllegalArgumentException saying what was found, in which line, and what was expected
    */
@@ -55,7 +60,8 @@ public record Mutant(
       String title = header("title: ");
       String origin = header("origin: ");
       List<String> caughtBy = List.of(header("caught-by: ").split(",\\s*"));
-      String equivalent = optionalHeader("equivalent: ");
+      String store = optionalHeader("store: ", USUAL_STORE);
+      String equivalent = optionalHeader("equivalent: ", "");
       List<Edit> edits = new ArrayList<>();
       while (at < lines.size()) {
         if (lines.get(at).isBlank()) {
@@ -68,7 +74,7 @@ public record Mutant(
       if (edits.isEmpty()) {
         throw new IllegalArgumentException("mutant " + id + ": no edit");
       }
-      return new Mutant(id, title, origin, caughtBy, equivalent, edits);
+      return new Mutant(id, title, origin, caughtBy, store, equivalent, edits);
     }
 
     private String header(String key) {
@@ -80,8 +86,8 @@ public record Mutant(
       return lines.get(at++).substring(key.length());
     }
 
-    private String optionalHeader(String key) {
-      return at < lines.size() && lines.get(at).startsWith(key) ? header(key) : "";
+    private String optionalHeader(String key, String otherwise) {
+      return at < lines.size() && lines.get(at).startsWith(key) ? header(key) : otherwise;
     }
 
     private String until(String end) {

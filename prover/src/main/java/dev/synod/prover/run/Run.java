@@ -48,6 +48,10 @@ public final class Run {
           "Clients are answered during a failure that the design claims to survive.",
           "Lamport, Fast Paxos, 2006, section 2.3: progress with a majority of the voters");
 
+  /** The milestones with which a member of Raft, Paxos, Zab, PBFT or a standby seeks a leader. */
+  private static final List<String> ELECTIONS =
+      List.of("became-candidate", "ballot-begun", "elected", "view-change", "lease-taken");
+
   private static final int SLICES = 64;
   private static final int WRITE_BOUNDS = 4;
   private static final WorldSpec.Limits LIMITS = new WorldSpec.Limits(50_000);
@@ -313,6 +317,15 @@ public final class Run {
     return planned;
   }
 
+  private Map<String, Long> counts() {
+    Map<String, Long> counts = new TreeMap<>(world.counts());
+    long elections = ELECTIONS.stream().mapToLong(world.steps()::announced).sum();
+    if (elections > 0) {
+      counts.putIfAbsent("elections", elections);
+    }
+    return counts;
+  }
+
   private Result result(
       @Nullable Failure failure, Verdict.@Nullable Unknown undecided, Verdict.Effort effort) {
     return new Result(
@@ -328,7 +341,7 @@ public final class Run {
             actions.reconfigurations(),
             actions.transfers(),
             finalReads.answered(),
-            world.counts(),
+            counts(),
             held,
             Reach.of(world.steps())),
         failure,

@@ -1,9 +1,12 @@
 package dev.synod.prover.scenario;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.core.protocol.Family;
 import dev.synod.prover.run.RunSpec;
+import dev.synod.simulator.fault.FaultMix;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Several scenarios in turn, such as clusters of different sizes. */
 public record AlternatingScenario(List<Scenario> scenarios) implements Scenario {
@@ -13,6 +16,22 @@ public record AlternatingScenario(List<Scenario> scenarios) implements Scenario 
     if (scenarios.isEmpty()) {
       throw new IllegalArgumentException("no scenarios");
     }
+  }
+
+  /**
+   * A protocol on five members, and in odd seeds on the fewest that bear a fault, where each counts
+   * most and runs are quick. Protocols whose members change draw few voters by themselves.
+   *
+   * @param level see {@link SwarmScenario}
+   */
+  public static Scenario ofSizes(Family family, FaultMix mix, @Nullable Guarantee level) {
+    Scenario five = new SwarmScenario(family, 5, mix, Settings.NONE, level);
+    if (family.reconfigures()) {
+      return five;
+    }
+    boolean lies = family.configure(SwarmScenario.any(3), Family.Choices.USUAL).lies() != null;
+    return new AlternatingScenario(
+        List.of(five, new SwarmScenario(family, lies ? 4 : 3, mix, Settings.NONE, level)));
   }
 
   private Scenario of(long seed) {
@@ -32,6 +51,11 @@ public record AlternatingScenario(List<Scenario> scenarios) implements Scenario 
   @Override
   public List<Guarantee> guarantees() {
     return scenarios.getFirst().guarantees();
+  }
+
+  @Override
+  public List<Guarantee> occasional() {
+    return scenarios.stream().flatMap(each -> each.occasional().stream()).distinct().toList();
   }
 
   @Override

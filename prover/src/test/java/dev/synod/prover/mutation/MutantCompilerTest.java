@@ -50,7 +50,8 @@ class MutantCompilerTest {
     MutantCompiler compiler =
         new MutantCompiler(
             Map.of("Worded.java", SOURCE), "dev.synod.prover.mutation.Worded", CLASS_PATH);
-    return compiler.load(new Mutant("m", "T", "O", List.of("a"), "", List.of(edits)));
+    return compiler.load(
+        new Mutant("m", "T", "O", List.of("a"), Mutant.USUAL_STORE, "", List.of(edits)));
   }
 
   private static Mutant.Edit edit(String find, String replace) {

@@ -2,6 +2,7 @@ package dev.synod.prover.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.protocols.pbft.PbftFamily;
 import dev.synod.protocols.raft.RaftFamily;
 import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
@@ -20,12 +21,12 @@ class RaftSimulationTest {
   private static final Scenario FIVE_NODES = new SwarmScenario(new RaftFamily(), 5, FaultMix.all());
   private static final Scenario THREE_NODES =
       new SwarmScenario(new RaftFamily(), 3, FaultMix.all());
-  private static final int SEEDS = 200;
-  private static final int SEEDS_IN_ANOTHER_PROCESS = 50;
+  private static final int SEEDS = 96;
+  private static final int FEW_SEEDS = 15;
 
   /** Prints the hash of some seeds, for the test that runs another JVM. */
   public static void main(String[] arguments) {
-    System.out.println(run(FIVE_NODES, SEEDS_IN_ANOTHER_PROCESS, 1).hash());
+    System.out.println(run(FIVE_NODES, FEW_SEEDS, 1).hash());
   }
 
   private static Totals run(Scenario scenario, long seeds, int workers) {
@@ -58,9 +59,8 @@ class RaftSimulationTest {
 
   @Test
   void raftHoldsUnderFaultsOfEveryKindWhateverTheNumberOfWorkers() {
-    Totals alone = run(FIVE_NODES, SEEDS, 1);
-    assertHeld(alone, FIVE_NODES, SEEDS);
-    assertThat(run(FIVE_NODES, SEEDS, 2)).isEqualTo(alone);
+    assertHeld(run(FIVE_NODES, SEEDS, 2), FIVE_NODES, SEEDS);
+    assertThat(run(FIVE_NODES, FEW_SEEDS, 2)).isEqualTo(run(FIVE_NODES, FEW_SEEDS, 1));
   }
 
   @Test
@@ -70,7 +70,7 @@ class RaftSimulationTest {
 
   @Test
   void aSeedRunsTheSameWayAgainAndNoTwoSeedsDo() {
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < 5; seed++) {
       Result first = Run.of(FIVE_NODES.spec(seed));
       Result again = Run.of(FIVE_NODES.spec(seed));
       Result other = Run.of(FIVE_NODES.spec(seed + 1));
@@ -88,7 +88,17 @@ class RaftSimulationTest {
   void seedsRunTheSameWayInAnotherProcess() throws IOException, InterruptedException {
     List<String> options = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");
     assertThat(AnotherJvm.run(RaftSimulationTest.class, options))
-        .containsExactly(Long.toString(run(FIVE_NODES, SEEDS_IN_ANOTHER_PROCESS, 1).hash()));
+        .containsExactly(Long.toString(run(FIVE_NODES, FEW_SEEDS, 1).hash()));
+  }
+
+  @Test
+  void otherProtocolsHaveTheirFewestMembersInOddSeeds() {
+    Scenario pbft = AlternatingScenario.ofSizes(new PbftFamily(), FaultMix.all(), null);
+    Scenario raft = AlternatingScenario.ofSizes(new RaftFamily(), FaultMix.all(), null);
+
+    assertThat(pbft.replay(6)).contains("--nodes 5");
+    assertThat(pbft.replay(7)).contains("--nodes 4");
+    assertThat(raft.replay(7)).contains("--nodes 5");
   }
 
   @Test

@@ -1,0 +1,81 @@
+package dev.synod.cli.prove;
+
+import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.core.evidence.Evidence;
+import dev.synod.prover.proof.Waste;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What {@code prove --json} printed for earlier code. */
+record Baseline(Path file, String scenario, long firstSeed, long seeds, Waste waste) {
+
+  private static final long MOST_BYTES = 16 << 20;
+
+  /** Adds the finding on waste to evidence, if the options ask for it. Checks them at once. */
+  static UnaryOperator<Evidence> judge(ProveOptions options, String description) {
+    Path file = options.baseline;
+    if (file == null) {
+      return evidence -> evidence;
+    }
+    Baseline baseline = read(file);
+    long first = options.firstSeed == null ? 0 : options.firstSeed;
+    baseline.requireSame(description, first, options.length().seeds());
+    return evidence -> baseline.waste.judged(evidence, baseline.seeds);
+  }
+
+  private static Baseline read(Path file) {
+    JsonNode evidence = json(file).path("evidence").path(0);
+    boolean complete =
+        evidence.path("scenario").isString()
+            && evidence.path("firstSeed").canConvertToLong()
+            && evidence.path("seeds").canConvertToLong()
+            && evidence.path("activity").isObject()
+            && evidence.path("activity").valueStream().allMatch(JsonNode::canConvertToLong);
+    if (!complete) {
+      throw notOurs(file, "other JSON");
+    }
+    Map<String, Long> counts = new TreeMap<>();
+    evidence.path("activity").forEachEntry((name, count) -> counts.put(name, count.asLong()));
+    return new Baseline(
+        file,
+        evidence.path("scenario").asString(),
+        evidence.path("firstSeed").asLong(),
+        evidence.path("seeds").asLong(),
+        new Waste(counts));
+  }
+
+  private static JsonNode json(Path file) {
+    try {
+      if (Files.size(file) > MOST_BYTES) {
+        throw notOurs(file, "more than 16 MiB");
+      }
+      return JsonMapper.shared().readTree(Files.readAllBytes(file));
+    } catch (IOException broken) {
+      throw OutputFiles.unreadable(file, broken);
+    } catch (JacksonException broken) {
+      throw notOurs(file, "no JSON");
+    }
+  }
+
+  private static BadInput notOurs(Path file, String found) {
+    return new BadInput("%s: found %s, expected the output of prove --json".formatted(file, found));
+  }
+
+  /** Checks that a campaign has the same runs. It may have a known bug in addition. */
+  private void requireSame(String description, long first, long count) {
+    boolean same = description.equals(scenario) || description.startsWith(scenario + ", with ");
+    if (!same || first != firstSeed || count != seeds) {
+      throw new BadInput(
+          "%s: found «%s», %d seeds from %d; expected «%s», %d seeds from %d"
+              .formatted(file, scenario, seeds, firstSeed, description, count, first));
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.synod.cli.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.Synod.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BaselineTest {
+
+  @TempDir private Path folder;
+
+  private Outcome prove(String arguments, String... more) {
+    List<String> all = new ArrayList<>(List.of("prove"));
+    all.addAll(List.of(arguments.split(" ", -1)));
+    all.addAll(List.of(more));
+    all.addAll(List.of("-o", folder.resolve("out").toString()));
+    return Synod.run(all.toArray(String[]::new));
+  }
+
+  private Outcome compared(String arguments, String baseline) throws IOException {
+    Path file = Files.writeString(folder.resolve("before.json"), baseline);
+    return prove(arguments, "--baseline", file.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft --seeds 3", "saga --seeds 2"})
+  void theSameCodeWastesNoMore(String arguments) throws IOException {
+    Outcome outcome = compared(arguments, prove(arguments, "--json").out());
+
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.out()).containsPattern("no-more-waste +holds\n");
+  }
+
+  @Test
+  void moreElectionsThanBeforeAreAViolation() throws IOException {
+    String before = prove("raft --seeds 5 --json").out();
+
+    Outcome outcome =
+        compared("raft --seeds 5", before.replaceFirst("(elections\" ?: ?)\\d+", "$11"));
+
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.out()).containsPattern("no-more-waste +VIOLATED: elections: \\d+, where");
+  }
+
+  @Test
+  void otherSeedsAreRefused() throws IOException {
+    Outcome outcome = compared("raft --seeds 2", prove("raft --seeds 1 --json").out());
+
+    assertThat(outcome.status()).isEqualTo(2);
+    assertThat(outcome.err()).contains("before.json: found", "expected");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft --seeds 1, {, found no JSON",
+    "raft --seeds 1, '', found other JSON",
+    "lock --seeds 1, [1], found other JSON",
+    "raft, {}, --baseline needs --seeds",
+    "raft --mutations, {}, --baseline cannot be used with --mutations",
+  })
+  void badInputGetsOneError(String arguments, String baseline, String error) throws IOException {
+    Outcome outcome = compared(arguments, baseline);
+
+    assertThat(outcome.status()).isEqualTo(2);
+    assertThat(outcome.err()).contains(error);
+  }
+}

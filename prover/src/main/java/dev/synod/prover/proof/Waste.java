@@ -1,0 +1,84 @@
+package dev.synod.prover.proof;
+
+import dev.synod.core.evidence.Evidence;
+import dev.synod.core.evidence.Evidence.Finding;
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.core.guarantee.Verdict;
+import dev.synod.core.guarantee.Witness;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Compares work that faults cause with that of the same seeds before a change of the code.
+ *
+ * @param before the counts of the earlier campaign, by name
+ */
+public record Waste(Map<String, Long> before) {
+
+  /** The same seeds cause no more work than before. */
+  public static final Guarantee NO_MORE =
+      new Guarantee.Liveness(
+          "no-more-waste",
+          "The same seeds cause no more elections, take-overs or parked sagas than before.",
+          "the baseline of this campaign");
+
+  private static final List<String> COUNTS = List.of("elections", "parked", "take-overs");
+
+  public Waste {
+    before = Collections.unmodifiableMap(new TreeMap<>(before));
+  }
+
+  /** Any change of the code shifts all later events, so counts vary: few more than many. */
+  private static long allowed(long count) {
+    return count + count / 4 + Math.round(10 * Math.sqrt(count + 1.0));
+  }
+
+  /**
+   * The evidence with a finding on waste.
+   *
+   * @param seeds how many the earlier campaign had; one that ended sooner cannot be compared
+   */
+  public Evidence judged(Evidence of, long seeds) {
+    List<Finding> findings = new ArrayList<>(of.findings());
+    findings.add(new Finding(NO_MORE, verdict(of.exercise().activity(), of.seeds() == seeds)));
+    return new Evidence(
+        of.subject(),
+        of.scenario(),
+        of.firstSeed(),
+        of.seeds(),
+        of.events(),
+        of.operations(),
+        of.faults(),
+        of.exercise(),
+        findings,
+        of.latencies(),
+        of.staleness(),
+        of.losses(),
+        of.availability(),
+        of.counterexample());
+  }
+
+  private Verdict verdict(Map<String, Long> now, boolean complete) {
+    if (!complete) {
+      return new Verdict.Unknown("not all seeds of the baseline ran", Verdict.Effort.NONE);
+    }
+    if (COUNTS.stream().noneMatch(before::containsKey)) {
+      return new Verdict.Unknown(
+          "the baseline counts none of " + String.join(", ", COUNTS), Verdict.Effort.NONE);
+    }
+    for (String name : COUNTS) {
+      long earlier = before.getOrDefault(name, 0L);
+      long count = now.getOrDefault(name, 0L);
+      if (count > allowed(earlier)) {
+        String found =
+            "%s: %,d, where the same seeds had %,d; up to %,d would be chance"
+                .formatted(name, count, earlier, allowed(earlier));
+        return new Verdict.Violated(new Witness.OfState(NO_MORE, found, -1, 0));
+      }
+    }
+    return new Verdict.Holds(Verdict.Effort.NONE);
+  }
+}

@@ -281,6 +281,6 @@ class ProveCommandTest {
     assertThat(outcome.status()).isZero();
     JsonNode mutant = JsonMapper.shared().readTree(outcome.out()).get("mutants").get(0);
     assertThat(mutant.get("id").stringValue()).isEqualTo("votes-twice");
-    assertThat(mutant.get("caughtBy").stringValue()).isEqualTo("election-safety");
+    assertThat(mutant.get("caughtBy").stringValue()).isEqualTo("one-vote");
   }
 }

@@ -46,6 +46,7 @@ record Leaderless(Deployment deployment, Options options, PreferenceLists lists)
     promised.add(LeaderlessInvariants.QUORUM_HAS_IT);
     promised.add(LeaderlessInvariants.ACKNOWLEDGED_STAYS);
     promised.add(LeaderlessInvariants.VERSIONS_GROW);
+    promised.add(LeaderlessInvariants.READS_NEWEST);
     promised.add(
         options.conflicts() == Conflicts.KEEP
             ? LeaderlessInvariants.SEEN_BEFORE_REPLACED

@@ -51,6 +51,12 @@ final class LeaderlessInvariants implements Invariants {
           "A value is replaced only by a write whose client had read it.",
           "Almeida et al., Scalable and Accurate Causality Tracking, DAIS 2014, section 3");
 
+  static final Guarantee READS_NEWEST =
+      new Guarantee.Safety(
+          "reads-newest",
+          "A read returns no older version than one that a copy has told it.",
+          "DeCandia et al., Dynamo, SOSP 2007, section 4.5");
+
   private static final long DAY_NANOS = 86_400_000_000_000L;
 
   private final Leaderless config;
@@ -62,6 +68,9 @@ final class LeaderlessInvariants implements Invariants {
 
   /** The merged acknowledged versions of each key. */
   private final SortedMap<String, Version> acknowledged = new TreeMap<>();
+
+  /** The merged answers to the reads of each coordinator, by their number. */
+  private final Map<NodeId, Map<Long, Version>> answers = new HashMap<>();
 
   private final Replacements replacements = new Replacements();
 
@@ -110,7 +119,10 @@ final class LeaderlessInvariants implements Invariants {
       }
       case LeaderlessMessage.HandedOff(String key, Version version) -> stays(key);
       case LeaderlessMessage.Query query -> null;
-      case LeaderlessMessage.Found found -> null;
+      case LeaderlessMessage.Found found -> {
+        answersTo(self).merge(found.number(), found.version(), Version::merge);
+        yield null;
+      }
       case LeaderlessMessage.Stored stored -> null;
       case LeaderlessMessage.Keep keep -> null;
       case LeaderlessMessage.Kept kept -> null;
@@ -182,7 +194,7 @@ final class LeaderlessInvariants implements Invariants {
       if (phase.version() instanceof Version.Siblings siblings) {
         replacements.reads(phase.request.session(), key, siblings);
       }
-      return null;
+      return newest(coordinator, phase);
     }
     if (isForgettable(phase.version())) {
       acknowledged.remove(key);
@@ -198,6 +210,20 @@ final class LeaderlessInvariants implements Invariants {
             QUORUM_HAS_IT,
             "%s acknowledged %s of %s, but only %d members have it on disk"
                 .formatted(coordinator, phase.version(), key, Long.bitCount(holders)));
+  }
+
+  private Map<Long, Version> answersTo(NodeId coordinator) {
+    return answers.computeIfAbsent(coordinator, none -> new HashMap<>());
+  }
+
+  private @Nullable Breach newest(NodeId coordinator, PendingOperation read) {
+    Version told = answersTo(coordinator).remove(read.number);
+    return told == null || read.version().covers(told)
+        ? null
+        : new Breach(
+            READS_NEWEST,
+            "%s was told %s of %s, and returned %s"
+                .formatted(coordinator, told, read.key(), read.version()));
   }
 
   /** The replicas that have the version on disk, or for which another member keeps it. */
@@ -223,6 +249,7 @@ final class LeaderlessInvariants implements Invariants {
 
   private @Nullable Breach started(NodeId self, LeaderlessNode member) {
     members.put(self, member);
+    answers.remove(self);
     held.remove(self); // what was not durable, and so not acknowledged, may be gone
     for (String key : acknowledged.keySet()) {
       Breach breach = stays(key);

@@ -17,6 +17,7 @@ import dev.synod.protocols.pbft.PbftMessage.ViewChange;
 import dev.synod.protocols.store.Command;
 import dev.synod.protocols.store.StoreSnapshot;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +91,13 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
     return new ViewChange(honest.view() + 1, stable, honest.proof(), List.of(), Signature.of(self));
   }
 
-  /** Starts the view with empty batches, or with other requests. */
+  /** Starts the view with empty batches, with other requests, or as a quorum by itself. */
   private NewView other(NewView honest, long chance) {
+    if (chance >>> 62 == 0) {
+      ViewChange own = new ViewChange(honest.view(), 0, List.of(), List.of(), honest.signature());
+      List<ViewChange> copies = Collections.nCopies(config.quorum(), own);
+      return new NewView(honest.view(), copies, List.of(), honest.signature());
+    }
     if ((chance & 1) == 0) {
       List<PrePrepare> empty = new ArrayList<>();
       for (PrePrepare each : honest.prePrepares()) {

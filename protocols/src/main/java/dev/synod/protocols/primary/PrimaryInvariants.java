@@ -7,6 +7,7 @@ import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.NodeRecords;
+import dev.synod.protocols.primary.PrimaryStandby.Shown;
 import dev.synod.protocols.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,12 @@ final class PrimaryInvariants implements Invariants {
           "While a primary relies on its lease, no other member is promoted.",
           "Gray and Cheriton, Leases, SOSP 1989");
 
+  static final Guarantee SHOWS_ACKNOWLEDGED =
+      new Guarantee.Safety(
+          "shows-acknowledged",
+          "A primary shows a write to readers only once it may acknowledge it.",
+          "the documentation of the package: the option shown");
+
   /** The name of the count of acknowledged writes that a failover lost. */
   static final String LOST = "acknowledged-writes-lost";
 
@@ -67,6 +74,7 @@ final class PrimaryInvariants implements Invariants {
 
   private final boolean keeps;
   private final boolean exclusive;
+  private final boolean hides;
   private final TreeMap<Long, Member> promoted = new TreeMap<>();
   private long lastPromoted;
   private final NodeRecords<Member, View> views =
@@ -88,6 +96,7 @@ final class PrimaryInvariants implements Invariants {
 
   PrimaryInvariants(PrimaryStandby config) {
     keeps = config.keepsAcknowledged();
+    hides = config.synchrony().shown() == Shown.ACKNOWLEDGED;
     exclusive = config.hasLease() && config.isLinearizable();
   }
 
@@ -99,6 +108,9 @@ final class PrimaryInvariants implements Invariants {
     }
     if (config.hasLease() && config.isLinearizable()) {
       promised.add(LEASE_EXCLUSION);
+    }
+    if (config.synchrony().shown() == Shown.ACKNOWLEDGED) {
+      promised.add(SHOWS_ACKNOWLEDGED);
     }
     return promised;
   }
@@ -221,6 +233,12 @@ final class PrimaryInvariants implements Invariants {
 
   private @Nullable Breach checkStore(View view, State state) {
     view.applied = state.replay.applied();
+    if (hides && state.role == Role.PRIMARY && view.applied > view.acknowledged) {
+      return new Breach(
+          SHOWS_ACKNOWLEDGED,
+          "%s shows entry %d, but has acknowledged only %d"
+              .formatted(state.self, view.applied, view.acknowledged));
+    }
     Store store = state.replay.store();
     long position = state.replay.position();
     long digest = store.valuesDigest() ^ store.sessionsDigest();

@@ -99,6 +99,11 @@ final class FollowerReads {
     }
   }
 
+  /** Whether reads wait for the leader's answer. */
+  boolean isAsking() {
+    return !asked.isEmpty();
+  }
+
   private void askNext() {
     if (asked.isEmpty() && !unasked.isEmpty()) {
       asked = unasked;

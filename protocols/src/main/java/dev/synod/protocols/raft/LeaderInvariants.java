@@ -1,11 +1,14 @@
 package dev.synod.protocols.raft;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants.Breach;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.NodeRecords;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,14 @@ final class LeaderInvariants {
           "While a leader holds a lease, no node is elected in a later term.",
           "Ongaro 2014, section 6.4.1");
 
-  static final List<Guarantee> ALL = List.of(COMMIT_QUORUM, READ_QUORUM, LEASE_EXCLUSION);
+  static final Guarantee CURRENT_TERM =
+      new Guarantee.Safety(
+          "current-term",
+          "A leader counts no acknowledgement of an earlier term.",
+          "Ongaro 2014, section 3.3");
+
+  static final List<Guarantee> ALL =
+      List.of(COMMIT_QUORUM, READ_QUORUM, LEASE_EXCLUSION, CURRENT_TERM);
 
   /** The state of a node after its last step. */
   private static final class Watched {
@@ -45,6 +55,9 @@ final class LeaderInvariants {
     private long roundsBegun;
     private long roundsConfirmed;
     private long roundBegunStep;
+
+    /** What it counted for each other node after that node's last acknowledgement. */
+    private final Map<NodeId, Long> matches = new HashMap<>();
 
     /** When each other node last heard this one as a leader, and in which term. */
     private long[] heardStep = new long[8];
@@ -86,7 +99,7 @@ final class LeaderInvariants {
    *
    * @param lastTermLed the latest term with a leader so far
    */
-  @Nullable Breach after(NodeId self, Server server, long lastTermLed) {
+  @Nullable Breach after(NodeId self, Server server, Event event, long lastTermLed) {
     steps++;
     RaftState state = server.state();
     Watched node = watched.of(self, server);
@@ -95,6 +108,9 @@ final class LeaderInvariants {
       breach = checkCommit(node, state);
       if (breach == null) {
         breach = checkReads(node, state);
+      }
+      if (breach == null && event instanceof Event.Received(var from, RaftMessage.AppendReply it)) {
+        breach = checkAcknowledgement(node, from, it);
       }
       if (breach == null && lastTermLed > state.term() && server.reads().holdsLease()) {
         breach =
@@ -105,12 +121,26 @@ final class LeaderInvariants {
       }
     } else {
       noteLeader(self, state);
+      node.matches.clear();
       node.roundsBegun = server.reads().roundsBegun();
       node.roundsConfirmed = server.reads().roundsConfirmed();
     }
     node.commit = state.commit;
     node.inForce = state.log.configuration();
     return breach;
+  }
+
+  private static @Nullable Breach checkAcknowledgement(
+      Watched leader, NodeId from, RaftMessage.AppendReply reply) {
+    long match = leader.server.leadership().match(from);
+    Long before = leader.matches.put(from, match);
+    long term = leader.server.state().term();
+    return reply.term() < term && match > (before == null ? 0 : before)
+        ? new Breach(
+            CURRENT_TERM,
+            "%s leads term %d, and counts what %s acknowledged in term %d"
+                .formatted(leader.node, term, from, reply.term()))
+        : null;
   }
 
   /** Notes that a node heard its leader in this step. */

@@ -58,6 +58,12 @@ final class Leadership {
     return reads;
   }
 
+  /** Up to which index a member is known to have this log; 0 for others. */
+  long match(NodeId node) {
+    Progress progress = replication.progress(node);
+    return progress == null ? 0 : progress.match();
+  }
+
   /** Whether a committed configuration has removed the leader. */
   boolean isOver() {
     return reconfiguration.isOut();

@@ -98,6 +98,9 @@ public final class Raft implements Protocol {
         return "%s has applied %d of %d entries"
             .formatted(member, server.applier().applied(), leader.log.lastIndex());
       }
+      if (server != null && server.followerReads().isAsking()) {
+        return "reads at %s still wait for the leader's read index".formatted(member);
+      }
     }
     return null;
   }

@@ -78,7 +78,8 @@ final class RaftInvariants implements Invariants {
                   EXACTLY_ONCE,
                   SNAPSHOT_CONFIGURATION),
               LeaderInvariants.ALL,
-              FollowerInvariants.ALL)
+              FollowerInvariants.ALL,
+              VoterInvariants.ALL)
           .flatMap(List::stream)
           .toList();
 
@@ -111,6 +112,7 @@ final class RaftInvariants implements Invariants {
   private long lastTermLed;
   private final LeaderInvariants ofLeaders = new LeaderInvariants();
   private final FollowerInvariants ofFollowers = new FollowerInvariants();
+  private final VoterInvariants ofVoters = new VoterInvariants();
   private final NodeRecords<Server, View> views =
       new NodeRecords<>((id, server, before) -> new View(id, server));
 
@@ -141,12 +143,12 @@ final class RaftInvariants implements Invariants {
       breach = checkStore(view, server.applier());
     }
     if (breach == null) {
-      breach = ofLeaders.after(self, server, lastTermLed);
+      breach = ofLeaders.after(self, server, event, lastTermLed);
     }
     if (breach == null) {
       breach = ofFollowers.after(self, server, event, ledger.lastCommitted());
     }
-    return breach;
+    return breach == null ? ofVoters.after(self, server, event) : breach;
   }
 
   // Logs

@@ -360,6 +360,10 @@ final class Server implements JournaledNode.Member {
     return leadership.reads();
   }
 
+  Leadership leadership() {
+    return leadership;
+  }
+
   FollowerReads followerReads() {
     return followerReads;
   }

@@ -2,10 +2,12 @@ package dev.synod.protocols.zab;
 
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
+import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Protocol;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Creates Zab ensembles with various configurations. */
 public final class ZabFamily implements Family {
@@ -24,6 +26,7 @@ public final class ZabFamily implements Family {
   public SortedMap<String, List<String>> variants() {
     SortedMap<String, List<String>> variants = new TreeMap<>();
     variants.put("syncs", List.of("unconfirmed"));
+    variants.put("observers", List.of("1", "2"));
     return variants;
   }
 
@@ -32,7 +35,7 @@ public final class ZabFamily implements Family {
     long pings = choices.between("pings-per-election-timeout", 3, 10, 10);
     return new Zab(
         new ZabConfig(
-            deployment,
+            withObservers(deployment, choices),
             Math.max(1, deployment.electionTimeoutNanos() / pings),
             choices
                 .word("syncs", List.of("confirmed", "unconfirmed"), "confirmed")
@@ -42,5 +45,18 @@ public final class ZabFamily implements Family {
             (int) choices.between("outstanding-transactions", 64, 512, 1_000),
             (int) choices.between("session-limit", 16, 64, 10_000),
             (int) choices.between("answer-limit", 8, 64, 64)));
+  }
+
+  /** The last of the voters may be observers instead, as long as three are left. */
+  private static Deployment withObservers(Deployment deployment, Choices choices) {
+    List<NodeId> all = deployment.voters();
+    long observers = choices.number("observers", 0, Math.max(0, all.size() - 3), 0);
+    int voters = all.size() - (int) observers;
+    return new Deployment(
+        all.subList(0, voters),
+        Stream.concat(all.stream().skip(voters), deployment.learners().stream()).toList(),
+        deployment.electionTimeoutNanos(),
+        deployment.clockDriftPerMillion(),
+        deployment.places());
   }
 }

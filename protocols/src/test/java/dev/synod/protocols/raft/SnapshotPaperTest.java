@@ -153,8 +153,7 @@ class SnapshotPaperTest {
     }
     cluster.inject(1, 2, new RaftMessage.AppendEntries(2, 2, 1, lost, 1));
     RaftSnapshot snapshot = cluster.server(0).applier().snapshot();
-    cluster.inject(0, 2, new RaftMessage.InstallSnapshot(2, snapshot));
-    // Two leaders of term 2 in this test; what counts is the log.
+    cluster.inject(0, 2, new RaftMessage.InstallSnapshot(3, snapshot));
     assertThat(cluster.state(2).log.lastIndex()).isEqualTo(4);
     assertThat(cluster.state(2).log.baseIndex()).isEqualTo(4);
   }

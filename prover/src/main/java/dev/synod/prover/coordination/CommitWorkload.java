@@ -51,6 +51,10 @@ final class CommitWorkload implements StoreWorld.Workload {
             arena.trace(),
             new Prng(seed).split("ledgers"),
             CommitScenario.HEAL_NANOS);
+    Prng random = arena.random("stranger");
+    if (random.chance(250_000)) {
+      arena.at(random.between(0, CommitScenario.HEAL_NANOS), ledgers::strangerDies);
+    }
   }
 
   @Override

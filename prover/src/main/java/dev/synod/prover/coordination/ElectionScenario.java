@@ -76,6 +76,7 @@ public record ElectionScenario(StoreModel store) implements PatternScenario {
         VALUE,
         LOST_STAYS_LOST,
         TAKE_OVER,
+        ScriptedLoss.TOLD,
         StoreWorld.PROGRESS);
   }
 

@@ -84,6 +84,13 @@ final class ElectionWorkload implements StoreWorld.Workload {
     }
     campaign.close();
     following.close();
+    if (member.number() == 0) {
+      LeaderElection own = new LeaderElection(leases, "other", member.name(), OPTIONS);
+      ScriptedLoss loss = new ScriptedLoss(arena, member);
+      member.start(
+          "loss",
+          () -> loss.run("election/other", onLoss -> own.tryLead(onLoss).map(term -> term::close)));
+    }
   }
 
   /** Starts something, as soon as there is a thread for it. */

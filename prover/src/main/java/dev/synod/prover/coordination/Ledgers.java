@@ -23,6 +23,8 @@ final class Ledgers {
 
   static final int COUNT = 3;
 
+  private static final TransactionId STRANGE = TransactionId.parse("1".repeat(64));
+
   private final LongSupplier clock;
   private final Violations violations;
   private final Trace trace;
@@ -174,9 +176,17 @@ final class Ledgers {
             });
   }
 
-  /** Whether no branch is in doubt. */
+  /** A coordinator with another store commits at one ledger and dies. Only it may end the rest. */
+  void strangerDies() {
+    part(0, STRANGE).state = State.COMMITTED;
+    part(1, STRANGE).state = State.PREPARED;
+    part(1, STRANGE).preparedNanos = clock.getAsLong();
+  }
+
+  /** Whether no branch is in doubt that the processes can end. */
   boolean quiet() {
-    return transactions.values().stream().noneMatch(entry -> entry.any(State.PREPARED));
+    return transactions.values().stream()
+        .noneMatch(entry -> entry.any(State.PREPARED) && !entry.id.equals(STRANGE));
   }
 
   // ---- judgement

@@ -85,6 +85,7 @@ public record LockScenario(StoreModel store) implements PatternScenario {
         TOKEN_STAYS,
         KEPT,
         ONCE_A_PERIOD,
+        ScriptedLoss.TOLD,
         StoreWorld.PROGRESS);
   }
 

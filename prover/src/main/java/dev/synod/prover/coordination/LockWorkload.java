@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Processes that take locks. */
 final class LockWorkload implements StoreWorld.Workload {
@@ -57,6 +58,27 @@ final class LockWorkload implements StoreWorld.Workload {
     }
     workForLong(member, lock);
     member.start("schedule", () -> runOnSchedule(member, lock));
+    String own = "kept by " + member.name();
+    ScriptedLoss loss = new ScriptedLoss(arena, member);
+    member.start("loss", () -> loss.run("lock/" + own, onLoss -> kept(member, lock, own, onLoss)));
+  }
+
+  /** Enters a lock twice, leaves it once, and has it renewed. */
+  private Optional<Runnable> kept(
+      Member member, DistributedLock lock, String resource, Consumer<String> onLoss)
+      throws InterruptedException {
+    LockOwner owner = lock.owner();
+    Optional<LockHandle> outer = owner.tryAcquire(resource, LEASE);
+    if (outer.isEmpty()) {
+      return Optional.empty();
+    }
+    outer.get().keep(onLoss);
+    owner.tryAcquire(resource, LEASE).ifPresent(LockHandle::release);
+    if (lock.tryAcquire(resource, LEASE).isPresent()) {
+      String found = "another owner got '" + resource + "' when only its inner entry was released";
+      arena.violations().broke(LockScenario.KEPT, member.name(), found);
+    }
+    return Optional.of(outer.get()::release);
   }
 
   /** Starts a short job that is to run once in a period, until it has run here. */

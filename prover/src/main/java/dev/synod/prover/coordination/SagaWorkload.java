@@ -87,6 +87,9 @@ final class SagaWorkload implements StoreWorld.Workload {
     holds = new ScriptedHolds(arena);
     writers = new SagaWriters(arena);
     arena.engine().judgePuts(writers::judge);
+    if (random.chance(250_000)) {
+      arena.at(0, writers::writeUnreadable);
+    }
   }
 
   @Override

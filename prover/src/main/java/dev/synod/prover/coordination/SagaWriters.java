@@ -1,6 +1,10 @@
 package dev.synod.prover.coordination;
 
+import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Nonce;
+import dev.synod.patterns.store.Operation;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,6 +23,18 @@ final class SagaWriters {
 
   SagaWriters(StoreWorld arena) {
     this.arena = arena;
+  }
+
+  /** Another program writes something that is no saga, and that recovery comes to first. */
+  void writeUnreadable() {
+    Operation claim =
+        Operation.claim(
+            "saga/trip/other",
+            new Nonce(1, 1),
+            Bytes.utf8("no saga"),
+            Duration.ofNanos(SagaScenario.LEASE_NANOS),
+            Duration.ofHours(1));
+    arena.engine().apply("another program", claim, true);
   }
 
   /** An operator has found a saga that waits at this revision. */

@@ -257,6 +257,12 @@ final class StoreEngine {
 
   // ---- faults
 
+  /** An entry is gone. Only after the faults, when nothing brings it back. */
+  void lose(String key) {
+    trace.note(NAME, () -> "loses " + key);
+    rows.remove(key);
+  }
+
   /**
    * Whether there is no answer. After a restart, sessions are new: they wait for the standby before
    * they show anything.

@@ -13,7 +13,8 @@ import java.util.Properties;
  * from seed 0 with the usual options, and are in the resource {@value #FILE}.
  *
  * @param found how many the seeds find at least: a bug that no measured seed found does not count
- * @param known how many there are, without those that are equivalent to the original
+ * @param known how many there are, without those that are equivalent to the original or need
+ *     another store than the usual one
  */
 public record KnownBugs(long found, long known) {
 

@@ -6,6 +6,7 @@ import dev.synod.prover.campaign.PatternCampaign;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternScenarios;
 import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.mutation.FirstSeeds;
 import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantCompiler;
 import dev.synod.prover.mutation.MutantLibrary;
@@ -60,6 +61,7 @@ class CommitSimulationTest {
     "forgotten-too-early, one-end, 100",
     "presumed-commit, one-end, 20",
     "recovery-forgets-for-others, one-end, 20",
+    "recovery-presumes-for-strangers, one-end, 20",
     "rolls-back-unwritten, one-end, 20",
     "unknown-is-rolled-back, one-end, 50",
   })
@@ -72,7 +74,7 @@ class CommitSimulationTest {
     PatternScenario scenario =
         COMPILER.load(mutant, PatternScenarios.class).scenario("commit", "linearizable");
 
-    PatternTotals totals = PatternCampaign.until(guarantee, scenario, seeds);
+    PatternTotals totals = FirstSeeds.until(guarantee, scenario, "commit." + id, seeds);
 
     assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
     assertThat(mutant.caughtBy()).contains(guarantee);

@@ -2,10 +2,10 @@ package dev.synod.prover.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.prover.campaign.PatternCampaign;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternScenarios;
 import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.mutation.FirstSeeds;
 import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantCompiler;
 import dev.synod.prover.mutation.MutantLibrary;
@@ -38,12 +38,14 @@ class PatternMutationTest {
     "lock, one-start-for-ever, linearizable, kept, 100",
     "lock, released-before-the-commit, linearizable, one-holder, 50",
     "lock, renews-on-virtual-threads, linearizable, kept, 20",
+    "lock, turn-is-not-checked, linearizable, once-a-period, 20",
     "shared-lock, old-writers-token, linearizable, writers-tokens-rise, 100",
     "shared-lock, permits-beyond-the-last, linearizable, permits-kept, 20",
     "shared-lock, readers-before-the-key, linearizable, readers-or-one-writer, 200",
     "election, boolean-before-a-pause, linearizable, leadership-is-a-value, 200",
     "election, login-ends-campaign, linearizable, take-over, 100",
     "election, waits-for-hints-only, linearizable, take-over, 100",
+    "election, refused-renewal-not-reported, linearizable, loss-is-reported, 20",
     "election, epoch-by-counter, async, epochs-rise, 200",
     "commit, answers-before-the-standby, sync, one-end, 100",
     "idempotency, answers-before-the-standby, sync, one-effect, 100",
@@ -55,6 +57,10 @@ class PatternMutationTest {
     "idempotency, fingerprint-ignored, linearizable, misuse-is-refused, 50",
     "idempotency, interrupted-runs-again, linearizable, one-effect, 100",
     "idempotency, open-case-is-forgotten, linearizable, one-effect, 100",
+    "idempotency, retention-short-by-a-lease, linearizable, retention, 20",
+    "saga, semantic-lock-expires, linearizable, semantic-lock, 20",
+    "saga, migration-skips-a-step, linearizable, one-end, 100",
+    "saga, recovery-stops-at-first-failure, linearizable, progress, 100",
     "saga, compensates-forward, linearizable, reverse-order, 50",
     "saga, crash-hides-the-last-step, linearizable, one-end, 100",
     "saga, failed-compensation-swallowed, linearizable, one-end, 100",
@@ -107,10 +113,11 @@ class PatternMutationTest {
     PatternScenario scenario =
         COMPILER.load(mutant, PatternScenarios.class).scenario(pattern, store);
 
-    PatternTotals totals = PatternCampaign.until(guarantee, scenario, seeds);
+    PatternTotals totals = FirstSeeds.until(guarantee, scenario, pattern + "." + id, seeds);
 
     assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
     assertThat(mutant.caughtBy()).contains(guarantee);
+    assertThat(mutant.store()).isEqualTo(store);
   }
 
   @Test

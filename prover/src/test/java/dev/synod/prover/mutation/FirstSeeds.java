@@ -1,5 +1,12 @@
 package dev.synod.prover.mutation;
 
+import dev.synod.core.protocol.Family;
+import dev.synod.prover.campaign.PatternCampaign;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.scenario.Scenario;
+import dev.synod.prover.scenario.SwarmScenario;
+import dev.synod.simulator.fault.FaultMix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,7 +14,7 @@ import java.util.Objects;
 import java.util.Properties;
 
 /** Where the search for a known bug begins: see {@code seeds.properties}. */
-final class FirstSeeds {
+public final class FirstSeeds {
 
   private static final Properties SEEDS = new Properties();
 
@@ -20,6 +27,30 @@ final class FirstSeeds {
   }
 
   private FirstSeeds() {}
+
+  static Properties all() {
+    return SEEDS;
+  }
+
+  /** The runs of a protocol's tests: three members, or as many as it takes for one to lie. */
+  static Scenario scenario(Family family) {
+    boolean lies = family.configure(SwarmScenario.any(3), Family.Choices.USUAL).lies() != null;
+    return new SwarmScenario(family, lies ? 4 : 3, FaultMix.all());
+  }
+
+  /** Runs a pattern with a bug until it violates a guarantee, from the seed that finds the bug. */
+  public static PatternTotals until(
+      String guarantee, PatternScenario scenario, String bug, long seeds) {
+    String needed = KnownBugs.measured().getProperty(bug, KnownBugs.MORE);
+    return PatternCampaign.run(
+        scenario,
+        needed.equals(KnownBugs.MORE) ? 0 : Long.parseLong(needed) - 1,
+        seeds,
+        1,
+        soFar -> {},
+        totals -> !totals.broken().containsKey(guarantee),
+        () -> false);
+  }
 
   static long of(String protocol, Mutant mutant) {
     return Long.parseLong(SEEDS.getProperty(protocol + "." + mutant.id(), "0"));

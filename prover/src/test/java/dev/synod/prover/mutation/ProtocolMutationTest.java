@@ -7,8 +7,7 @@ import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.scenario.Families;
-import dev.synod.prover.scenario.SwarmScenario;
-import dev.synod.simulator.fault.FaultMix;
+import dev.synod.prover.scenario.Scenario;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -36,22 +35,17 @@ class ProtocolMutationTest {
                 .map(mutant -> Arguments.of(family, mutant)));
   }
 
-  /** Three, or as many as it takes for one of them to lie. */
-  private static int nodes(Family family) {
-    return family.configure(SwarmScenario.any(3), Family.Choices.USUAL).lies() == null ? 3 : 4;
-  }
-
   @ParameterizedTest
   @MethodSource("mutants")
   void aKnownBugIsCaughtByAGuaranteeThatOughtToCatchIt(Family family, Mutant mutant) {
     Family broken = COMPILERS.computeIfAbsent(family.name(), name -> compiler(family)).load(mutant);
-    SwarmScenario scenario = new SwarmScenario(broken, nodes(family), FaultMix.all());
+    Scenario scenario = FirstSeeds.scenario(broken);
     Totals totals =
         Campaign.run(
             scenario,
             Totals.none(
                 scenario.description(), FirstSeeds.of(family.name(), mutant), SEEDS, Shard.WHOLE),
-            2,
+            1,
             (result, soFar) -> {},
             () -> false);
 

@@ -12,9 +12,7 @@ import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.scenario.Scenario;
-import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.simulator.Violation;
-import dev.synod.simulator.fault.FaultMix;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -30,10 +28,6 @@ class RaftMutationTest {
 
   private static List<Mutant> mutants() {
     return MutantLibrary.mutants("raft");
-  }
-
-  private static Scenario scenario(Family family) {
-    return new SwarmScenario(family, 3, FaultMix.all());
   }
 
   /** In one test, on all cores: a compilation takes a fifth of a second. */
@@ -63,7 +57,7 @@ class RaftMutationTest {
   @MethodSource("mutants")
   void whatOughtToCatchAMutantIsJudgedInEveryRun(Mutant mutant) {
     TreeSet<String> judged = new TreeSet<>();
-    for (Guarantee guarantee : scenario(new RaftFamily()).guarantees()) {
+    for (Guarantee guarantee : FirstSeeds.scenario(new RaftFamily()).guarantees()) {
       judged.add(guarantee.id());
     }
     judged.add(Violation.STEPS_COMPLETE.id());
@@ -94,13 +88,13 @@ class RaftMutationTest {
   })
   void aMutantIsCaughtByAGuaranteeThatOughtToCatchIt(String id, long seeds) {
     Mutant mutant = mutants().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
-    Scenario scenario = scenario(COMPILER.load(mutant));
+    Scenario scenario = FirstSeeds.scenario(COMPILER.load(mutant));
 
     Totals totals =
         Campaign.run(
             scenario,
             Totals.none(scenario.description(), FirstSeeds.of("raft", mutant), seeds, Shard.WHOLE),
-            2,
+            1,
             (result, soFar) -> {},
             () -> false);
 
@@ -113,7 +107,7 @@ class RaftMutationTest {
     TreeSet<String> expected = new TreeSet<>();
     mutants().forEach(mutant -> expected.addAll(mutant.caughtBy()));
 
-    for (Guarantee guarantee : scenario(new RaftFamily()).guarantees()) {
+    for (Guarantee guarantee : FirstSeeds.scenario(new RaftFamily()).guarantees()) {
       boolean weaker = guarantee instanceof Consistency && guarantee != Consistency.LINEARIZABLE;
       // No bug of the list breaks only that one.
       if (!weaker && !guarantee.id().equals("leader-append-only")) {

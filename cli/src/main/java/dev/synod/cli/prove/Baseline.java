@@ -15,30 +15,32 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code prove --json} printed for earlier code. */
-record Baseline(Path file, String scenario, long firstSeed, long seeds, Waste waste) {
+record Baseline(
+    Path file, String subject, String scenario, long firstSeed, long seeds, Waste waste) {
 
   private static final long MOST_BYTES = 16 << 20;
 
   /** Adds the finding on waste to evidence, if the options ask for it. Checks them at once. */
-  static UnaryOperator<Evidence> judge(ProveOptions options, String description) {
+  static UnaryOperator<Evidence> judge(ProveOptions options, String subject, String description) {
     Path file = options.baseline;
     if (file == null) {
       return evidence -> evidence;
     }
     Baseline baseline = read(file);
     long first = options.firstSeed == null ? 0 : options.firstSeed;
-    baseline.requireSame(description, first, options.length().seeds());
+    baseline.requireSame(subject, withoutCode(description), first, options.length().seeds());
     return evidence -> baseline.waste.judged(evidence, baseline.seeds);
   }
 
   private static Baseline read(Path file) {
     JsonNode evidence = json(file).path("evidence").path(0);
     boolean complete =
-        evidence.path("scenario").isString()
+        evidence.path("subject").isString()
+            && evidence.path("scenario").isString()
             && evidence.path("firstSeed").canConvertToLong()
             && evidence.path("seeds").canConvertToLong()
             && evidence.path("activity").isObject()
-            && evidence.path("activity").valueStream().allMatch(JsonNode::canConvertToLong);
+            && evidence.path("activity").valueStream().allMatch(Baseline::isCount);
     if (!complete) {
       throw notOurs(file, "other JSON");
     }
@@ -46,10 +48,20 @@ record Baseline(Path file, String scenario, long firstSeed, long seeds, Waste wa
     evidence.path("activity").forEachEntry((name, count) -> counts.put(name, count.asLong()));
     return new Baseline(
         file,
-        evidence.path("scenario").asString(),
+        evidence.path("subject").asString(),
+        withoutCode(evidence.path("scenario").asString()),
         evidence.path("firstSeed").asLong(),
         evidence.path("seeds").asLong(),
         new Waste(counts));
+  }
+
+  private static boolean isCount(JsonNode node) {
+    return node.canConvertToLong() && node.asLong() >= 0 && node.asLong() <= Long.MAX_VALUE / 2;
+  }
+
+  /** The hash of a user's jars differs after each change, which is what a baseline is for. */
+  private static String withoutCode(String description) {
+    return description.replaceFirst(", code [0-9a-f]+", "");
   }
 
   private static JsonNode json(Path file) {
@@ -70,12 +82,13 @@ record Baseline(Path file, String scenario, long firstSeed, long seeds, Waste wa
   }
 
   /** Checks that a campaign has the same runs. It may have a known bug in addition. */
-  private void requireSame(String description, long first, long count) {
+  private void requireSame(String name, String description, long first, long count) {
     boolean same = description.equals(scenario) || description.startsWith(scenario + ", with ");
-    if (!same || first != firstSeed || count != seeds) {
+    if (!name.startsWith(subject) || !same || first != firstSeed || count != seeds) {
       throw new BadInput(
-          "%s: found «%s», %d seeds from %d; expected «%s», %d seeds from %d"
-              .formatted(file, scenario, seeds, firstSeed, description, count, first));
+          "%s: found «%s: %s», %d seeds from %d; expected «%s: %s», %d seeds from %d"
+              .formatted(
+                  file, subject, scenario, seeds, firstSeed, name, description, count, first));
     }
   }
 }

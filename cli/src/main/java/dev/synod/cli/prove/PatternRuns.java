@@ -42,7 +42,8 @@ record PatternRuns(
   int prove(String pattern, ProveOptions options) {
     PatternScenario scenario = scenario(pattern, options);
     Long single = options.seed;
-    UnaryOperator<Evidence> compared = Baseline.judge(options, scenario.description());
+    UnaryOperator<Evidence> compared =
+        Baseline.judge(options, scenario.subject(), scenario.description());
     page.prepare();
     if (single != null) {
       return replay(scenario, single);

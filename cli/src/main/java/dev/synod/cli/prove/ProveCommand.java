@@ -119,7 +119,8 @@ public final class ProveCommand implements Callable<Integer> {
                 ? options.scenario(protocol)
                 : MutantRuns.scenario(protocol, bug, options::scenario));
     Shard shard = options.shardOrWhole();
-    UnaryOperator<Evidence> compared = Baseline.judge(options, scenario.description());
+    UnaryOperator<Evidence> compared =
+        Baseline.judge(options, scenario.subject(), scenario.description());
     ProofPage page = page(null);
     page.prepare();
     Watchdog watchdog = new Watchdog(interrupt, Watchdog.PATIENCE);

@@ -53,6 +53,33 @@ class BaselineTest {
   }
 
   @Test
+  void aCountThatTheBaselineLacksIsNoViolation() throws IOException {
+    String before = prove("raft --seeds 5 --json").out();
+
+    Outcome outcome = compared("raft --seeds 5", before.replace("\"elections\"", "\"parked\""));
+
+    assertThat(outcome.out()).containsPattern("no-more-waste +unknown");
+  }
+
+  @Test
+  void aChangedJarIsCompared() throws IOException {
+    String before = prove("raft --seeds 1 --json").out();
+    String ofAJar = before.replaceFirst("(\"scenario\" ?: ?\"[^\"]*)", "$1, code 0123abcd");
+
+    assertThat(ofAJar).isNotEqualTo(before);
+    assertThat(compared("raft --seeds 1", ofAJar).status()).isZero();
+  }
+
+  @Test
+  void anotherStoreAndNegativeCountsAreRefused() throws IOException {
+    String before = prove("saga --seeds 1 --json").out();
+    String negative = before.replaceFirst("(\"activity\" ?: ?\\{)", "$1\"elections\": -5,");
+
+    assertThat(compared("saga --seeds 1 --store async", before).err()).contains("(store: async");
+    assertThat(compared("saga --seeds 1", negative).err()).contains("found other JSON");
+  }
+
+  @Test
   void otherSeedsAreRefused() throws IOException {
     Outcome outcome = compared("raft --seeds 2", prove("raft --seeds 1 --json").out());
 

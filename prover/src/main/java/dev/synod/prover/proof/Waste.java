@@ -72,6 +72,12 @@ public record Waste(Map<String, Long> before) {
     for (String name : COUNTS) {
       long earlier = before.getOrDefault(name, 0L);
       long count = now.getOrDefault(name, 0L);
+      if (count > allowed(earlier) && !before.containsKey(name)) {
+        // It had none of them, or an older version did not count them.
+        return new Verdict.Unknown(
+            "%s: %,d, which the baseline does not count".formatted(name, count),
+            Verdict.Effort.NONE);
+      }
       if (count > allowed(earlier)) {
         String found =
             "%s: %,d, where the same seeds had %,d; up to %,d would be chance"

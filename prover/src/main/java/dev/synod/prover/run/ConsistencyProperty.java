@@ -25,6 +25,9 @@ public record ConsistencyProperty(Consistency level, Checker checker) implements
   /** A step takes microseconds, and usual histories take about one for each call. */
   private static final long MOST_STEPS = 2_000_000;
 
+  /** The other levels have no shortcut for writes of unknown outcome. */
+  private static final long MOST_STEPS_OF_OTHERS = 50_000_000;
+
   private static final long STEPS_OF_A_CALL = 100;
 
   /** With more writes of unknown outcome than this, a check without most of them comes first. */
@@ -64,7 +67,8 @@ public record ConsistencyProperty(Consistency level, Checker checker) implements
         return holds;
       }
     }
-    return checker.check(history, budget.withSteps(MOST_STEPS + steps));
+    long most = level == Consistency.LINEARIZABLE ? MOST_STEPS : MOST_STEPS_OF_OTHERS;
+    return checker.check(history, budget.withSteps(most + steps));
   }
 
   /**

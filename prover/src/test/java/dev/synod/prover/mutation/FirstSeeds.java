@@ -1,5 +1,7 @@
 package dev.synod.prover.mutation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.synod.core.protocol.Family;
 import dev.synod.prover.campaign.PatternCampaign;
 import dev.synod.prover.campaign.PatternScenario;
@@ -42,10 +44,12 @@ public final class FirstSeeds {
   public static PatternTotals until(
       String guarantee, PatternScenario scenario, String bug, long seeds) {
     String needed = KnownBugs.measured().getProperty(bug, KnownBugs.MORE);
+    long first = needed.equals(KnownBugs.MORE) ? 0 : Long.parseLong(needed) - 1;
+    assertThat(first).as("the first seed that finds %s", bug).isLessThan(seeds);
     return PatternCampaign.run(
         scenario,
-        needed.equals(KnownBugs.MORE) ? 0 : Long.parseLong(needed) - 1,
-        seeds,
+        first,
+        seeds - first,
         1,
         soFar -> {},
         totals -> !totals.broken().containsKey(guarantee),

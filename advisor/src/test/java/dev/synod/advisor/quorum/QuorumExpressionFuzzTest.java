@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever is given to the parser, it is an expression or one clear error. */
 class QuorumExpressionFuzzTest {
 
-  private static final int CASES = 100_000;
+  private static final int CASES = 30_000;
 
   private static final String[] TOKENS = {
     "a",

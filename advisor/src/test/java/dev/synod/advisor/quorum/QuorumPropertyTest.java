@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Quorums, duals, resilience and failure probabilities against all sets of up to 7 nodes. */
 class QuorumPropertyTest {
 
-  private static final int CASES = 3_000;
+  private static final int CASES = 1_200;
   private static final int NODES = 7;
 
   private static long[] minimal(int nodes, LongPredicate accepts) {

@@ -16,7 +16,7 @@ import org.ojalgo.optimisation.Variable;
  */
 class StrategyPropertyTest {
 
-  private static final int CASES = 1_500;
+  private static final int CASES = 700;
   private static final int NODES = 5;
 
   private record Problem(

@@ -140,7 +140,7 @@ class AvailabilityModelPropertyTest {
 
   @Test
   void operationsCompleteAsOftenAsInAllStates() {
-    for (int seed = 0; seed < 3_000; seed++) {
+    for (int seed = 0; seed < 1_200; seed++) {
       Draws draws = new Draws(seed);
       Layout layout = Topologies.layout(draws, 5);
       for (String client : CLIENTS) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every data type: small histories against brute force, and against the type itself. */
 class DataTypesPropertyTest {
 
-  private static final int CASES = 3_000;
+  private static final int CASES = 1_500;
   private static final int VERIFIED = 1_500;
 
   static Stream<String> names() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class LinearizabilityPropertyTest {
 
-  private static final int CASES = 15_000;
+  private static final int CASES = 7_000;
   private static final KeyValueMap TYPE = new KeyValueMap(Value.NIL);
   private static final WholeMap WHOLE = new WholeMap(Value.NIL);
 

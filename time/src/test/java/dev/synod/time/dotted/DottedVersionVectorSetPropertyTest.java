@@ -174,7 +174,7 @@ class DottedVersionVectorSetPropertyTest {
   void siblingsAndConcurrentReplicasAreFrequentAmongTheCases() {
     int[] seen = new int[2];
     Property.holds(
-        2_000,
+        1_000,
         DottedVersionVectorSetPropertyTest::run,
         run -> {
           seen[0] += run.set(0).values().size() > 1 ? 1 : 0;

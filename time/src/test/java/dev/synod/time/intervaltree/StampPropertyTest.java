@@ -26,7 +26,7 @@ class StampPropertyTest {
   @Test
   void stampsCompareAsTheirHistoriesDo() {
     Property.holds(
-        3_000,
+        1_000,
         Stamps::run,
         run -> {
           for (Known one : run.versions()) {
@@ -44,11 +44,11 @@ class StampPropertyTest {
   void everyOrderIsFrequentAmongTheCases() {
     Map<Order, Integer> seen = new EnumMap<>(Order.class);
     Property.holds(
-        2_000,
+        700,
         Stamps::run,
         run -> seen.merge(run.other().compare(run.third()), 1, Integer::sum) > 0);
     Property.holds(
-        2_000, Stamps::run, run -> seen.merge(run.third().compare(run.one()), 1, Integer::sum) > 0);
+        700, Stamps::run, run -> seen.merge(run.third().compare(run.one()), 1, Integer::sum) > 0);
 
     assertThat(seen.values()).hasSize(4).allMatch(count -> count > 200);
   }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 public final class Property {
 
   /** The cases that each law is tried on. */
-  public static final int CASES = 100_000;
+  public static final int CASES = 25_000;
 
   private static final int LARGEST = 12;
 

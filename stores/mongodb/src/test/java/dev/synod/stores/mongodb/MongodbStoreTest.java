@@ -68,6 +68,20 @@ class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
     CoordinationStoreContract.super.sixteenClaimersSeeOneLockAlsoWhenRepliesAreLost();
   }
 
+  @Override
+  @Test
+  @Tag("soak")
+  public void tokensAscendAlsoWhileOthersForgetTheTombstones() throws Exception {
+    CoordinationStoreContract.super.tokensAscendAlsoWhileOthersForgetTheTombstones();
+  }
+
+  @Override
+  @Test
+  @Tag("soak")
+  public void underRandomFaultsEachIncrementCountsOnce() {
+    CoordinationStoreContract.super.underRandomFaultsEachIncrementCountsOnce();
+  }
+
   @Test
   void anInterruptEndsNoCallAndIsKept() {
     Thread.currentThread().interrupt();

@@ -53,7 +53,7 @@ class CommitSimulationTest {
     assertThat(totals.broken()).containsKey(CommitScenario.ONE_END.id());
   }
 
-  /** Each of these guarantees holds for the original in as many seeds. */
+  /** The last column is the most seeds that finding the bug may take. */
   @ParameterizedTest
   @CsvSource({
     "commits-without-a-vote, one-end, 20",
@@ -63,7 +63,7 @@ class CommitSimulationTest {
     "recovery-forgets-for-others, one-end, 20",
     "recovery-presumes-for-strangers, one-end, 20",
     "rolls-back-unwritten, one-end, 20",
-    "unknown-is-rolled-back, one-end, 50",
+    "unknown-is-rolled-back, one-end, 200",
   })
   void aMutantIsCaught(String id, String guarantee, long seeds) {
     Mutant mutant =

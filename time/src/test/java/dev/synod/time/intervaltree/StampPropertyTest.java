@@ -44,9 +44,7 @@ class StampPropertyTest {
   void everyOrderIsFrequentAmongTheCases() {
     Map<Order, Integer> seen = new EnumMap<>(Order.class);
     Property.holds(
-        700,
-        Stamps::run,
-        run -> seen.merge(run.other().compare(run.third()), 1, Integer::sum) > 0);
+        700, Stamps::run, run -> seen.merge(run.other().compare(run.third()), 1, Integer::sum) > 0);
     Property.holds(
         700, Stamps::run, run -> seen.merge(run.third().compare(run.one()), 1, Integer::sum) > 0);
 

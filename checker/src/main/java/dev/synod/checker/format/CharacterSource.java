@@ -2,7 +2,6 @@ package dev.synod.checker.format;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The characters of a file, or of one line of it, with their places. */
@@ -16,19 +15,13 @@ final class CharacterSource {
   /** Integers of so many digits fit into 64 bits. */
   private static final int MOST_DIGITS = 18;
 
-  /** Longer vectors are read element by element. */
-  private static final int MOST_INTEGERS = 2048;
-
   private final String file;
   private final @Nullable Utf8 rest;
 
   /** Tokens that were read lately: most come again and again. */
   private final @Nullable String[] known;
 
-  /** The integers of a vector, each followed by its column. */
-  private final long[] integers;
-
-  private final char[] buffer;
+  private char[] buffer;
   private int index;
   private int limit;
   private long line;
@@ -41,7 +34,6 @@ final class CharacterSource {
     this.rest = rest;
     this.known = new String[rest == null ? 1 : TOKENS_KNOWN];
     this.buffer = buffer;
-    this.integers = new long[2 * Math.min(buffer.length / 2, MOST_INTEGERS)];
     this.limit = limit;
     this.line = start.line();
     this.column = start.column();
@@ -116,15 +108,6 @@ final class CharacterSource {
     return character;
   }
 
-  /** Takes blanks and commas, and returns the next character. */
-  int skipBlanksAndCommas() throws IOException {
-    while (index < limit && (buffer[index] == ' ' || buffer[index] == ',')) {
-      index++;
-      column++;
-    }
-    return peek();
-  }
-
   /** What a line has left, which need not be EDN; null if that is nothing. */
   @Nullable Form rest() throws IOException {
     while (Character.isWhitespace(peek())) {
@@ -187,40 +170,6 @@ final class CharacterSource {
     index = end;
     number = sign == 0 ? value : -value;
     return true;
-  }
-
-  /**
-   * Takes a vector of integers from 0 with blanks or commas between them.
-   *
-   * @param most the most integers to take
-   * @return null if something else follows, or if it goes on behind the characters at hand
-   */
-  @Nullable IntegerForms takeIntegers(int most) {
-    int room = Math.min(2 * most, integers.length);
-    int count = 0;
-    int at = index + 1;
-    while (at < limit && buffer[at] != ']') {
-      if (buffer[at] == ' ' || buffer[at] == ',') {
-        at++;
-        continue;
-      }
-      int start = at;
-      long value = 0;
-      while (at < limit && buffer[at] >= '0' && buffer[at] <= '9') {
-        value = 10 * value + buffer[at++] - '0';
-      }
-      if (at == start || at - start > MOST_DIGITS || count == room) {
-        return null;
-      }
-      integers[count++] = value;
-      integers[count++] = (long) column + start - index;
-    }
-    if (at == limit) {
-      return null;
-    }
-    column += at + 1 - index;
-    index = at + 1;
-    return new IntegerForms(line, Arrays.copyOf(integers, count));
   }
 
   /** The integer that was taken last. */

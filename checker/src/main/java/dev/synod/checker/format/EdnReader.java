@@ -76,7 +76,7 @@ final class EdnReader implements FormReader {
   /** Skips white space, commas, comments and discarded forms. */
   private void skipBlank(int depth) throws IOException {
     while (true) {
-      int character = source.skipBlanksAndCommas();
+      int character = source.peek();
       if (isBlank(character)) {
         source.next();
       } else if (character == ';') {
@@ -109,30 +109,14 @@ final class EdnReader implements FormReader {
     Position at = source.position();
     return switch (source.peek()) {
       case '{' -> mapping(at, depth);
-      case '[' -> vector(at, depth);
+      case '[' -> sequence(at, ']', depth);
       case '(' -> sequence(at, ')', depth);
       case '"' -> new Form.Text(at, QuotedText.read(source, true));
       case '#' -> dispatch(at, depth);
       case '\\' -> character(at);
       case '^' -> metadata(depth);
-      case ':' -> keyword(at);
       default -> atom(at);
     };
-  }
-
-  private Form.Sequence vector(Position at, int depth) throws IOException {
-    IntegerForms integers =
-        depth < Limits.DEPTH ? source.takeIntegers(Limits.VALUES_IN_EVENT - values) : null;
-    if (integers == null) {
-      return sequence(at, ']', depth);
-    }
-    values += integers.size();
-    return new Form.Sequence(at, integers);
-  }
-
-  private Form keyword(Position at) throws IOException {
-    source.next();
-    return new Form.Keyword(at, isTokenPart(source.peek()) ? token("a keyword") : "");
   }
 
   private Form.Sequence sequence(Position at, char close, int depth) throws IOException {
@@ -205,7 +189,12 @@ final class EdnReader implements FormReader {
       case "nil", "null" -> new Form.Nil(at);
       case "true" -> new Form.Bool(at, true);
       case "false" -> new Form.Bool(at, false);
-      default -> isNumber(token) ? number(at, token) : new Form.Other(at, token);
+      default -> {
+        if (token.charAt(0) == ':') {
+          yield new Form.Keyword(at, token.substring(1));
+        }
+        yield isNumber(token) ? number(at, token) : new Form.Other(at, token);
+      }
     };
   }
 

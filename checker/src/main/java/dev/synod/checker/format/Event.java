@@ -34,13 +34,12 @@ record Event(
 
     /** The type with this name, in letters of any case; null if there is none. */
     static @Nullable Type named(String name) {
-      return switch (name.strip().toLowerCase(Locale.ROOT)) {
-        case "invoke" -> INVOKE;
-        case "ok" -> OK;
-        case "fail" -> FAIL;
-        case "info" -> INFO;
-        default -> null;
-      };
+      for (Type type : values()) {
+        if (type.name().equalsIgnoreCase(name.strip())) {
+          return type;
+        }
+      }
+      return null;
     }
 
     String text() {

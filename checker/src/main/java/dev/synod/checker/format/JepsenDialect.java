@@ -18,7 +18,6 @@ final class JepsenDialect implements Dialect {
   private final JepsenTransactions transactions;
   private final JepsenBank bank;
   private final Map<String, Value> keyNames = new HashMap<>();
-  private final Map<Long, String> numberedKeys = new HashMap<>();
   private boolean keysInTuples;
   private boolean readsAreCounts;
 
@@ -81,7 +80,7 @@ final class JepsenDialect implements Dialect {
 
   private String requiredName(Event event) {
     String name = name(event);
-    if (event.function() != null && !name.equals("txn") && !ValueReader.isFunction(name)) {
+    if (event.function() != null && !ValueReader.isFunction(name)) {
       throw values.error(event.function(), "a function: a keyword such as :read or :enqueue");
     }
     return name;
@@ -155,20 +154,8 @@ final class JepsenDialect implements Dialect {
     return key instanceof Value.Text(String text) ? text : key.toString();
   }
 
-  private String keyName(Form form) {
-    if (!(form instanceof Form.Int number)) {
-      return newKeyName(form);
-    }
-    String known = numberedKeys.get(number.number());
-    if (known == null) {
-      known = newKeyName(form);
-      numberedKeys.put(number.number(), known);
-    }
-    return known;
-  }
-
   /** Different keys must have different names, though 1 and "1" print alike. */
-  private String newKeyName(Form form) {
+  private String keyName(Form form) {
     Value key = values.of(form);
     String name = name(key);
     Value known = keyNames.putIfAbsent(name, key);

@@ -217,8 +217,7 @@ final class JepsenReader {
 
   /** Whether a process is the one of Jepsen that injects faults. */
   private static boolean isNemesis(Form process) {
-    String name = process.name();
-    return name != null && name.contains("nemesis");
+    return String.valueOf(process.name()).contains("nemesis");
   }
 
   private int process(Form form) {

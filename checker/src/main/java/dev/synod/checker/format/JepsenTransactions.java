@@ -17,6 +17,8 @@ final class JepsenTransactions {
 
   private static final List<String> MICROS = List.of("r", "w", "append", "read", "write");
 
+  private static final Value EMPTY = new Value.Sequence(List.of());
+
   private final ValueReader values;
   private final Function<Form, String> keys;
 
@@ -99,6 +101,6 @@ final class JepsenTransactions {
   /** What a read found; a list without elements is one that nobody has appended to. */
   private Value found(List<Form> read) {
     Value found = read.size() == 3 ? values.of(read.get(2)) : Value.NIL;
-    return found instanceof Value.Sequence list && list.elements().isEmpty() ? Value.NIL : found;
+    return found.equals(EMPTY) ? Value.NIL : found;
   }
 }

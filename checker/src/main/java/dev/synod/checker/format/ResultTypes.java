@@ -3,6 +3,7 @@ package dev.synod.checker.format;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +136,7 @@ final class ResultTypes implements Sink {
       case Operation.Transaction(List<Operation> operations)
           when result instanceof Value.Sequence(List<Value> results)
               && results.size() == operations.size() ->
-          readAll(operations, results, result);
+          readAll(operations, results);
       default -> result;
     };
   }
@@ -145,12 +146,12 @@ final class ResultTypes implements Sink {
     return result instanceof Value.Text;
   }
 
-  private Value readAll(List<Operation> operations, List<Value> results, Value result) {
-    Value[] converted = new Value[results.size()];
-    for (int i = 0; i < converted.length; i++) {
-      converted[i] = read(operations.get(i), results.get(i));
+  private Value readAll(List<Operation> operations, List<Value> results) {
+    List<Value> converted = new ArrayList<>(results.size());
+    for (int i = 0; i < results.size(); i++) {
+      converted.add(read(operations.get(i), results.get(i)));
     }
-    return conversion == Conversion.NONE ? result : new Value.Sequence(List.of(converted));
+    return new Value.Sequence(converted);
   }
 
   private Value read(Value found) {

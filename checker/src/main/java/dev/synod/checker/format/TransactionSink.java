@@ -8,7 +8,6 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +40,7 @@ final class TransactionSink implements Sink {
   private final String file;
   private final TransactionHistoryBuilder builder;
   private final Places places = new Places();
-  private final Map<Integer, Exchange> open = new HashMap<>();
+  private final Map<Integer, Exchange> open = new TreeMap<>();
   private int calls;
 
   TransactionSink(String file) {

@@ -40,9 +40,6 @@ final class ValueReader {
   }
 
   private Value sequence(List<Form> elements) {
-    if (elements instanceof IntegerForms integers) {
-      return integers.value();
-    }
     List<Value> values = new ArrayList<>(elements.size());
     for (Form element : elements) {
       values.add(of(element));

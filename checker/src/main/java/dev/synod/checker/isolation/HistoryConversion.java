@@ -72,13 +72,8 @@ final class HistoryConversion {
     switch (result) {
       case null -> {}
       case Value.Nil nil -> builder.readNothing(key);
-      case Value.Sequence(List<Value> elements) -> {
-        long[] numbers = new long[elements.size()];
-        for (int i = 0; i < numbers.length; i++) {
-          numbers[i] = builder.value(elements.get(i));
-        }
-        builder.readList(key, numbers);
-      }
+      case Value.Sequence(List<Value> elements) ->
+          builder.readList(key, elements.stream().mapToLong(builder::value).toArray());
       case Value.Bool bool -> builder.read(key, builder.value(bool));
       case Value.Int number -> builder.read(key, builder.value(number));
       case Value.Text text -> builder.read(key, builder.value(text));

@@ -5,9 +5,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,6 @@ public final class TransactionHistoryBuilder {
   final List<long[]> otherLists = new ArrayList<>();
   long initialValue = TransactionHistory.INITIAL;
   boolean initiallyAsRead;
-  private final Map<String, Integer> namedKeys = new HashMap<>();
   private final IntList firstOperations = new IntList();
   private byte[] kinds = new byte[64];
   private byte[] statuses = new byte[16];
@@ -70,12 +67,7 @@ public final class TransactionHistoryBuilder {
 
   /** The number of the key of this name, the same for equal names. */
   public int key(String name) {
-    Integer known = namedKeys.get(name);
-    if (known == null) {
-      known = keyNames.index(Value.of(name));
-      namedKeys.put(name, known);
-    }
-    return known;
+    return keyNames.index(Value.of(name));
   }
 
   /** The number of the key that is an integer. */

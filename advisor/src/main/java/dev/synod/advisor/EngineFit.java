@@ -97,7 +97,7 @@ final class EngineFit {
     Integer most = engine.voters().max();
     // How many copies a service keeps in each region is its own affair.
     boolean few = copies < engine.voters().min() && (placement.isLed() || isOwn(engine));
-    boolean pair = placement.all().size() == 2 && engine.voters().pair();
+    boolean pair = placement.size() == 2 && engine.voters().pair();
     if ((few && !pair) || (placement.isLed() && most != null && copies > most)) {
       return "it does not run with %d copies".formatted(copies);
     }

@@ -101,12 +101,13 @@ record PlacementGuarantees(
     List<String> regions = infrastructure.regions();
     List<PartitionOutcome> outcomes = new ArrayList<>();
     if (regions.size() > 1) {
+      RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
       for (String isolated : regions) {
         outcomes.add(
             new PartitionOutcome(
                 isolated,
-                sides(regions, false, isolated),
-                sides(regions, true, isolated),
+                sides(partitions, regions, false, isolated),
+                sides(partitions, regions, true, isolated),
                 consequence(),
                 Basis.THEOREM));
       }
@@ -121,8 +122,8 @@ record PlacementGuarantees(
         .allMatch(need -> partitions.completes(need, isolated, inside));
   }
 
-  private Sides sides(List<String> regions, boolean writes, String isolated) {
-    RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
+  private Sides sides(
+      RegionPartitions partitions, List<String> regions, boolean writes, String isolated) {
     boolean inside = completes(partitions, writes, isolated, true);
     boolean outside = completes(partitions, writes, isolated, false);
     Predicate<String> completes = region -> region.equals(isolated) ? inside : outside;

@@ -75,7 +75,7 @@ public final class PlacementAvailability {
                 AvailabilityModel.of(configuration, layout(configuration.replicas()))
                     .of(access, region)
                     .ignoringRegion());
-    return placement.isLed() && !near && placement.all().size() > 1
+    return placement.isLed() && !near && placement.size() > 1
         ? Availability.ofDown(Math.min(1, enough.down() + waiting(placement, pause)))
         : enough;
   }

@@ -98,8 +98,7 @@ public final class PlacementCandidates {
   private void ledFrom(String home) {
     List<String> near = from(home);
     List<Place> zones = environment.places(home);
-    List<Place> away =
-        near.size() == 1 ? List.of() : List.of(environment.places(near.get(1)).getFirst());
+    List<Place> away = near.size() == 1 ? List.of() : List.of(firstZone(near.get(1)));
     add(Kind.SINGLE_SERVER, zones.subList(0, 1), 1, List.of(), Promotion.NONE);
     if (!away.isEmpty()) {
       add(Kind.PRIMARY_STANDBY, zones.subList(0, 1), 1, away, Promotion.MANUAL);
@@ -114,8 +113,7 @@ public final class PlacementCandidates {
       }
       if (near.size() > 2) {
         // A write that is in two of three regions outlives each of them.
-        List<Place> apart =
-            near.subList(0, 3).stream().map(each -> environment.places(each).getFirst()).toList();
+        List<Place> apart = near.subList(0, 3).stream().map(this::firstZone).toList();
         add(Kind.PRIMARY_STANDBY, apart, 2, List.of(), Promotion.MANUAL);
         add(Kind.PRIMARY_STANDBY, apart, 2, List.of(), Promotion.AUTOMATIC);
       }

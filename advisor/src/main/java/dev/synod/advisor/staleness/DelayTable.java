@@ -196,17 +196,8 @@ final class DelayTable {
     if (nanos < at[0]) {
       return -1;
     }
-    int low = 0;
-    int high = at.length;
-    while (high - low > 1) {
-      int middle = (low + high) >>> 1;
-      if (at[middle] <= nanos) {
-        low = middle;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    int found = Arrays.binarySearch(at, nanos);
+    return found >= 0 ? found : -found - 2;
   }
 
   private int panelNear(int panel, double nanos) {

@@ -27,7 +27,7 @@ record Baseline(
       return evidence -> evidence;
     }
     Baseline baseline = read(file);
-    long first = options.firstSeed == null ? 0 : options.firstSeed;
+    long first = options.firstSeedOrZero();
     baseline.requireSame(subject, withoutCode(description), first, options.length().seeds());
     return evidence -> baseline.waste.judged(evidence, baseline.seeds);
   }

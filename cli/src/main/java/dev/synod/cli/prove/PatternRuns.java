@@ -48,7 +48,7 @@ record PatternRuns(
     if (single != null) {
       return replay(scenario, single);
     }
-    long first = options.firstSeed == null ? 0 : options.firstSeed;
+    long first = options.firstSeedOrZero();
     RunLength length = options.length();
     Progress progress = new Progress(terminal, System::nanoTime);
     PatternTotals totals =

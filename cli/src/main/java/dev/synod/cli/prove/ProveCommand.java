@@ -144,7 +144,7 @@ public final class ProveCommand implements Callable<Integer> {
 
   private ProtocolRuns.Proof campaign(ProtocolRuns runs, Scenario scenario, Shard shard) {
     List<Path> shards = options.merge;
-    long first = options.firstSeed == null ? 0 : options.firstSeed;
+    long first = options.firstSeedOrZero();
     return shards != null
         ? runs.merged(scenario, shards)
         : runs.campaign(scenario, first, options.length(), shard, options.results);

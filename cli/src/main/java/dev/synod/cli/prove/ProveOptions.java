@@ -366,6 +366,10 @@ public final class ProveOptions {
         : new SwarmScenario(family, nodesOrUsual(), mix(), settings(), level());
   }
 
+  long firstSeedOrZero() {
+    return firstSeed == null ? 0 : firstSeed;
+  }
+
   int nodesOrUsual() {
     return nodes == null ? DEFAULT_NODES : nodes;
   }

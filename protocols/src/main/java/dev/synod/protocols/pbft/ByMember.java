@@ -15,7 +15,8 @@ final class ByMember<M extends PbftMessage.Signed> {
     return has(index, member) ? messages.get(index) : null;
   }
 
-  void put(NodeId member, M message) {
+  void put(M message) {
+    NodeId member = message.replica();
     int index = index(member);
     if (has(index, member)) {
       messages.set(index, message);

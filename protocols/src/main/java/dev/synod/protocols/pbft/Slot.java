@@ -29,14 +29,14 @@ final class Slot {
   void add(Prepare prepare) {
     Prepare other = prepares.get(prepare.replica());
     if (other == null || other.view() < prepare.view()) {
-      prepares.put(prepare.replica(), prepare);
+      prepares.put(prepare);
     }
   }
 
   void add(Commit commit) {
     Commit other = commits.get(commit.replica());
     if (other == null || other.view() < commit.view()) {
-      commits.put(commit.replica(), commit);
+      commits.put(commit);
     }
   }
 

@@ -7,7 +7,6 @@ import dev.synod.patterns.election.Leader;
 import dev.synod.patterns.election.LeaderElection;
 import dev.synod.patterns.election.Leadership;
 import dev.synod.patterns.election.Term;
-import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
@@ -61,12 +60,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
 
   @Override
   public void live(Member member) {
-    Leases leases =
-        new Leases(
-            member.store(),
-            member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
-            LeaseOptions.USUAL);
+    Leases leases = arena.leases(member);
     LeaderElection election = new LeaderElection(leases, NAME, member.name(), OPTIONS);
     Following following =
         started(

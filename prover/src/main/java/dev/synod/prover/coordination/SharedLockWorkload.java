@@ -1,6 +1,5 @@
 package dev.synod.prover.coordination;
 
-import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.LockHandle;
 import dev.synod.patterns.lock.Purpose;
@@ -67,12 +66,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
 
     Client(Member member) {
       this.member = member;
-      Leases leases =
-          new Leases(
-              member.store(),
-              member.host(),
-              event -> arena.trace().note(member.name(), event::toString),
-              LeaseOptions.USUAL);
+      Leases leases = arena.leases(member);
       lock = new ReadWriteLock(leases, Purpose.GUARDED_CORRECTNESS, READERS);
       semaphore = new Semaphore(leases, Purpose.GUARDED_CORRECTNESS, PERMITS);
     }

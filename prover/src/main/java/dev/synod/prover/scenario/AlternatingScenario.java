@@ -29,9 +29,11 @@ public record AlternatingScenario(List<Scenario> scenarios) implements Scenario 
     if (family.reconfigures()) {
       return five;
     }
-    boolean lies = family.configure(SwarmScenario.any(3), Family.Choices.USUAL).lies() != null;
     return new AlternatingScenario(
-        List.of(five, new SwarmScenario(family, lies ? 4 : 3, mix, Settings.NONE, level)));
+        List.of(
+            five,
+            new SwarmScenario(
+                family, SwarmScenario.fewestNodes(family), mix, Settings.NONE, level)));
   }
 
   private Scenario of(long seed) {

@@ -94,6 +94,11 @@ public record SwarmScenario(
     return new Deployment(ids(0, nodes), List.of(), 100 * MILLI, 0);
   }
 
+  /** The fewest members that bear a fault: three, or four where one may lie. */
+  public static int fewestNodes(Family family) {
+    return family.configure(any(3), Family.Choices.USUAL).lies() == null ? 3 : 4;
+  }
+
   @Override
   public String subject() {
     return family.name();

@@ -36,15 +36,13 @@ public final class FirstSeeds {
 
   /** The runs of a protocol's tests: three members, or as many as it takes for one to lie. */
   static Scenario scenario(Family family) {
-    boolean lies = family.configure(SwarmScenario.any(3), Family.Choices.USUAL).lies() != null;
-    return new SwarmScenario(family, lies ? 4 : 3, FaultMix.all());
+    return new SwarmScenario(family, SwarmScenario.fewestNodes(family), FaultMix.all());
   }
 
   /** Runs a pattern with a bug until it violates a guarantee, from the seed that finds the bug. */
   public static PatternTotals until(
       String guarantee, PatternScenario scenario, String bug, long seeds) {
-    String needed = KnownBugs.measured().getProperty(bug, KnownBugs.MORE);
-    long first = needed.equals(KnownBugs.MORE) ? 0 : Long.parseLong(needed) - 1;
+    long first = ofPattern(bug);
     assertThat(first).as("the first seed that finds %s", bug).isLessThan(seeds);
     return PatternCampaign.run(
         scenario,
@@ -54,6 +52,12 @@ public final class FirstSeeds {
         soFar -> {},
         totals -> !totals.broken().containsKey(guarantee),
         () -> false);
+  }
+
+  /** The seed that found a bug of a pattern when it was measured; 0 if none did. */
+  public static long ofPattern(String bug) {
+    String needed = KnownBugs.measured().getProperty(bug, KnownBugs.MORE);
+    return needed.equals(KnownBugs.MORE) ? 0 : Long.parseLong(needed) - 1;
   }
 
   static long of(String protocol, Mutant mutant) {

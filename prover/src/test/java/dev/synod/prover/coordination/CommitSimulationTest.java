@@ -78,5 +78,9 @@ class CommitSimulationTest {
 
     assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
     assertThat(mutant.caughtBy()).contains(guarantee);
+    long seed = FirstSeeds.ofPattern("commit." + id) + totals.seeds() - 1;
+    assertThat(new CommitScenario(StoreModel.LINEARIZABLE).run(seed, false).broken())
+        .as("the original at seed %d", seed)
+        .noneMatch(broken -> broken.guarantee().id().equals(guarantee));
   }
 }

@@ -85,6 +85,8 @@ class RaftMutationTest {
     "checkpoint-drops-tail, 2000",
     "follower-read-ignores-session, 2000",
     "follower-trusts-its-age, 4000",
+    "no-read-index-for-learners, 2000",
+    "snapshot-drops-acknowledged-tail, 2000",
   })
   void aMutantIsCaughtByAGuaranteeThatOughtToCatchIt(String id, long seeds) {
     Mutant mutant = mutants().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();

@@ -29,6 +29,7 @@ final class StartRefusedAnalyzer extends AbstractFailureAnalyzer<StartRefusedExc
             && !point
                 .getMember()
                 .getDeclaringClass()
+                .getNestHost()
                 .isAnnotationPresent(AutoConfiguration.class)) {
           where = "\n\nIt is needed by " + point.getMember() + ".";
         }

@@ -35,6 +35,9 @@ final class H2Rows {
           "(select cast(extract(epoch from executing_statement_start) * 1000000 as bigint)"
               + " from information_schema.sessions where session_id = session_id())");
 
+  private static final int GENERAL_ERROR = 50000;
+  private static final int READ_ATTEMPTS = 5;
+
   private static final String COLUMNS =
       "entry_key, entry_value, revision, nonce_high, nonce_low, released, lease_end, retention";
 
@@ -100,7 +103,29 @@ final class H2Rows {
     }
   }
 
+  /**
+   * H2 2.4 may fail to list its sessions, which the clock of a joined transaction needs, while
+   * another one commits (h2database, issue 4352). The transaction goes on, so the read is repeated.
+   */
   Snapshot read(Connection connection, String key) throws SQLException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return readOnce(connection, key);
+      } catch (SQLException failure) {
+        if (attempt == READ_ATTEMPTS || !isRaceOfSessions(failure)) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /** By the message, since a server does not send the cause. */
+  private static boolean isRaceOfSessions(SQLException failure) {
+    return failure.getErrorCode() == GENERAL_ERROR
+        && String.valueOf(failure.getMessage()).contains("NullPointerException");
+  }
+
+  private Snapshot readOnce(Connection connection, String key) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(read)) {
       statement.setBytes(1, utf8(key));
       try (ResultSet found = statement.executeQuery()) {

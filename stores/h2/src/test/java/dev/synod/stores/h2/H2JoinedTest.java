@@ -17,6 +17,8 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -24,6 +26,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,5 +194,30 @@ class H2JoinedTest implements StoreUnderTest {
     connection.commit();
 
     refused(StoreUnderTest.put("key", 2, Guard.absent(), "late"));
+  }
+
+  @Test
+  void aReadIsRepeatedIfH2FailsToListItsSessions() throws SQLException {
+    execute("insert into orders values (1)");
+
+    assertThat(store.joining(failing(1)).apply(claim("key", 1))).isInstanceOf(Result.Applied.class);
+    assertThat(orders()).isOne();
+    assertThatExceptionOfType(StoreException.class)
+        .isThrownBy(() -> store.joining(failing(Integer.MAX_VALUE)).read("key"));
+  }
+
+  /** The connection, on which so many statements fail as in H2's race. */
+  private Connection failing(int statements) {
+    AtomicInteger left = new AtomicInteger(statements);
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("prepareStatement") && left.getAndDecrement() > 0) {
+            throw new SQLException("General error: java.lang.NullPointerException", "HY000", 50000);
+          }
+          return method.invoke(connection, arguments);
+        };
+    return (Connection)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {Connection.class}, handler);
   }
 }

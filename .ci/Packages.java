@@ -47,7 +47,7 @@ final class Packages {
     this.root = root;
     this.folder = folder;
     this.target = target;
-    version = child(document(root.resolve("bom/pom.xml")), "version");
+    version = child(document(root.resolve("build/bom/pom.xml")), "version");
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -67,7 +67,7 @@ final class Packages {
     delete(group);
     Map<String, Path> modules = modules();
     Deque<String> open = new ArrayDeque<>();
-    Path bom = root.resolve("bom/pom.xml");
+    Path bom = root.resolve("build/bom/pom.xml");
     publish(group, "synod-bom", bom, bom.resolveSibling(target));
     open.addAll(ours(document(bom)));
     while (!open.isEmpty()) {
@@ -154,10 +154,9 @@ final class Packages {
       for (Path each : files(cli.resolve("lib"), ".jar")) {
         add(each, top.resolve("lib").resolve(each.getFileName().toString()), false);
       }
-      for (String folder : List.of("skills", "agents")) {
-        for (Path each : files(root.resolve(folder), ".md")) {
-          add(each, top.resolve(root.relativize(each).toString()), false);
-        }
+      Path assistants = root.resolve("assistants");
+      for (Path each : files(assistants, ".md")) {
+        add(each, top.resolve(assistants.relativize(each).toString()), false);
       }
       Path examples = root.resolve("examples");
       for (String kind : List.of("requirements.yaml", ".tsv", ".jsonl", "Chain.java",

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever is wrong with the input, one line says so, and nothing that was there is lost. */
 class BadInputTest {
 
-  private static final Path REQUIREMENTS = Path.of("../design/src/test/resources/broken");
+  private static final Path REQUIREMENTS = Path.of("../designer/design/src/test/resources/broken");
   private static final Path HISTORIES = Path.of("src/test/resources/broken");
 
   private static final String DESIGN = "apiVersion: synod/v1\ndesign: {}\n";

@@ -25,7 +25,7 @@ class AgentTest {
 
   @BeforeEach
   void read() throws Exception {
-    agent = Files.readString(Path.of("../agents/distributed-systems.md"));
+    agent = Files.readString(Path.of("../assistants/agents/distributed-systems.md"));
   }
 
   @Test

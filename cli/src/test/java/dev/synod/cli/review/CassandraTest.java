@@ -85,7 +85,8 @@ class CassandraTest {
     Files.writeString(home.resolve("cassandra-rackdc.properties"), "dc=west\nrack=r" + number);
     Path options =
         Path.of(
-            "../rehearsal/src/main/resources/dev/synod/rehearsal/machine/cassandra/java.options");
+            "../designer/rehearsal/src/main/resources",
+            "dev/synod/rehearsal/machine/cassandra/java.options");
     String start =
         """
         for java in /usr/lib/jvm/*17*/bin/java; do break; done
@@ -102,7 +103,8 @@ class CassandraTest {
 
   private static Path libraries() {
     return Stream.of("target", "target/unchecked")
-        .map(target -> Path.of("../deployment", target, "cassandra.classpath").toAbsolutePath())
+        .map(target ->
+            Path.of("../designer/deployment", target, "cassandra.classpath").toAbsolutePath())
         .filter(Files::exists)
         .findFirst()
         .orElseThrow();

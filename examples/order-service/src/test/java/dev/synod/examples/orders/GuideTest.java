@@ -42,7 +42,7 @@ class GuideTest {
   void theCodeIsThatOfTheOrderServiceOrOfATest(GuideCode block) throws IOException {
     List<String> sources = new ArrayList<>();
     for (String folder :
-        List.of("examples/order-service/src/main", "spring-boot-starter/src/test")) {
+        List.of("examples/order-service/src/main", "library/spring-boot-starter/src/test")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(folder))) {
         for (Path file : files.filter(file -> file.toString().endsWith(".java")).toList()) {
           sources.add(stripped(Files.readString(file)));

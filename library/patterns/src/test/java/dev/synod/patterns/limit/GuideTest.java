@@ -1,0 +1,23 @@
+package dev.synod.patterns.limit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.testing.GuideCode;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The code of the guide is compiled, run, and prints what it says. */
+class GuideTest {
+
+  static List<GuideCode> blocks() throws IOException {
+    return GuideCode.of("docs/guides/backpressure.md", "assistants/skills/backpressure/SKILL.md");
+  }
+
+  @ParameterizedTest
+  @MethodSource("blocks")
+  void theCodeOfTheGuideDoesWhatItSays(GuideCode block) throws Exception {
+    assertThat(block.run()).as(block.toString()).isEqualTo(block.printed());
+  }
+}

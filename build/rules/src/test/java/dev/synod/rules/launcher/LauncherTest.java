@@ -233,7 +233,7 @@ class LauncherTest {
           >library/stores/h2/target/failsafe-reports/TEST-b.xml
         exit 1
         """);
-    for (String module : List.of("cli", "designer/report", "library/stores/etcd")) {
+    for (String module : List.of("cli", "lab/report", "library/stores/etcd")) {
       project.write(
           module + "/target/surefire-reports/TEST-old.xml",
           "<testsuite tests=\"100\" errors=\"0\">");

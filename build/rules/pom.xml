@@ -130,6 +130,14 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-proof</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-pages</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-junit</artifactId>
     </dependency>
     <dependency>

@@ -27,10 +27,6 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-design</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-protocols</artifactId>
     </dependency>
     <dependency>
@@ -96,6 +92,7 @@
                 <argument>${project.basedir}/../..</argument>
                 <argument>core</argument>
                 <argument>designer/design</argument>
+                <argument>designer/proof</argument>
                 <argument>lab/checker</argument>
                 <argument>lab/protocols</argument>
                 <argument>lab/simulator</argument>

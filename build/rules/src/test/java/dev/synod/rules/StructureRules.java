@@ -56,12 +56,14 @@ final class StructureRules {
     uses.put("patterns", List.of("core", "time"));
     uses.put("stores", List.of("patterns"));
     uses.put("micrometer", List.of("patterns"));
-    uses.put("prover", List.of("core", "design", "protocols", "simulator", "checker", "patterns"));
+    uses.put("prover", List.of("core", "protocols", "simulator", "checker", "patterns"));
+    uses.put("proof", List.of("core", "design", "simulator", "checker", "prover"));
     uses.put("advisor", List.of("core", "design", "partitioning"));
     uses.put("deployment", List.of("core", "design"));
     uses.put("rehearsal", List.of("core", "design", "checker", "patterns", "deployment"));
     uses.put("inspection", List.of());
     uses.put("report", List.of("core", "partitioning", "design"));
+    uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("junit", List.of("core", "checker", "simulator", "report"));
     uses.put("cli", below(uses));
     uses.put("bench", below(uses));

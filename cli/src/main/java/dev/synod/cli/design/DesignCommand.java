@@ -23,7 +23,7 @@ import dev.synod.design.architecture.Totals;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.prover.proof.DesignProof;
+import dev.synod.proof.DesignProof;
 import dev.synod.report.Report;
 import dev.synod.report.design.DesignSummary;
 import java.nio.file.Path;

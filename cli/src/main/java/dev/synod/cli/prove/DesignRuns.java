@@ -6,7 +6,7 @@ import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.design.architecture.ClassDesign;
-import dev.synod.prover.proof.DesignProof;
+import dev.synod.proof.DesignProof;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -27,7 +27,7 @@ public final class Findings {
    *
    * @param words what they are, such as «4 seeds with no faults»
    */
-  record Beside(Totals totals, String words) {}
+  public record Beside(Totals totals, String words) {}
 
   /**
    * The evidence of a campaign.
@@ -47,7 +47,7 @@ public final class Findings {
    * The evidence of a campaign and of additional runs, which do not count for the availability
    * under faults.
    */
-  static Evidence evidence(
+  public static Evidence evidence(
       Scenario scenario,
       Totals totals,
       List<Beside> beside,

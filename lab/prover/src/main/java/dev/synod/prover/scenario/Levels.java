@@ -63,7 +63,7 @@ public final class Levels {
   }
 
   /** The property of the clients' histories at a level. */
-  static HistoryProperty property(Level level, Protocol protocol) {
+  public static HistoryProperty property(Level level, Protocol protocol) {
     return level.isAged()
         ? new StalenessBound(level.maximumAgeNanos() / 100 * GREATEST_DRIFT_PERCENT)
         : ConsistencyProperty.of(level.model(), protocol.content());

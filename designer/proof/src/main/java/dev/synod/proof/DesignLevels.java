@@ -1,0 +1,56 @@
+package dev.synod.proof;
+
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.OperationDesign;
+import dev.synod.design.architecture.OperationDesign.AnsweredBy;
+import dev.synod.prover.workload.Level;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The consistency levels that clients of a data class request. */
+record DesignLevels(ClassDesign subject) {
+
+  /**
+   * The level of all operations, and that of reads which any replica may answer, if there are such
+   * reads.
+   */
+  List<Level> all() {
+    List<Level> levels = new ArrayList<>();
+    levels.add(strictest());
+    nearReads().stream()
+        .map(read -> new Level(read.consistency()))
+        .filter(level -> !levels.contains(level))
+        .forEach(levels::add);
+    return levels;
+  }
+
+  /** The level at which simulated latencies are compared with predicted ones. */
+  Level usual() {
+    List<OperationDesign> near = nearReads();
+    boolean each = !near.isEmpty() && near.size() == reads().size();
+    return each ? new Level(near.getFirst().consistency()) : strictest();
+  }
+
+  /** A leader that answers reads gives a stronger guarantee than some classes need. */
+  private Level strictest() {
+    Scheme scheme = subject.replication().scheme();
+    return scheme == Scheme.SINGLE_LEADER || scheme == Scheme.BYZANTINE
+        ? Level.LINEARIZABLE
+        : new Level(subject.consistency().model());
+  }
+
+  private List<OperationDesign> nearReads() {
+    return reads().stream().filter(read -> read.answeredBy() == AnsweredBy.NEAREST_COPY).toList();
+  }
+
+  private List<OperationDesign> reads() {
+    return subject.operations().stream()
+        .filter(operation ->
+            subject.workload().stream()
+                .anyMatch(load ->
+                    load.operation().equals(operation.operation()) && load.access() == Access.READ))
+        .toList();
+  }
+}

@@ -1,0 +1,143 @@
+package dev.synod.proof;
+
+import dev.synod.core.protocol.Protocol;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.ClassDesign.Load;
+import dev.synod.design.architecture.Design;
+import dev.synod.prover.scenario.Levels;
+import dev.synod.prover.workload.KeySkew;
+import dev.synod.prover.workload.Level;
+import dev.synod.prover.workload.Workload;
+import dev.synod.simulator.network.ServiceTimes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The load of a data class according to its design.
+ *
+ * @param level the consistency level of each operation
+ * @param service how long nodes take for operations
+ * @param calm whether there are no failures; with failures the load is lower
+ */
+record DesignLoad(
+    Design design,
+    ClassDesign subject,
+    ProtocolSetup setup,
+    Protocol protocol,
+    Level level,
+    ServiceTimes service,
+    boolean calm) {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final double DEFAULT_KEYS = 1_000;
+  private static final long FULL_STOCK = 50;
+  private static final double CONTEST_SHARE = 0.1;
+  private static final int MOST_SESSIONS = 1_000;
+
+  /** The minimum number of requests per region and election timeout in runs with failures. */
+  private static final double LEAST_PER_ELECTION = 0.5;
+
+  /** The maximum load in runs with failures, so that more runs are possible. */
+  private static final double FAILURES_PER_SECOND = 100;
+
+  /** The maximum load in copies: each write goes to all replicas. */
+  private static final double FAILURES_COPIES_PER_SECOND = 500;
+
+  /** The groups of clients and their operations. */
+  Workload workload() {
+    Map<Load, Workload.Asks> asks = new HashMap<>();
+    Map<String, Load> loads = new HashMap<>();
+    for (Load load : subject.workload()) {
+      loads.put(load.operation(), load);
+      asks.put(load, asks(load));
+    }
+    double share = SimulationLimits.share(subject) * thinning();
+    List<Workload.Group> groups = new ArrayList<>();
+    for (Design.Clients clients : design.clients(subject)) {
+      List<Workload.Share> shares = new ArrayList<>();
+      double perSecond = 0;
+      for (Map.Entry<String, Double> rate : clients.perSecond().entrySet()) {
+        Workload.Asks asked = asks.get(loads.get(rate.getKey()));
+        if (asked != null) {
+          shares.add(new Workload.Share(rate.getValue(), asked));
+          perSecond += rate.getValue() * share;
+        }
+      }
+      shares.addAll(contests(shares));
+      perSecond = Math.max(perSecond, leastPerSecond());
+      groups.add(
+          new Workload.Group(
+              clients.place(), sessions(perSecond), new Workload.Arrival.Open(perSecond), shares));
+    }
+    long patience = 4 * setup.electionNanos();
+    return new Workload(
+        groups,
+        new Workload.Patience(setup.electionNanos() / 2, patience, setup.electionNanos() / 8),
+        level,
+        protocol.hasLeader());
+  }
+
+  /** Clients that write also compete under each invariant, in a part of their requests. */
+  private List<Workload.Share> contests(List<Workload.Share> usual) {
+    if (usual.stream().noneMatch(share -> share.asks().writes())) {
+      return List.of();
+    }
+    double weight = CONTEST_SHARE * usual.stream().mapToDouble(Workload.Share::weight).sum();
+    DesignInvariants invariants = new DesignInvariants(this);
+    return subject.invariants().stream()
+        .flatMap(invariant -> invariants.contest(invariant).stream())
+        .map(asks -> new Workload.Share(weight, asks))
+        .toList();
+  }
+
+  private double thinning() {
+    return calm ? 1 : Math.min(1, failuresPerSecond() / SimulationLimits.perSecond(subject));
+  }
+
+  private double failuresPerSecond() {
+    int copies = subject.replication().replicas().size();
+    return Math.min(FAILURES_PER_SECOND, FAILURES_COPIES_PER_SECOND / copies);
+  }
+
+  /** The minimum load: clients that seldom send requests would not notice a failure. */
+  private double leastPerSecond() {
+    return calm ? 0 : LEAST_PER_ELECTION * SECOND / setup.electionNanos();
+  }
+
+  /** Enough sessions for the requests of one second, so that few requests have to open one. */
+  private static int sessions(double perSecond) {
+    return (int) Math.min(Math.ceil(perSecond) + 8, MOST_SESSIONS);
+  }
+
+  /**
+   * Whether clients read a number and then decrement it. Where operations have service times they
+   * do both in one, since the design counts one operation.
+   */
+  boolean reserves(Load load) {
+    return changes(load)
+        && level.equals(Level.LINEARIZABLE)
+        && protocol.decides()
+        && service.equals(ServiceTimes.NONE);
+  }
+
+  private static boolean changes(Load load) {
+    return load.kind().equals("rmw");
+  }
+
+  private Workload.Asks asks(Load load) {
+    Double given = load.keys();
+    double keys = given == null ? DEFAULT_KEYS : given;
+    KeySkew skew = KeySkew.zipf((int) Math.min(keys, KeySkew.MAXIMUM_KEYS), load.zipf());
+    if (reserves(load)) {
+      return new Workload.Asks.Reserve(skew, 0, FULL_STOCK);
+    }
+    return Levels.asks(
+        protocol,
+        level,
+        new Workload.Asks.Mix(
+            skew, load.access() == Access.READ ? 100 : 0, changes(load) ? 100 : 0));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.synod.proof;
+
+import dev.synod.core.evidence.Counterexample;
+import dev.synod.core.evidence.Evidence;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.Design;
+import dev.synod.proof.DesignScenario.Mode;
+import dev.synod.prover.campaign.Campaign;
+import dev.synod.prover.campaign.Shard;
+import dev.synod.prover.campaign.Totals;
+import dev.synod.prover.proof.CounterexampleSearch;
+import dev.synod.prover.proof.Findings;
+import dev.synod.prover.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Simulates the data classes of a design: a few long runs without faults for latencies, and many
+ * runs with the failures that it tolerates.
+ *
+ * @param document how users call the design's file
+ * @param firstSeed the first seed
+ * @param seeds the number of runs with failures for each class
+ * @param workers the number of parallel runs
+ */
+public record DesignProof(Design design, String document, long firstSeed, long seeds, int workers) {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final int CALM_SEEDS = 4;
+  private static final long CALM_NANOS = 90 * SECOND;
+
+  /** Enough operations without faults for precise percentiles. */
+  private static final double CALM_OPERATIONS = 100_000;
+
+  private static final long FAILURE_ELECTIONS = 120;
+
+  /** Reports progress: the class, and how many of its seeds are done. */
+  public interface Observer {
+    void progressed(ClassDesign subject, long done, long of);
+  }
+
+  /** The classes that can be simulated. */
+  public List<ClassDesign> simulated() {
+    return design.classes().stream().filter(DesignScenario::isSimulated).toList();
+  }
+
+  /** The classes whose replication no protocol supports yet. */
+  public List<ClassDesign> unsimulated() {
+    return design.classes().stream().filter(each -> !DesignScenario.isSimulated(each)).toList();
+  }
+
+  /** The evidence for each simulated class that was started before {@code stop} was true. */
+  public List<Evidence> evidence(Observer observer, BooleanSupplier stop) {
+    List<Evidence> evidence = new ArrayList<>();
+    for (ClassDesign subject : simulated()) {
+      if (!stop.getAsBoolean()) {
+        evidence.add(evidence(subject, observer, stop));
+      }
+    }
+    return evidence;
+  }
+
+  /** The scenario without faults for a class. */
+  public Scenario calm(ClassDesign subject) {
+    return calmly(subject);
+  }
+
+  private DesignScenario calmly(ClassDesign subject) {
+    DesignScenario longest = new DesignScenario(design, document, subject, Mode.CALM, CALM_NANOS);
+    double enough = longest.warmUpNanos() + CALM_OPERATIONS / longest.perSecond() * SECOND;
+    return enough >= CALM_NANOS
+        ? longest
+        : new DesignScenario(design, document, subject, Mode.CALM, (long) enough);
+  }
+
+  /** The scenario with failures for a class. */
+  public Scenario failures(ClassDesign subject) {
+    return DesignScenario.throughElections(design, document, subject, FAILURE_ELECTIONS);
+  }
+
+  private Evidence evidence(ClassDesign subject, Observer observer, BooleanSupplier stop) {
+    DesignScenario calm = calmly(subject);
+    long all = seeds > Long.MAX_VALUE - CALM_SEEDS ? Long.MAX_VALUE : CALM_SEEDS + seeds;
+    Latencies latencies = new Latencies();
+    Totals quiet =
+        run(
+            calm,
+            CALM_SEEDS,
+            (result, totals) -> {
+              latencies.add(result.samples(), calm.warmUpNanos());
+              observer.progressed(subject, totals.done(), all);
+            },
+            stop);
+    if (quiet.failure() != null) {
+      return Findings.evidence(
+          calm, quiet, List.of(), CounterexampleSearch.of(calm, quiet.failure().seed(), stop));
+    }
+    Scenario failures = failures(subject);
+    Totals totals =
+        run(
+            failures,
+            seeds,
+            (result, soFar) -> observer.progressed(subject, CALM_SEEDS + soFar.done(), all),
+            stop);
+    Totals.Failed failed = totals.failure();
+    Counterexample counterexample =
+        failed == null ? null : CounterexampleSearch.of(failures, failed.seed(), stop);
+    return Findings.evidence(
+        failures,
+        totals,
+        List.of(new Findings.Beside(quiet, calm.words(quiet.done()))),
+        latencies.beside(subject),
+        new StalenessMeasurement(calm, subject).measured(firstSeed, workers, stop),
+        new LossMeasurement(calm, subject).measured(firstSeed, workers, stop),
+        counterexample);
+  }
+
+  private Totals run(
+      Scenario scenario, long count, Campaign.Observer observer, BooleanSupplier stop) {
+    Totals none = Totals.none(scenario.description(), firstSeed, count, Shard.WHOLE);
+    return Campaign.run(scenario, none, workers, observer, stop);
+  }
+}

@@ -1,0 +1,147 @@
+package dev.synod.proof;
+
+import dev.synod.core.protocol.NodeId;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Replica;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.ClassDesign.Survival;
+import dev.synod.prover.run.RunSpec.Episode;
+import dev.synod.simulator.WorldSpec.Member;
+import dev.synod.simulator.fault.CutLink;
+import dev.synod.simulator.fault.Fault;
+import dev.synod.simulator.fault.Fault.Shape;
+import dev.synod.simulator.fault.FaultKind;
+import dev.synod.simulator.fault.FaultSchedule;
+import dev.synod.simulator.random.Prng;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Draws failures that a design tolerates, of all its nodes: copies and coordinators. Each heals
+ * before the next one starts. In a failure domain all nodes crash, lose their links, or pause. If
+ * nodes may be Byzantine, they are in half of the runs, and no others fail in those.
+ */
+record FailurePlan(List<Member> nodes, ClassDesign subject, long electionNanos, long spanNanos) {
+
+  /**
+   * In election timeouts: enough for a new leader in half of the time, and for clients to find it.
+   */
+  private static final int SHORTEST = 12;
+
+  private static final int LONGEST = 18;
+
+  private static final List<FaultKind> LIES =
+      Arrays.stream(FaultKind.values()).filter(FaultKind::isLie).toList();
+
+  /**
+   * Failures of a run.
+   *
+   * @param episodes the spans of constant failures in which clients must be served. During flapping
+   *     ones they need not be, nor where the design says that people have to act.
+   */
+  record Failures(FaultSchedule schedule, List<Episode> episodes) {}
+
+  private static boolean isSteady(Fault fault) {
+    return fault instanceof Fault.Crash
+        || fault instanceof Fault.Pause
+        || fault instanceof Fault.Lie
+        || (fault instanceof Fault.Partition partition && partition.flapNanos() == 0);
+  }
+
+  Failures draw(Prng random) {
+    List<Fault> faults = new ArrayList<>();
+    List<Episode> episodes = new ArrayList<>();
+    Set<NodeId> liars = liars(random);
+    long at = 4 * electionNanos;
+    while (at + LONGEST * electionNanos < spanNanos && !subject.survives().isEmpty()) {
+      long until = at + random.between(SHORTEST * electionNanos, LONGEST * electionNanos);
+      Survival survival =
+          subject.survives().get((int) random.between(0, subject.survives().size() - 1));
+      List<Fault> failure =
+          !liars.isEmpty() && random.chance(750_000)
+              ? lies(random, liars, at, until)
+              : failure(
+                  random, liars.isEmpty() ? affectedNodes(random, survival) : liars, at, until);
+      faults.addAll(failure);
+      if (!survival.isByHand() && failure.stream().allMatch(FailurePlan::isSteady)) {
+        episodes.add(new Episode(at, until));
+      }
+      at = until + random.between(electionNanos, 4 * electionNanos);
+    }
+    return new Failures(new FaultSchedule(faults, spanNanos), episodes);
+  }
+
+  /** The Byzantine nodes: up to a third of the nodes, and none in half of the runs. */
+  private Set<NodeId> liars(Prng random) {
+    Set<NodeId> liars = new TreeSet<>();
+    List<Replica> replicas = subject.replication().replicas();
+    if (subject.replication().scheme() == Scheme.BYZANTINE && random.chance(500_000)) {
+      while (liars.size() < (replicas.size() - 1) / 3) {
+        int next = (int) random.between(0, replicas.size() - 1);
+        liars.add(new NodeId(replicas.get(next).id()));
+      }
+    }
+    return liars;
+  }
+
+  /** Each Byzantine node lies in its own way, always or at times. */
+  private static List<Fault> lies(Prng random, Set<NodeId> liars, long from, long until) {
+    List<Fault> lies = new ArrayList<>();
+    for (NodeId liar : liars) {
+      FaultKind kind = LIES.get((int) random.between(0, LIES.size() - 1));
+      int perMillion = random.chance(500_000) ? 1_000_000 : (int) random.between(20_000, 500_000);
+      lies.add(new Fault.Lie(from, until, liar, kind, perMillion));
+    }
+    return lies;
+  }
+
+  private Set<NodeId> affectedNodes(Prng random, Survival survival) {
+    Function<Member, String> domain =
+        switch (survival.domain()) {
+          case NODE -> node -> node.id().toString();
+          case ZONE -> node -> node.place().toString();
+          case REGION -> node -> node.place().region();
+        };
+    List<String> domains = new ArrayList<>(nodes.stream().map(domain).distinct().toList());
+    Set<String> failing = new TreeSet<>();
+    while (failing.size() < survival.count() && !domains.isEmpty()) {
+      failing.add(domains.remove((int) random.between(0, domains.size() - 1)));
+    }
+    Set<NodeId> affected = new TreeSet<>();
+    for (Member node : nodes) {
+      if (failing.contains(domain.apply(node))) {
+        affected.add(node.id());
+      }
+    }
+    return affected;
+  }
+
+  private List<Fault> failure(Prng random, Set<NodeId> some, long from, long until) {
+    return switch ((int) random.between(0, 3)) {
+      case 0 -> List.of(isolation(some, from, until, 0));
+      case 1 -> List.of(isolation(some, from, until, random.between(1, 4) * electionNanos / 4));
+      case 2 ->
+          some.stream().map(node -> (Fault) new Fault.Pause(from, node, until - from)).toList();
+      default ->
+          some.stream().map(node -> (Fault) new Fault.Crash(from, node, until - from)).toList();
+    };
+  }
+
+  /** Partitions nodes from the others. They stay connected to each other and to their clients. */
+  private Fault isolation(Set<NodeId> some, long from, long until, long flapNanos) {
+    List<CutLink> cuts = new ArrayList<>();
+    for (NodeId inside : some) {
+      for (Member outside : nodes) {
+        if (!some.contains(outside.id())) {
+          cuts.add(new CutLink(inside, outside.id()));
+          cuts.add(new CutLink(outside.id(), inside));
+        }
+      }
+    }
+    return new Fault.Partition(from, until, Shape.COMPLETE, cuts, flapNanos);
+  }
+}

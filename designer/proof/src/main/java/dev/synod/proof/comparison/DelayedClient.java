@@ -1,0 +1,39 @@
+package dev.synod.proof.comparison;
+
+import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Response;
+import dev.synod.simulator.Client;
+import dev.synod.simulator.ClientPort;
+
+/** Starts a client some time after the start of the run. */
+final class DelayedClient implements Client {
+
+  private final Client client;
+  private final long startNanos;
+  private boolean begun;
+
+  DelayedClient(Client client, long startNanos) {
+    this.client = client;
+    this.startNanos = startNanos;
+  }
+
+  @Override
+  public void start(ClientPort port) {
+    port.wake(0, startNanos);
+  }
+
+  @Override
+  public void answered(NodeId from, long ticket, Response response, ClientPort port) {
+    client.answered(from, ticket, response, port);
+  }
+
+  @Override
+  public void woken(int timer, ClientPort port) {
+    if (begun) {
+      client.woken(timer, port);
+    } else {
+      begun = true;
+      client.start(port);
+    }
+  }
+}

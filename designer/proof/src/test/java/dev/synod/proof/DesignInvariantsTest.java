@@ -1,0 +1,102 @@
+package dev.synod.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.core.guarantee.Verdict;
+import dev.synod.core.history.Call;
+import dev.synod.core.history.History;
+import dev.synod.core.history.Operation;
+import dev.synod.core.history.Outcome;
+import dev.synod.core.history.Value;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.Design;
+import dev.synod.prover.run.HistoryProperty;
+import dev.synod.prover.run.Result;
+import dev.synod.prover.run.Run;
+import dev.synod.prover.run.RunSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DesignInvariantsTest {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final Design DESIGN = Designs.threeRegions();
+  private static final ClassDesign STOCK = DESIGN.classes().getFirst();
+
+  private static DesignScenario scenario(String type) {
+    ClassDesign.Invariant invariant = DesignScenarioTest.invariant("rule", "a rule", type, "take");
+    ClassDesign changed = Designs.with(STOCK, STOCK.workload(), List.of(invariant));
+    return new DesignScenario(DESIGN, "d.yaml", changed, DesignScenario.Mode.FAILURES, 99 * SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"unique", "transition", "upper-bound", "sequence"})
+  void clientsCompeteUnderAnInvariantAndOneWins(String type) {
+    RunSpec spec = scenario(type).spec(1);
+    List<Call> calls = new ArrayList<>();
+    HistoryProperty property = spec.properties().getLast();
+
+    Result result = Run.of(seenBy(spec, property, calls));
+
+    assertThat(property.guarantee().id()).isEqualTo("rule");
+    assertThat(result.activity().held()).contains("rule");
+    List<Call> moves =
+        calls.stream()
+            .filter(call -> call.operation() instanceof Operation.CompareAndSet)
+            .filter(call -> call.operation().key().startsWith("rule/"))
+            .toList();
+    assertThat(moves)
+        .extracting(Call::outcome)
+        .contains(new Outcome.Ok(Value.TRUE), new Outcome.Ok(Value.FALSE));
+    assertThat(property.judge(new History(allWin(moves)), () -> false))
+        .isInstanceOf(Verdict.Violated.class);
+  }
+
+  private static List<Call> allWin(List<Call> moves) {
+    Outcome won = new Outcome.Ok(Value.TRUE);
+    return moves.stream()
+        .filter(call -> call.outcome() instanceof Outcome.Ok)
+        .map(call ->
+            new Call(call.process(), call.operation(), won, call.invoked(), call.completed()))
+        .toList();
+  }
+
+  /** The run with one property, which also keeps the calls. */
+  private static RunSpec seenBy(RunSpec spec, HistoryProperty property, List<Call> calls) {
+    HistoryProperty keeping =
+        new HistoryProperty() {
+          @Override
+          public Guarantee guarantee() {
+            return property.guarantee();
+          }
+
+          @Override
+          public Verdict judge(History history, BooleanSupplier stop) {
+            calls.addAll(history.calls());
+            return property.judge(history, stop);
+          }
+        };
+    return new RunSpec(
+        spec.seed(),
+        spec.protocol(),
+        spec.members(),
+        spec.latencies(),
+        spec.network(),
+        spec.workload(),
+        spec.operator(),
+        spec.schedule(),
+        spec.recoveryNanos(),
+        List.of(keeping));
+  }
+
+  @Test
+  void invariantOverSeveralKeysIsNotJudged() {
+    assertThat(scenario("foreign-key").description())
+        .endsWith("not judged by histories: rule (foreign-key)");
+  }
+}

@@ -13,7 +13,7 @@
 
   <artifactId>synod-report</artifactId>
   <name>Synod: report</name>
-  <description>One self-contained HTML page for a design, a proof, a counterexample.</description>
+  <description>One self-contained HTML page for a simulation, a counterexample or a checked history.</description>
 
   <properties>
     <java.module>dev.synod.report</java.module>
@@ -26,15 +26,24 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-partitioning</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-design</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Samples and a reader of pages, for the tests of module pages. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

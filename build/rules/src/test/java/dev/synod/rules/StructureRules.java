@@ -62,7 +62,7 @@ final class StructureRules {
     uses.put("deployment", List.of("core", "design"));
     uses.put("rehearsal", List.of("core", "design", "checker", "patterns", "deployment"));
     uses.put("inspection", List.of());
-    uses.put("report", List.of("core", "partitioning", "design"));
+    uses.put("report", List.of("core"));
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("junit", List.of("core", "checker", "simulator", "report"));
     uses.put("cli", below(uses));

@@ -8,7 +8,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.ClassDesign.Replica;
 import dev.synod.design.architecture.ClassDesign.Replication;
 import dev.synod.design.architecture.Design;
-import dev.synod.report.design.DesignWords;
+import dev.synod.pages.design.DesignWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

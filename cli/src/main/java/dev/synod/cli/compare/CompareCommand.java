@@ -13,13 +13,13 @@ import dev.synod.cli.terminal.Version;
 import dev.synod.core.evidence.Comparison;
 import dev.synod.core.protocol.Family;
 import dev.synod.design.clouds.CloudRegion;
+import dev.synod.pages.ComparisonPage;
 import dev.synod.proof.comparison.ProtocolComparison;
 import dev.synod.proof.comparison.Testbed;
 import dev.synod.proof.comparison.Variant;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Settings;
 import dev.synod.prover.scenario.SwarmScenario;
-import dev.synod.report.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +134,7 @@ public final class CompareCommand implements Callable<Integer> {
       text.print(terminal);
       terminal.flush();
     }
-    OutputFiles.write(folder, "report.html", Report.html(comparison), terminal);
+    OutputFiles.write(folder, "report.html", ComparisonPage.html(comparison), terminal);
     if (json) {
       terminal.line(Json.text(text.json().put("report", folder.resolve("report.html").toString())));
     }

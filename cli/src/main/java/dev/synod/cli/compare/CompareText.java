@@ -10,7 +10,7 @@ import dev.synod.core.evidence.Comparison.Site;
 import dev.synod.core.evidence.Comparison.Step;
 import dev.synod.core.evidence.Evidence.Latency;
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.report.ComparisonWords;
+import dev.synod.pages.ComparisonWords;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;

@@ -2,8 +2,8 @@ package dev.synod.cli.design;
 
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.report.design.ClassSummary;
-import dev.synod.report.design.DesignWords;
+import dev.synod.pages.design.ClassSummary;
+import dev.synod.pages.design.DesignWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

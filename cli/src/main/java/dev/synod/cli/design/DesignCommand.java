@@ -23,9 +23,9 @@ import dev.synod.design.architecture.Totals;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.pages.design.DesignPage;
+import dev.synod.pages.design.DesignSummary;
 import dev.synod.proof.DesignProof;
-import dev.synod.report.Report;
-import dev.synod.report.design.DesignSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -216,6 +216,6 @@ public final class DesignCommand implements Callable<Integer> {
   }
 
   private void writeReport(Design design, List<Evidence> evidence) {
-    OutputFiles.write(folder, "report.html", Report.html(design, evidence), terminal);
+    OutputFiles.write(folder, "report.html", DesignPage.html(design, evidence), terminal);
   }
 }

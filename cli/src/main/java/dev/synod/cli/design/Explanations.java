@@ -13,7 +13,7 @@ import dev.synod.design.document.Suggestions;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Transaction;
-import dev.synod.report.design.DesignWords;
+import dev.synod.pages.design.DesignWords;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;

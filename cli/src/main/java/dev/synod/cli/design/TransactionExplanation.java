@@ -5,7 +5,7 @@ import dev.synod.cli.terminal.TextTable;
 import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.RejectedPattern;
 import dev.synod.design.architecture.TransactionDesign.Step;
-import dev.synod.report.design.DesignWords;
+import dev.synod.pages.design.DesignWords;
 import java.util.List;
 
 /** Explains how a transaction over several data classes works. */

@@ -7,7 +7,7 @@ import dev.synod.deployment.migration.Migration;
 import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.YamlReader;
-import dev.synod.report.design.DesignWords;
+import dev.synod.pages.design.DesignWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -7,11 +7,11 @@ import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
+import dev.synod.pages.PartitioningPage;
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.quality.Locations;
 import dev.synod.partitioning.quality.Survey;
 import dev.synod.partitioning.workload.Workload;
-import dev.synod.report.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,8 @@ public final class PartitionCommand implements Callable<Integer> {
     }
     terminal.finish(json, text::json);
     if (folder != null) {
-      OutputFiles.write(folder, "report.html", Report.html(scheme, keys, survey), terminal);
+      OutputFiles.write(
+          folder, "report.html", PartitioningPage.html(scheme, keys, survey), terminal);
     }
     if (partial) {
       terminal.error("synod: interrupted; the results are incomplete");

@@ -12,6 +12,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.document.DocumentException;
+import dev.synod.pages.design.DesignPage;
 import dev.synod.proof.DesignProof;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.run.Reach;
@@ -191,7 +192,7 @@ public final class ProveCommand implements Callable<Integer> {
     }
     runs.printUnsimulated();
     List<Evidence> evidence = runs.evidence();
-    return finish(evidence, Report.html(design, evidence), Thoroughness.NONE, page);
+    return finish(evidence, DesignPage.html(design, evidence), Thoroughness.NONE, page);
   }
 
   private Scenario scenario(DesignProof proof) {

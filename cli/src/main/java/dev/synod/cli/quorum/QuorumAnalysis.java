@@ -10,7 +10,7 @@ import dev.synod.advisor.quorum.QuorumSystem;
 import dev.synod.advisor.quorum.ReadFractions;
 import dev.synod.advisor.quorum.Strategy;
 import dev.synod.cli.terminal.TerminalText;
-import dev.synod.report.QuorumSummary;
+import dev.synod.pages.QuorumSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -13,8 +13,8 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
-import dev.synod.report.QuorumSummary;
-import dev.synod.report.Report;
+import dev.synod.pages.QuorumPage;
+import dev.synod.pages.QuorumSummary;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,7 @@ public final class QuorumCommand implements Callable<Integer> {
     }
     terminal.finish(json, text::json);
     if (folder != null) {
-      OutputFiles.write(folder, "report.html", Report.html(summary), terminal);
+      OutputFiles.write(folder, "report.html", QuorumPage.html(summary), terminal);
     }
     return ExitStatus.DONE;
   }

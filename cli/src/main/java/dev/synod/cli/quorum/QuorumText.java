@@ -3,8 +3,8 @@ package dev.synod.cli.quorum;
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.report.QuorumSummary;
-import dev.synod.report.QuorumSummary.Use;
+import dev.synod.pages.QuorumSummary;
+import dev.synod.pages.QuorumSummary.Use;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -9,7 +9,7 @@ import dev.synod.design.rehearsal.RehearsalResult.Finding;
 import dev.synod.design.rehearsal.RehearsalResult.Instruction;
 import dev.synod.design.rehearsal.RehearsalResult.Pause;
 import dev.synod.design.rehearsal.RehearsalResult.Verdict;
-import dev.synod.report.design.RehearsalParts;
+import dev.synod.pages.design.RehearsalParts;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,20 +1,14 @@
 package dev.synod.report;
 
-import dev.synod.core.evidence.Comparison;
-import dev.synod.core.evidence.Counterexample;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
-import dev.synod.design.architecture.Design;
-import dev.synod.partitioning.quality.Survey;
-import dev.synod.report.design.DesignSections;
 import dev.synod.report.evidence.ClaimsSection;
 import dev.synod.report.evidence.CounterexampleSection;
 import dev.synod.report.evidence.FaultsSection;
 import dev.synod.report.evidence.LatencyTable;
 import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.html.Element;
-import dev.synod.report.html.Html;
 import dev.synod.report.html.HtmlWriter;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Page;
@@ -32,37 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Report {
 
-  private static final String CLOSING =
-      "Written by Synod. A simulation without violations is evidence for the seeds, faults and"
-          + " operations counted here, and no proof beyond them.";
-
   private Report() {}
-
-  /**
-   * The page of a design.
-   *
-   * @param design the design
-   * @param evidence simulation results, each with the id of a data class as its subject; empty
-   *     without a simulation
-   */
-  public static String html(Design design, List<Evidence> evidence) {
-    DesignSections about = new DesignSections(design, evidence);
-    List<Page.Section> sections = new ArrayList<>();
-    sections.add(about.overview());
-    sections.addAll(violations(evidence));
-    sections.addAll(about.details());
-    List<Markup> reference = new ArrayList<>(about.reference());
-    if (!evidence.isEmpty()) {
-      reference.add(Html.fold("What was simulated", ClaimsSection.budget(evidence)));
-      reference.add(
-          Html.fold("Faults that took effect", Markup.all(FaultsSection.of(evidence).content())));
-    }
-    Element onPaper = Element.of("p", "Omitted in print; see the page on a screen.");
-    sections.add(
-        new Page.Section(
-            "reference", "Reference", List.of(onPaper.as("paper"), Html.folds(reference))));
-    return Page.write(design.design().system() + " – Synod", about.top(), sections, CLOSING);
-  }
 
   /** The page of simulation results, such as those of protocols. */
   public static String html(List<Evidence> evidence) {
@@ -85,8 +49,8 @@ public final class Report {
       sections.add(new Page.Section("latency", "Latency", latencies));
     }
     sections.add(FaultsSection.of(evidence));
-    sections.addAll(violations(evidence));
-    return Page.write(name + " – Synod", top, sections, CLOSING);
+    sections.addAll(CounterexampleSection.all(evidence));
+    return Page.write(name + " – Synod", top, sections, Verdicts.CAVEAT);
   }
 
   /** The page of a checked history. */
@@ -109,45 +73,12 @@ public final class Report {
     return standalone(CyclePicture.of("cycle", cycle).drawing());
   }
 
-  /**
-   * The page of a partitioning scheme.
-   *
-   * @param scheme the name of the scheme
-   * @param source the origin of the keys
-   * @param survey the measurements
-   */
-  public static String html(String scheme, String source, Survey survey) {
-    return PartitioningPage.write(scheme, source, survey);
-  }
-
-  /** The page of a quorum system and its strategy. */
-  public static String html(QuorumSummary summary) {
-    return QuorumPage.write(summary);
-  }
-
-  /** The page that compares protocols, of which there is at least one. */
-  public static String html(Comparison comparison) {
-    return new ComparisonPage(comparison).write();
-  }
-
   private static List<LatencyPlot.Row> rows(Evidence evidence) {
     return evidence.latencies().stream()
         .map(latency ->
             new LatencyPlot.Row(
                 latency.region(), latency.operation(), latency.predicted(), latency.simulated()))
         .toList();
-  }
-
-  private static List<Page.Section> violations(List<Evidence> evidence) {
-    List<Page.Section> sections = new ArrayList<>();
-    for (int i = 0; i < evidence.size(); i++) {
-      Counterexample counterexample = evidence.get(i).counterexample();
-      if (counterexample != null) {
-        String id = "violation-" + i;
-        sections.add(CounterexampleSection.of(id, evidence.get(i).subject(), counterexample));
-      }
-    }
-    return sections;
   }
 
   /** A picture with its own style sheet and a background. */

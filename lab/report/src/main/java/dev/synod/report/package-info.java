@@ -1,6 +1,5 @@
 /**
- * HTML reports: one page for a design, a simulation, a checked history, a comparison, a quorum
- * system or a partitioning.
+ * HTML reports: one page for a simulation or a checked history.
  *
  * <p>{@link dev.synod.report.Report} is the entry point. A page is one file without scripts that
  * loads nothing, and equal input gives equal bytes.

@@ -3,36 +3,34 @@ package dev.synod.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.evidence.Evidence;
-import dev.synod.core.evidence.Evidence.Finding;
-import dev.synod.core.guarantee.Consistency;
-import dev.synod.core.guarantee.Verdict;
-import dev.synod.core.guarantee.Witness;
-import dev.synod.core.history.History;
-import dev.synod.design.architecture.Design;
+import dev.synod.core.evidence.Evidence.Latency;
+import dev.synod.core.evidence.Evidence.Percentiles;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.w3c.dom.Element;
 
 class ReportTest {
 
-  private static final String DESIGN =
-      Report.html(SampleDesign.shop(), SampleEvidence.of(SampleDesign.shop()));
-
   private static final String PROOF = Report.html(List.of(SampleEvidence.violated()));
 
-  private static final Dom PAGE = Dom.parse(DESIGN);
+  private static final List<Latency> LATENCIES =
+      List.of(
+          new Latency(
+              "ca-central-1",
+              "read",
+              new Percentiles(0.9, 1.71),
+              new Percentiles(0.904, 1.763),
+              12_500),
+          new Latency(
+              "eu-west-1",
+              "write",
+              new Percentiles(150.7, 161),
+              new Percentiles(151.3, 166),
+              12_500));
 
-  private static final Dom TWO = Dom.parse(Report.html(SampleEvidence.of(SampleDesign.shop())));
+  private static final Evidence INVENTORY = SampleEvidence.holding("inventory", 5, LATENCIES);
 
-  private static String check() {
-    Witness.OfCalls witness = (Witness.OfCalls) SampleEvidence.witness();
-    return Report.html(
-        new CheckedHistory(
-            "register.edn",
-            new History(witness.calls()),
-            List.of(new Finding(Consistency.LINEARIZABLE, new Verdict.Violated(witness)))));
-  }
+  private static final Dom TWO =
+      Dom.parse(Report.html(List.of(INVENTORY, SampleEvidence.holding("orders", 3, LATENCIES))));
 
   @Test
   void claimsHaveVerdicts() {
@@ -58,7 +56,7 @@ class ReportTest {
 
   @Test
   void predictedAndSimulatedLatenciesAreCompared() {
-    assertThat(TWO.texts("(//section[@id='latency']//tbody)[1]/tr[7]/*"))
+    assertThat(TWO.texts("(//section[@id='latency']//tbody)[1]/tr[2]/*"))
         .containsExactly("eu-west-1", "write", "151", "151", "+0.4 %", "161", "166", "+3.1 %");
     assertThat(TWO.texts("(//section[@id='latency']//thead)[1]//th"))
         .containsExactly(
@@ -81,8 +79,8 @@ class ReportTest {
 
   @Test
   void unclaimedGuaranteesHaveNoVerdict() {
-    Evidence one = SampleEvidence.of(SampleDesign.shop()).get(0);
-    Dom dom = Dom.parse(Report.html(List.of(one, fewerFindings(one))));
+
+    Dom dom = Dom.parse(Report.html(List.of(INVENTORY, fewerFindings(INVENTORY))));
 
     assertThat(dom.texts("(//section[@id='claims']//tbody)[1]/tr[2]/td[2]"))
         .containsExactly("not claimed");
@@ -139,81 +137,12 @@ class ReportTest {
 
   @Test
   void checkedHistoryHasASummaryAndAPicture() {
-    Dom dom = Dom.parse(check());
+    Dom dom = Dom.parse(Report.html(SampleEvidence.checked()));
 
     assertThat(dom.texts("//h1")).containsExactly("register.edn");
     assertThat(dom.texts("//header/p[@class='lead']").get(0))
         .isEqualTo("✗ linearizable is violated, over 5 calls.");
     assertThat(dom.texts("//header/dl//dd")).containsExactly("5", "4", "1", "3", "1", "1");
     assertThat(dom.all("//*[local-name()='svg'][@class='history']")).hasSize(1);
-  }
-
-  @Test
-  void drawingsAndTablesAreAccessible() {
-    for (String page : List.of(DESIGN, PROOF, check())) {
-      Dom dom = Dom.parse(page);
-      for (Element drawing : dom.all("//*[local-name()='svg'][@role='img'][@aria-labelledby]")) {
-        for (String id : drawing.getAttribute("aria-labelledby").split(" ")) {
-          assertThat(dom.all("//*[@id='" + id + "']")).hasSize(1);
-        }
-      }
-      assertThat(dom.all("//*[local-name()='svg'][not(@role='img') and not(@aria-hidden)]"))
-          .isEmpty();
-      assertThat(dom.all("//th[not(@scope)]")).isEmpty();
-      assertThat(dom.all("//table[not(caption)]")).isEmpty();
-      List<String> ids = dom.all("//*[@id]").stream().map(e -> e.getAttribute("id")).toList();
-      assertThat(ids).doesNotHaveDuplicates();
-    }
-  }
-
-  @Test
-  void pageIsSelfContained() {
-    for (String page : List.of(DESIGN, PROOF, check())) {
-      Dom dom = Dom.parse(page);
-      assertThat(dom.all("//@src/.. | //link | //script | //*[@style] | //img")).isEmpty();
-      assertThat(dom.all("//*[@href]"))
-          .extracting(link -> link.getAttribute("href"))
-          .allMatch(to -> to.startsWith("#") || to.equals(SampleDeployments.MANUAL));
-      assertThat(
-              dom.all("//meta[@http-equiv='Content-Security-Policy']")
-                  .get(0)
-                  .getAttribute("content"))
-          .startsWith("default-src 'none'; style-src 'sha256-");
-    }
-  }
-
-  @Test
-  void equalArgumentsGiveEqualPages() {
-    Design shop = SampleDesign.shop();
-
-    assertThat(Report.html(shop, SampleEvidence.of(shop))).isEqualTo(DESIGN);
-    assertThat(Report.html(List.of(SampleEvidence.violated()))).isEqualTo(PROOF);
-  }
-
-  @Test
-  void numbersDoNotDependOnTheLocale() {
-    Locale before = Locale.getDefault();
-    try {
-      Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-      assertThat(Report.html(SampleDesign.shop(), SampleEvidence.of(SampleDesign.shop())))
-          .isEqualTo(DESIGN);
-      assertThat(Report.html(List.of(SampleEvidence.violated()))).isEqualTo(PROOF);
-    } finally {
-      Locale.setDefault(before);
-    }
-  }
-
-  @Test
-  void namesAreEscaped() {
-    String evil = "\"'><script>alert(1)</script><img src=x onerror=alert(2)>&amp;{}--></style>";
-    Design design = SampleDesign.named(evil, evil + "1", evil + "2");
-
-    Dom dom = Dom.parse(Report.html(design, SampleEvidence.of(design)));
-
-    assertThat(dom.texts("//h1")).containsExactly(evil);
-    assertThat(dom.texts("//section[@id='class-0']/h3")).containsExactly(evil + "1");
-    assertThat(dom.all("//script | //img | //*[@onerror]")).isEmpty();
-    assertThat(dom.all("//style")).hasSize(1);
-    assertThat(dom.all("//*").size()).isEqualTo(PAGE.all("//*").size());
   }
 }

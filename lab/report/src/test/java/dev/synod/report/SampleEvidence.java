@@ -12,13 +12,11 @@ import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Verdict.Effort;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
+import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import dev.synod.design.architecture.ClassDesign;
-import dev.synod.design.architecture.Design;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -39,29 +37,12 @@ public final class SampleEvidence {
 
   private SampleEvidence() {}
 
-  /** Evidence for each class of a design that Raft keeps, with latencies near what it predicts. */
-  public static List<Evidence> of(Design design) {
-    return design.classes().stream()
-        .filter(dataClass -> dataClass.consensus() != null)
-        .map(SampleEvidence::holding)
-        .toList();
-  }
-
-  private static Evidence holding(ClassDesign dataClass) {
-    List<Latency> latencies =
-        dataClass.predicted().latency().stream()
-            .map(prediction ->
-                new Latency(
-                    prediction.region(),
-                    prediction.access().name().toLowerCase(Locale.ROOT),
-                    new Percentiles(prediction.p50Ms(), prediction.p99Ms()),
-                    new Percentiles(prediction.p50Ms() * 1.004, prediction.p99Ms() * 1.031),
-                    12_500))
-            .toList();
+  /** A campaign of Raft without a violation. */
+  public static Evidence holding(String subject, int voters, List<Latency> latencies) {
     return new Evidence(
-        dataClass.id(),
+        subject,
         "Raft, "
-            + dataClass.replication().replicas().size()
+            + voters
             + " voters in 3 regions, the class's own rates, the faults that it claims to survive",
         1,
         1000,
@@ -206,5 +187,14 @@ public final class SampleEvidence {
         new Outcome.Ok(new Value.Sequence(List.of(Value.of(0), Value.NIL, Value.TRUE))),
         at,
         at + 9);
+  }
+
+  /** A checked history with the violation of {@link #witness}. */
+  public static CheckedHistory checked() {
+    Witness.OfCalls witness = (Witness.OfCalls) witness();
+    return new CheckedHistory(
+        "register.edn",
+        new History(witness.calls()),
+        List.of(new Finding(Consistency.LINEARIZABLE, new Verdict.Violated(witness))));
   }
 }

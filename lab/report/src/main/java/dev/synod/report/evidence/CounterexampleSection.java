@@ -1,6 +1,7 @@
 package dev.synod.report.evidence;
 
 import dev.synod.core.evidence.Counterexample;
+import dev.synod.core.evidence.Evidence;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
@@ -19,12 +20,19 @@ public final class CounterexampleSection {
 
   private CounterexampleSection() {}
 
-  /**
-   * The section.
-   *
-   * @param id unique on the page
-   */
-  public static Page.Section of(String id, String subject, Counterexample counterexample) {
+  /** A section for each result that has a counterexample. */
+  public static List<Page.Section> all(List<Evidence> evidence) {
+    List<Page.Section> sections = new ArrayList<>();
+    for (int i = 0; i < evidence.size(); i++) {
+      Counterexample counterexample = evidence.get(i).counterexample();
+      if (counterexample != null) {
+        sections.add(of("violation-" + i, evidence.get(i).subject(), counterexample));
+      }
+    }
+    return sections;
+  }
+
+  private static Page.Section of(String id, String subject, Counterexample counterexample) {
     String name = "Violation: " + counterexample.witness().guarantee().id();
     List<Markup> content = new ArrayList<>();
     content.add(explanation(counterexample.witness()));

@@ -12,6 +12,11 @@ import java.util.List;
 /** Formats verdicts with a sign, a word and a colour. */
 public final class Verdicts {
 
+  /** The footer of a page with simulation results. */
+  public static final String CAVEAT =
+      "Written by Synod. A simulation without violations is evidence for the seeds, faults and"
+          + " operations counted here, and no proof beyond them.";
+
   private Verdicts() {}
 
   /** A verdict as a mark: ✓ holds, ✗ violated, ? unknown. */

@@ -1,0 +1,133 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Candidates;
+import dev.synod.design.architecture.ClassDesign.Rejected;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Numbers;
+import dev.synod.report.html.Table;
+import dev.synod.report.html.Table.Column;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The candidates that were considered and rejected. */
+final class Alternatives {
+
+  /** The maximum number of candidates that are shown unfolded. */
+  private static final int AT_ONCE = 4;
+
+  /** The constraint of a candidate that meets all requirements but has a worse objective value. */
+  private static final String OBJECTIVE = "objective";
+
+  /** The unit of requirements that are met or not met. */
+  private static final String MET = "met";
+
+  private Alternatives() {}
+
+  /** The number of candidates, and the criterion that compares them. */
+  private static Element considered(Candidates candidates) {
+    String exactly =
+        candidates.evaluated() >= candidates.enumerated()
+            ? "each was computed exactly"
+            : "%s computed exactly; the others cannot be better, or violate a requirement"
+                .formatted(Numbers.count(candidates.evaluated(), "was", "were"));
+    return Element.of(
+        "p",
+        "Considered: %s. Of %s, %s. Criterion: %s."
+            .formatted(
+                candidates.family(),
+                Numbers.count(candidates.enumerated(), "configuration", "configurations"),
+                exactly,
+                candidates.criterion()));
+  }
+
+  /** The nearest rejected candidate for each violated constraint. */
+  static Markup nearest(ClassDesign dataClass) {
+    Map<String, Rejected> nearest = new LinkedHashMap<>();
+    dataClass.rejected().stream()
+        .sorted(Comparator.comparing(each -> each.constraint().equals(OBJECTIVE)))
+        .forEach(each -> nearest.putIfAbsent(each.constraint(), each));
+    if (nearest.isEmpty()) {
+      return Markup.none();
+    }
+    return Markup.all(
+        Element.of("h4", "Alternatives"),
+        Html.bullets(
+            nearest.values().stream()
+                .limit(AT_ONCE)
+                .map(each -> each.candidate() + ": " + why(each))
+                .toList()));
+  }
+
+  /** The engines that could hold it too, or nearly, beside the first class of a deployment. */
+  static Markup engines(ClassDesign dataClass, List<Deployment> deployments) {
+    for (Deployment each : deployments) {
+      if (each.classes().getFirst().equals(dataClass.id()) && !each.runnersUp().isEmpty()) {
+        return Markup.all(
+            Element.of("h4", "Why not another engine than " + each.engine() + "?"),
+            Html.bullets(
+                each.runnersUp().stream()
+                    .limit(AT_ONCE)
+                    .map(other -> other.engine() + ": " + other.lacks())
+                    .toList()));
+      }
+    }
+    return Markup.none();
+  }
+
+  static String why(Rejected rejected) {
+    boolean yesOrNo = rejected.value().unit().equals(MET);
+    String bound = rejected.constraint().equals(OBJECTIVE) ? "here " : "asked ";
+    return yesOrNo || rejected.margin().value() == 0
+        ? rejected.why()
+        : "%s (%s; %s%s)"
+            .formatted(rejected.why(), amount(rejected.value()), bound, amount(rejected.bound()));
+  }
+
+  /** All rejected candidates, folded. */
+  static Markup all(ClassDesign dataClass) {
+    List<Rejected> rejected = dataClass.rejected();
+    return Html.fold(
+        "Other candidates",
+        considered(dataClass.candidates()),
+        rejected.isEmpty() ? Markup.none() : table(dataClass, rejected));
+  }
+
+  private static Element table(ClassDesign dataClass, List<Rejected> rejected) {
+    Table table =
+        Table.broad(
+            "Candidates for " + dataClass.id() + " that were rejected",
+            Column.phrases("Candidate"),
+            Column.words("Constraint"),
+            Column.numbers("Value"),
+            Column.numbers("Bound"),
+            Column.numbers("Margin"),
+            Column.phrases("Why"));
+    for (Rejected each : rejected) {
+      table.row(
+          Markup.text(each.candidate()),
+          Markup.text(each.constraint()),
+          Markup.text(amount(each.value())),
+          Markup.text(amount(each.bound())),
+          Markup.text(each.margin().unit().equals(MET) ? "–" : amount(each.margin())),
+          Markup.all(Markup.text(each.why()), QuantityWords.basis(each.value().basis())));
+    }
+    return table.drawn();
+  }
+
+  /** Percentages are written without what they are a percentage of, which the constraint says. */
+  private static String amount(Quantity figure) {
+    if (figure.unit().equals(MET)) {
+      return figure.value() == 0 ? "no" : "yes";
+    }
+    return figure.unit().startsWith("percent")
+        ? QuantityWords.number(figure.value(), figure.unit()) + "\u00a0%"
+        : QuantityWords.value(figure.value(), figure.unit());
+  }
+}

@@ -1,0 +1,126 @@
+package dev.synod.pages.design;
+
+import dev.synod.core.evidence.Evidence;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Replica;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Partitioning;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Page;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A section for each data class: what clients see, what failures do, simulation results and
+ * reasons. A part that equals an earlier one is replaced by a link.
+ */
+final class ClassSections {
+
+  private final Design design;
+  private final SimulationResults simulation;
+
+  /** The first class with each part. */
+  private final Map<Markup, Integer> shown = new LinkedHashMap<>();
+
+  private ClassSections(Design design, SimulationResults simulation) {
+    this.design = design;
+    this.simulation = simulation;
+  }
+
+  static Page.Section of(Design design, SimulationResults simulation) {
+    ClassSections sections = new ClassSections(design, simulation);
+    List<Markup> content = new ArrayList<>();
+    for (int i = 0; i < design.classes().size(); i++) {
+      content.add(sections.section(i));
+    }
+    return new Page.Section("classes", "Classes of data", content);
+  }
+
+  private Element section(int number) {
+    ClassDesign dataClass = design.classes().get(number);
+    Optional<Evidence> evidence = simulation.of(dataClass);
+    GuaranteesSection promises = new GuaranteesSection(dataClass, evidence);
+    Markup regions = RegionTable.of(dataClass, evidence);
+    boolean isBroad = evidence.isPresent(); // simulation results need more columns
+    return Element.of(
+            "section",
+            Element.of("h3", dataClass.id()),
+            Element.of("p", decision(dataClass)),
+            isBroad ? regions : Markup.none(),
+            Element.of(
+                    "div",
+                    Element.of(
+                        "div",
+                        isBroad ? Markup.none() : regions,
+                        once(FailureTable.of(design, dataClass), "Effects of a failure", number),
+                        why(dataClass)),
+                    Element.of(
+                        "div",
+                        promises.table(),
+                        Alternatives.nearest(dataClass),
+                        Alternatives.engines(dataClass, design.deployments())))
+                .as("pair"),
+            Html.folds(folds(dataClass, promises)))
+        .with("id", "class-" + number);
+  }
+
+  /** The part, or a link to an earlier class with the same part. */
+  private Element once(Element part, String name, int number) {
+    Integer first = shown.putIfAbsent(part, number);
+    return first == null
+        ? part
+        : Element.of(
+            "p",
+            Markup.text(name + ": the same as for "),
+            Element.of("a", design.classes().get(first).id()).with("href", "#class-" + first),
+            Markup.text("."));
+  }
+
+  /** CockroachDB 26.2, Raft. Copies in us-east-1/a (leader), b; eu-west-1/a. */
+  private String decision(ClassDesign dataClass) {
+    ClassSummary summary = ClassSummary.of(design, dataClass);
+    Map<String, List<String>> regions = new LinkedHashMap<>();
+    for (Replica each : dataClass.replication().replicas()) {
+      String role = DesignWords.role(each, dataClass.replication());
+      regions
+          .computeIfAbsent(each.region(), region -> new ArrayList<>())
+          .add(each.zone() + (role.isEmpty() ? "" : " (" + role + ")"));
+    }
+    Partitioning partitioning = dataClass.partitioning();
+    return "%s, %s. Copies in %s.%s"
+        .formatted(
+            summary.engine(),
+            DesignWords.replication(dataClass),
+            regions.entrySet().stream()
+                .map(region -> region.getKey() + "/" + String.join(", ", region.getValue()))
+                .collect(Collectors.joining("; ")),
+            partitioning == null
+                ? ""
+                : " Divided by "
+                    + DesignWords.of(partitioning)
+                    + "; one key takes at most "
+                    + DesignWords.amount(
+                        partitioning.hotKeyLimit().value(), partitioning.hotKeyLimit().unit())
+                    + ".");
+  }
+
+  private static Markup why(ClassDesign dataClass) {
+    return Markup.all(Element.of("h4", "Reasons"), Html.bullets(dataClass.consistency().reasons()));
+  }
+
+  private static List<Markup> folds(ClassDesign dataClass, GuaranteesSection promises) {
+    List<Markup> folds = new ArrayList<>();
+    folds.add(promises.inner());
+    folds.add(Html.fold("All reasons", Reasons.of(dataClass)));
+    folds.add(Alternatives.all(dataClass));
+    folds.addAll(OperationDetails.of(dataClass));
+    folds.add(Html.fold("All figures", QuantityTable.of(dataClass)));
+    return folds;
+  }
+}

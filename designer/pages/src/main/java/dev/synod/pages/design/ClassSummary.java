@@ -1,0 +1,115 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.ClassDesign.Replica;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Objectives;
+import dev.synod.design.architecture.Predicted;
+import dev.synod.design.architecture.Predicted.Availability;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A data class in short texts.
+ *
+ * @param engine the engine: CockroachDB 26.2
+ * @param copies the number of copies: 5 in 3 regions
+ * @param survives the largest failure that loses no acknowledged write: any region
+ * @param pause how long operations are unavailable after a failure: about 5 s
+ * @param reads the 99th percentile of reads, from the fastest to the slowest region: 1.4–87 ms
+ * @param writes the 99th percentile of writes
+ * @param staleReads the age of stale reads: never, or 0.1 % after 82 ms
+ * @param availability the unavailability in a year, in the worst region
+ */
+public record ClassSummary(
+    String id,
+    String engine,
+    String copies,
+    String survives,
+    String pause,
+    String reads,
+    String writes,
+    String staleReads,
+    String availability) {
+
+  /** Stands for a missing figure. */
+  private static final String NOTHING = "–";
+
+  /** The summary of a class of this design. */
+  public static ClassSummary of(Design design, ClassDesign dataClass) {
+    FailureWords failures = new FailureWords(dataClass);
+    return new ClassSummary(
+        dataClass.id(),
+        engine(design, dataClass),
+        copies(dataClass),
+        failures.survives(),
+        failures.pause(),
+        latency(dataClass, Access.READ),
+        latency(dataClass, Access.WRITE),
+        staleReads(dataClass),
+        availability(dataClass));
+  }
+
+  private static String engine(Design design, ClassDesign dataClass) {
+    return design.deployments().stream()
+        .filter(each -> each.classes().contains(dataClass.id()))
+        .findFirst()
+        .map((Deployment each) -> each.engine() + " " + each.version())
+        .orElseGet(() -> QuantityWords.capital(DesignWords.replication(dataClass)));
+  }
+
+  private static String copies(ClassDesign dataClass) {
+    List<String> regions =
+        dataClass.replication().replicas().stream().map(Replica::region).distinct().toList();
+    return dataClass.replication().replicas().size()
+        + " in "
+        + (regions.size() == 1 ? regions.getFirst() : regions.size() + " regions");
+  }
+
+  private static String latency(ClassDesign dataClass, Access access) {
+    DoubleSummaryStatistics millis =
+        dataClass.predicted().latency().stream()
+            .filter(latency -> latency.access() == access)
+            .mapToDouble(Predicted.Latency::p99Ms)
+            .summaryStatistics();
+    return millis.getCount() == 0 ? NOTHING : range(millis);
+  }
+
+  /** 1.4–87 ms. */
+  static String range(DoubleSummaryStatistics millis) {
+    String fastest = DesignWords.number(millis.getMin());
+    String slowest = DesignWords.number(millis.getMax());
+    return (fastest.equals(slowest) ? fastest : fastest + "–" + slowest) + " ms";
+  }
+
+  private static String staleReads(ClassDesign dataClass) {
+    return dataClass.predicted().staleness().stream()
+        .max(Comparator.comparingDouble(Predicted.Staleness::p999Ms))
+        .map(worst -> "0.1 % after " + FailureWords.time(worst.p999Ms()))
+        .orElse("never");
+  }
+
+  private static String availability(ClassDesign dataClass) {
+    Objectives objectives = dataClass.objectives();
+    Double asked = objectives == null ? null : objectives.availability();
+    return worst(dataClass)
+        .map(worst ->
+            "unavailable %s a year (%s%s)"
+                .formatted(
+                    AvailabilityWords.downtime(worst),
+                    AvailabilityWords.share(worst),
+                    asked == null ? "" : "; " + QuantityWords.percent(asked) + " asked")
+                .replace('\u00a0', ' '))
+        .orElse(NOTHING);
+  }
+
+  /** The prediction with the longest unavailability. */
+  static Optional<Availability> worst(ClassDesign dataClass) {
+    return dataClass.predicted().availability().stream()
+        .max(Comparator.comparingDouble(Availability::downtimeSecondsPerYear));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.synod.pages.design;
+
+import dev.synod.core.evidence.Evidence;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.report.evidence.ClaimsSection;
+import dev.synod.report.evidence.CounterexampleSection;
+import dev.synod.report.evidence.FaultsSection;
+import dev.synod.report.evidence.Verdicts;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Page;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The page of a design. */
+public final class DesignPage {
+
+  private final Design design;
+  private final List<Evidence> evidence;
+  private final SimulationResults simulation;
+
+  private DesignPage(Design design, List<Evidence> evidence) {
+    this.design = design;
+    this.evidence = evidence;
+    this.simulation = new SimulationResults(evidence);
+  }
+
+  /**
+   * Writes the page.
+   *
+   * @param evidence simulation results, each with the id of a data class as its subject; empty
+   *     without a simulation
+   */
+  public static String html(Design design, List<Evidence> evidence) {
+    return new DesignPage(design, evidence).write();
+  }
+
+  private String write() {
+    String name = design.design().system();
+    List<Markup> top =
+        List.of(
+            Element.of("h1", name),
+            Element.of("p", DesignSummary.of(design).answer()).as("lead"),
+            Element.of("p", simulation.sentence(design)));
+    List<Page.Section> sections = new ArrayList<>();
+    sections.add(Overview.of(design, simulation));
+    sections.addAll(CounterexampleSection.all(evidence));
+    sections.addAll(details());
+    sections.add(reference());
+    return Page.write(name + " – Synod", top, sections, Verdicts.CAVEAT);
+  }
+
+  /** The data classes, transactions, open points and assumptions. */
+  private List<Page.Section> details() {
+    List<Page.Section> sections = new ArrayList<>();
+    if (!design.classes().isEmpty()) {
+      sections.add(ClassSections.of(design, simulation));
+    }
+    if (!design.deployments().isEmpty()) {
+      sections.add(RehearsalParts.section());
+    }
+    if (!design.transactions().isEmpty()) {
+      sections.add(TransactionsSection.of(design.transactions()));
+    }
+    if (!design.undecided().isEmpty()) {
+      sections.add(OpenPoints.undecided(design.undecided()));
+    }
+    List<Assumption> decisive =
+        design.assumptions().stream().filter(Assumption::isDecisive).toList();
+    if (!decisive.isEmpty()) {
+      sections.add(OpenPoints.assumptions(decisive));
+    }
+    if (!design.handoffs().isEmpty()) {
+      sections.add(OpenPoints.handoffs(design.handoffs()));
+    }
+    return sections;
+  }
+
+  /** Folded details about engines, environment, inputs, versions and the simulation. */
+  private Page.Section reference() {
+    List<Markup> folds = new ArrayList<>();
+    design.deployments().forEach(each -> folds.add(EngineDetails.of(each)));
+    if (design.totals() != null) {
+      folds.add(CostTable.of(design, design.totals()));
+    }
+    folds.addAll(EnvironmentDetails.of(design));
+    if (!evidence.isEmpty()) {
+      folds.add(Html.fold("What was simulated", ClaimsSection.budget(evidence)));
+      folds.add(
+          Html.fold("Faults that took effect", Markup.all(FaultsSection.of(evidence).content())));
+    }
+    Element onPaper = Element.of("p", "Omitted in print; see the page on a screen.").as("paper");
+    return new Page.Section("reference", "Reference", List.of(onPaper, Html.folds(folds)));
+  }
+}

@@ -1,0 +1,177 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.architecture.Aftermath;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.FailureDomain;
+import dev.synod.design.architecture.ClassDesign.Promotion;
+import dev.synod.design.architecture.ClassDesign.Replication;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.ClassDesign.Survival;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Quantity;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The wording of the effects that failures have on clients. */
+public final class FailureWords {
+
+  private final ClassDesign dataClass;
+  private final Replication replication;
+  private final boolean inMemory;
+
+  FailureWords(ClassDesign dataClass) {
+    this(dataClass, false);
+  }
+
+  /**
+   * The words for a class.
+   *
+   * @param inMemory whether writes are acknowledged before they are on a disk
+   */
+  FailureWords(ClassDesign dataClass, boolean inMemory) {
+    this.inMemory = inMemory;
+    this.dataClass = dataClass;
+    this.replication = dataClass.replication();
+  }
+
+  /** The effects of losing a machine, a zone and a region; equal effects share a sentence. */
+  public static List<String> of(Design design, ClassDesign dataClass) {
+    return of(dataClass, design.flushSecondsOf(dataClass) != null);
+  }
+
+  static List<String> of(ClassDesign dataClass, boolean inMemory) {
+    FailureWords words = new FailureWords(dataClass, inMemory);
+    Map<Effect, List<String>> effects = new LinkedHashMap<>();
+    for (FailureDomain domain : FailureDomain.values()) {
+      effects
+          .computeIfAbsent(words.effect(domain), effect -> new ArrayList<>())
+          .add("a " + name(domain));
+    }
+    return effects.entrySet().stream()
+        .map(each ->
+            "after the loss of %s, operations %s; acknowledged writes: %s"
+                .formatted(
+                    QuantityWords.list(each.getValue()).replace(" and ", " or "),
+                    each.getKey().operations(),
+                    each.getKey().writes()))
+        .toList();
+  }
+
+  /** The failures that it survives: any region or 2 machines. */
+  String survives() {
+    Map<FailureDomain, Integer> counts = new EnumMap<>(FailureDomain.class);
+    for (Survival each : dataClass.survives()) {
+      if (each.count() > 0) {
+        counts.put(each.domain(), each.count());
+      }
+    }
+    boolean region = counts.containsKey(FailureDomain.REGION);
+    boolean zone = counts.containsKey(FailureDomain.ZONE);
+    int machines = counts.getOrDefault(FailureDomain.NODE, 0);
+    if (!region && !zone && machines == 0) {
+      return unprotected();
+    }
+    String several = machines > 1 ? machines + " machines" : "";
+    if (!region && !zone) {
+      return "any " + (machines > 1 ? several : "machine");
+    }
+    FailureDomain largest = region ? FailureDomain.REGION : FailureDomain.ZONE;
+    boolean differs = region || byHand(FailureDomain.NODE).isEmpty();
+    return "any "
+        + name(largest)
+        + (differs ? byHand(largest).map(" (in %s)"::formatted).orElse("") : "")
+        + (several.isEmpty() ? "" : " or " + several)
+        + (!region && replication.isTakenOverElsewhere() ? "; a region loses its last writes" : "");
+  }
+
+  /** The duration of a manual failover, where an agent cannot tell a loss from a partition. */
+  private Optional<String> byHand(FailureDomain domain) {
+    return dataClass.survives().stream()
+        .filter(each -> each.domain() == domain && each.isByHand())
+        .flatMap(each -> Stream.ofNullable(each.pauseSeconds()))
+        .map(seconds -> time(1_000 * seconds) + ", by hand")
+        .findFirst();
+  }
+
+  private String unprotected() {
+    Quantity failover = dataClass.failover();
+    if (replication.hasOneCopy()) {
+      return "nothing: " + (failover == null ? "" : duration(failover) + " ") + "from a backup";
+    }
+    return replication.writeQuorum() == 1
+        ? "any "
+            + (replication.isTakenOverElsewhere() ? "region" : "zone")
+            + ", losing its last writes"
+        : "nothing: it waits for repair";
+  }
+
+  /** How long operations are unavailable after a failure: about 5 s. */
+  String pause() {
+    boolean manual = replication.promotion() == Promotion.MANUAL;
+    Quantity failover = dataClass.failover();
+    if (failover == null) {
+      return manual ? "until people act" : "none";
+    }
+    return "about " + duration(failover) + (manual ? ", by hand" : "");
+  }
+
+  /** The effect of a loss on operations and on acknowledged writes. */
+  record Effect(String operations, String writes) {}
+
+  /** The effect of losing a machine, a zone or a region, in the worst place. */
+  Effect effect(FailureDomain domain) {
+    boolean isLed = replication.leader() != null;
+    String pause = isLed ? "pause for " + pause() : "go on";
+    return switch (Aftermath.of(dataClass, domain)) {
+      case SURVIVED ->
+          new Effect(byHand(domain).map("pause for about "::concat).orElse(pause), "all kept");
+      case RESTORED ->
+          new Effect(
+              "stop until restored" + (dataClass.failover() == null ? "" : ", " + pause()),
+              "lost since the last backup");
+      case LOSES_LAST_WRITES ->
+          new Effect(
+              domain == FailureDomain.REGION && !isLed ? "go on elsewhere" : pause,
+              "the last ones are lost");
+      case WAITS ->
+          new Effect(
+              "stop until it is back",
+              inMemory ? "all kept, but for the last ones if power fails" : "all kept");
+    };
+  }
+
+  /** The name of a failure domain. */
+  static String name(FailureDomain domain) {
+    return domain == FailureDomain.NODE ? "machine" : QuantityWords.of(domain);
+  }
+
+  static String duration(Quantity figure) {
+    return figure.unit().equals("ms") ? time(figure.value()) : figure.toString();
+  }
+
+  /** The name of the leading copy in a scheme. */
+  static String leader(Scheme scheme) {
+    return switch (scheme) {
+      case SINGLE_SERVER -> "server";
+      case PRIMARY_STANDBY -> "primary";
+      case BYZANTINE -> "primary";
+      case SINGLE_LEADER, FOLLOWER_READS, LEADERLESS, ABD, LEADERLESS_CONSENSUS, MULTI_LEADER ->
+          "leader";
+    };
+  }
+
+  /** Milliseconds in a readable unit: 82 ms, 2.2 s, 30 min. */
+  static String time(double millis) {
+    if (millis >= 60_000) {
+      return QuantityWords.duration(millis / 1000).replace('\u00a0', ' ');
+    }
+    return millis < 1000
+        ? DesignWords.number(millis) + " ms"
+        : DesignWords.number(millis / 1000).replaceFirst("\\.0$", "") + " s";
+  }
+}

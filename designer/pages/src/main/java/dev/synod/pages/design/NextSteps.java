@@ -1,0 +1,126 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.design.architecture.Design.Conflict;
+import dev.synod.design.architecture.Design.Status;
+import dev.synod.design.architecture.Design.Undecided;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.architecture.Totals.Growth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The next steps of a team that has a design. */
+final class NextSteps {
+
+  private static final int MOST = 5;
+
+  private NextSteps() {}
+
+  static List<String> of(Design design) {
+    return design.design().status() == Status.INFEASIBLE
+        ? relax(design.conflicts())
+        : build(design);
+  }
+
+  /** For each conflict, the requirements to relax, with figures. */
+  private static List<String> relax(List<Conflict> conflicts) {
+    List<String> steps = new ArrayList<>();
+    int shown = conflicts.size() > MOST ? MOST - 1 : conflicts.size();
+    for (Conflict each : conflicts.subList(0, shown)) {
+      List<String> numbers =
+          each.numbers().stream()
+              .map(number ->
+                  number.name() + ": " + DesignWords.amount(number.value(), number.unit()))
+              .toList();
+      boolean itself = each.requirements().equals(List.of(each.id()));
+      steps.add(
+          "%s %s%s."
+              .formatted(
+                  itself ? "Relax" : "For %s, relax".formatted(each.id()),
+                  String.join(" or ", each.requirements()),
+                  numbers.isEmpty() ? "" : " (" + String.join("; ", numbers) + ")"));
+    }
+    if (shown < conflicts.size()) {
+      steps.add("Resolve the other %d conflicts.".formatted(conflicts.size() - shown));
+    }
+    return steps;
+  }
+
+  private static List<String> build(Design design) {
+    List<String> steps = new ArrayList<>();
+    if (!design.undecided().isEmpty()) {
+      List<String> open = design.undecided().stream().map(Undecided::id).toList();
+      steps.add(
+          "Decide yourselves what this design leaves open: " + QuantityWords.some(open, 3) + ".");
+    }
+    design.assumptions().stream()
+        .filter(each -> each.flipsAt() != null)
+        .findFirst()
+        .ifPresent(each -> steps.add(check(each)));
+    if (!design.deployments().isEmpty()) {
+      String machines = DesignWords.machines(design.deployments());
+      if (!machines.isEmpty()) {
+        steps.add("Order " + machines + ".");
+      }
+      List<String> engines =
+          design.deployments().stream().map(Deployment::engine).distinct().toList();
+      steps.add("Set up %s as build/README.md says.".formatted(QuantityWords.list(engines)));
+    }
+    design.classes().stream().findFirst().ifPresent(first -> steps.add(rehearse(first)));
+    if (design.totals() != null && steps.size() < MOST) {
+      design.totals().growth().stream()
+          .min(Comparator.comparingInt(Growth::months))
+          .ifPresent(first -> steps.add(grow(design, first)));
+    }
+    return steps;
+  }
+
+  /** In 14 months, at 1.9 times today's load: 3 m6i.xlarge instead of 3 m6i.large for orders. */
+  private static String grow(Design design, Growth step) {
+    return "In %s, at %s times today's load: %s for %s."
+        .formatted(
+            DesignWords.count(step.months(), "month"),
+            DesignWords.number(step.times()),
+            step.step(),
+            classes(design, step));
+  }
+
+  /** The classes of data whose machines reach their limit. */
+  static String classes(Design design, Growth step) {
+    return design.deployments().stream()
+        .filter(deployment -> deployment.id().equals(step.deployment()))
+        .map(deployment -> QuantityWords.some(deployment.classes(), 3))
+        .findFirst()
+        .orElse(step.deployment());
+  }
+
+  private static String check(Assumption assumption) {
+    Quantity other = assumption.flipsAt();
+    return "Check the assumption %s%s."
+        .formatted(
+            assumption.id(),
+            other == null
+                ? ""
+                : ": at %s another design is better".formatted(DesignWords.of(other)));
+  }
+
+  /** The first class in the requirements is likely the most important one. */
+  private static String rehearse(ClassDesign dataClass) {
+    Scheme scheme = dataClass.replication().scheme();
+    if (scheme == Scheme.SINGLE_SERVER) {
+      return "Restore a backup before anybody relies on it.";
+    }
+    boolean led = dataClass.replication().leader() != null;
+    Quantity failover = dataClass.failover();
+    return "Rehearse the loss of %s of %s: operations should go on%s."
+        .formatted(
+            led ? "the " + FailureWords.leader(scheme) : "a machine",
+            dataClass.id(),
+            failover == null ? "" : " after about " + FailureWords.duration(failover));
+  }
+}

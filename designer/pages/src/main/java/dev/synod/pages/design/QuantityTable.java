@@ -1,0 +1,140 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Consensus;
+import dev.synod.design.architecture.ClassDesign.ConsensusProtocol;
+import dev.synod.design.architecture.ClassDesign.Load;
+import dev.synod.design.architecture.Predicted;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Table;
+import dev.synod.report.html.Table.Column;
+import java.util.Map;
+
+/** A table with all numbers of a data class and their basis. */
+final class QuantityTable {
+
+  private final Table table;
+
+  private QuantityTable(ClassDesign dataClass) {
+    table =
+        Table.broad(
+            "All numbers of " + dataClass.id(),
+            Column.words("Quantity"),
+            Column.numbers("Value"),
+            Column.words("Unit"),
+            Column.words("Basis"));
+  }
+
+  static Element of(ClassDesign dataClass) {
+    QuantityTable figures = new QuantityTable(dataClass);
+    dataClass.workload().forEach(figures::load);
+    Basis placement = dataClass.replication().basis();
+    figures.row("copies", dataClass.replication().replicas().size(), "copies", placement);
+    figures.row("read quorum", dataClass.replication().readQuorum(), "copies", placement);
+    figures.row("write quorum", dataClass.replication().writeQuorum(), "copies", placement);
+    Consensus consensus = dataClass.consensus();
+    if (consensus != null) {
+      figures.consensus(consensus);
+    }
+    figures.predicted(dataClass.predicted());
+    Quantity failover = dataClass.failover();
+    if (failover != null) {
+      figures.row("pause after the loss of the leader", failover);
+    }
+    Quantity read = dataClass.pacelc().elseReadMs();
+    Quantity write = dataClass.pacelc().elseWriteMs();
+    if (read != null) {
+      figures.row("cost of consistency, read", read);
+    }
+    if (write != null) {
+      figures.row("cost of consistency, write", write);
+    }
+    return figures.table.drawn();
+  }
+
+  private void load(Load load) {
+    for (Map.Entry<String, Double> rate : load.perSecond().entrySet()) {
+      row(load.operation() + " from " + rate.getKey(), rate.getValue(), "per second", load.basis());
+    }
+    Double keys = load.keys();
+    if (keys != null) {
+      row(load.operation() + ", keys", keys, "keys", load.basis());
+    }
+    row(load.operation() + ", skew of keys (Zipf)", load.zipf(), "exponent", load.basis());
+  }
+
+  private void consensus(Consensus consensus) {
+    Basis basis = consensus.basis();
+    if (consensus.protocol() == ConsensusProtocol.PBFT) {
+      row("patience with a primary", consensus.electionTimeoutMs().min(), "ms", basis);
+      return;
+    }
+    row("election timeout, shortest", consensus.electionTimeoutMs().min(), "ms", basis);
+    row("election timeout, longest", consensus.electionTimeoutMs().max(), "ms", basis);
+    row("heartbeat", consensus.heartbeatMs(), "ms", basis);
+    Double lease = consensus.leaseMs();
+    if (lease != null) {
+      row("lease", lease, "ms", basis);
+    }
+  }
+
+  private void predicted(Predicted predicted) {
+    predicted.latency().forEach(this::latency);
+    for (Predicted.Staleness each : predicted.staleness()) {
+      String name = "write is seen in " + each.region() + " by ";
+      row(name + "reads at once", 100 * each.freshAtOnce(), "%", each.basis());
+      row(name + "99 % of reads after", each.p99Ms(), "ms", each.basis());
+      row(name + "99.9 % of reads after", each.p999Ms(), "ms", each.basis());
+    }
+    for (Predicted.Loss each : predicted.losses()) {
+      row("acknowledged writes lost with " + each.place(), each.writes(), "writes", each.basis());
+    }
+    for (Predicted.Availability each : predicted.availability()) {
+      String name =
+          QuantityWords.of(each.access()) + " from " + each.region() + " fails, in a year";
+      table.row(
+          Markup.text(name),
+          Markup.text(AvailabilityWords.downtime(each)),
+          Markup.text(""),
+          Markup.text(QuantityWords.of(each.basis())));
+    }
+    Predicted.Capacity capacity = predicted.capacity();
+    if (capacity != null) {
+      String node = "load of the busiest node, " + capacity.busiest();
+      row(node, 100 * capacity.utilisation(), "%", capacity.basis());
+      Quantity hottest = capacity.hottestKeyPerSecond();
+      if (hottest != null) {
+        row("load of the most popular key", hottest);
+      }
+    }
+    Quantity cost = predicted.costPerMonth();
+    if (cost != null) {
+      row("cost per month", cost);
+    }
+  }
+
+  private void latency(Predicted.Latency prediction) {
+    String only = prediction.operation();
+    String what = only == null ? QuantityWords.of(prediction.access()) : only;
+    String name = what + " from " + prediction.region() + ", ";
+    row(name + "p50", prediction.p50Ms(), "ms", prediction.basis());
+    row(name + "p90", prediction.p90Ms(), "ms", prediction.basis());
+    row(name + "p99", prediction.p99Ms(), "ms", prediction.basis());
+    row(name + "p99.9", prediction.p999Ms(), "ms", prediction.basis());
+  }
+
+  private void row(String name, Quantity figure) {
+    row(name, figure.value(), figure.unit(), figure.basis());
+  }
+
+  private void row(String name, double value, String unit, Basis basis) {
+    table.row(
+        Markup.text(name),
+        Markup.text(QuantityWords.number(value, unit)),
+        Markup.text(unit),
+        Markup.text(QuantityWords.of(basis)));
+  }
+}

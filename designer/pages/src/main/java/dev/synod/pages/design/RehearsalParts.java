@@ -1,0 +1,187 @@
+package dev.synod.pages.design;
+
+import dev.synod.design.rehearsal.RehearsalResult;
+import dev.synod.design.rehearsal.RehearsalResult.DataClass;
+import dev.synod.design.rehearsal.RehearsalResult.Engine;
+import dev.synod.design.rehearsal.RehearsalResult.Failure;
+import dev.synod.design.rehearsal.RehearsalResult.Finding;
+import dev.synod.design.rehearsal.RehearsalResult.Instruction;
+import dev.synod.design.rehearsal.RehearsalResult.Pause;
+import dev.synod.design.rehearsal.RehearsalResult.Verdict;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
+import dev.synod.report.html.HtmlWriter;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Page;
+import dev.synod.report.html.Table;
+import dev.synod.report.html.Table.Column;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a design's page that a rehearsal fills in. A rehearsal comes later than the page and
+ * its simulation, so the page has places for it.
+ */
+public final class RehearsalParts {
+
+  private static final String SECTION = "rehearsal";
+
+  private RehearsalParts() {}
+
+  private static final Pattern CELL =
+      Pattern.compile("(?s)<span[^>]* id=\"(rehearsed-[^\"]*)\"[^>]*>.*?</span>");
+
+  /** The place for the verdict on a guarantee of a class. */
+  static Element cell(String dataClass, String guarantee) {
+    return empty(id(dataClass, guarantee));
+  }
+
+  private static Element empty(String id) {
+    return Element.of("span", "not yet").as("quiet").with("id", id);
+  }
+
+  /** An id that no other pair has: all but letters and digits are written as numbers. */
+  private static String id(String dataClass, String guarantee) {
+    return "rehearsed-"
+        + Pattern.compile("[^A-Za-z0-9]")
+            .matcher(dataClass + "/" + guarantee)
+            .replaceAll(other -> "-%x-".formatted((int) other.group().charAt(0)));
+  }
+
+  /** The section before a rehearsal. */
+  static Page.Section section() {
+    return new Page.Section(
+        SECTION,
+        "Rehearsal",
+        List.of(
+            Element.of("p", "Not rehearsed. ")
+                .add(Element.of("code", "./synod rehearse"))
+                .add(
+                    " with the folder of this page starts the system on this computer, breaks what"
+                        + " the design claims to survive, and writes the result here.")));
+  }
+
+  /** A design's page with the result of a rehearsal. */
+  public static String fill(String page, RehearsalResult result) {
+    String empty =
+        CELL.matcher(page)
+            .replaceAll(cell -> Matcher.quoteReplacement(HtmlWriter.piece(empty(cell.group(1)))));
+    String filled = replace(empty, "section", SECTION, section(result));
+    for (DataClass each : result.classes()) {
+      for (Finding finding : each.findings()) {
+        String id = id(each.id(), finding.guarantee());
+        filled = replace(filled, "span", id, mark(finding.verdict()).with("id", id));
+      }
+    }
+    return filled;
+  }
+
+  private static String replace(String page, String name, String id, Element element) {
+    Pattern place = Pattern.compile("(?s)<%s[^>]* id=\"%s\"[^>]*>.*?</%1$s>".formatted(name, id));
+    return place.matcher(page).replaceFirst(Matcher.quoteReplacement(HtmlWriter.piece(element)));
+  }
+
+  private static Element section(RehearsalResult result) {
+    List<Markup> content = new ArrayList<>();
+    content.add(Element.of("h2", "Rehearsal"));
+    content.add(
+        Element.of(
+            "p",
+            "On %s, in %.0f minutes on one computer: the machines ran as small Debian systems, and"
+                    .formatted(result.date(), result.minutes())
+                + " the commands of build/README.md were typed there."));
+    content.add(failures(result.failures()));
+    content.add(instructions(result.instructions()));
+    result
+        .classes()
+        .forEach(each ->
+            each.findings().stream()
+                .filter(finding -> finding.explanation() != null)
+                .forEach(finding ->
+                    content.add(
+                        Html.fold(
+                            "%s, %s: %s"
+                                .formatted(each.id(), finding.guarantee(), word(finding.verdict())),
+                            Element.of("pre", finding.explanation())))));
+    if (result.logs() != null) {
+      content.add(Element.of("p", "Histories and logs: " + result.logs()));
+    }
+    List<Markup> differences = new ArrayList<>();
+    for (Engine engine : result.engines()) {
+      differences.add(Element.of("li", engine.name() + ": " + engine.packages()));
+    }
+    result.replaced().forEach(each -> differences.add(Element.of("li", each)));
+    content.add(
+        Html.fold("What ran, and what differs from production", Element.of("ul", differences)));
+    return Element.of("section", content).with("id", SECTION);
+  }
+
+  private static Markup failures(List<Failure> failures) {
+    if (failures.isEmpty()) {
+      return Markup.none();
+    }
+    Table table =
+        Table.stacking(
+            "Failures, and how long operations waited",
+            Column.words("Failure"),
+            Column.names("Data"),
+            Column.numbers("Rehearsed"),
+            Column.numbers("Predicted"),
+            Column.numbers("Allowed"),
+            Column.names(""));
+    for (Failure failure : failures) {
+      for (Pause pause : failure.pauses()) {
+        table.row(
+            Markup.text(failure.name()),
+            Markup.text(pause.dataClass()),
+            Markup.text(pause.seconds() == null ? "for good" : seconds(pause.seconds())),
+            Markup.text(seconds(pause.predictedSeconds())),
+            Markup.text(seconds(pause.allowedSeconds())),
+            mark(pause.verdict()));
+      }
+    }
+    return table.drawn();
+  }
+
+  private static Markup instructions(List<Instruction> instructions) {
+    Table table =
+        Table.stacking(
+            "Instructions that were followed",
+            Column.names("Engine"),
+            Column.words("Section"),
+            Column.names("Result"));
+    for (Instruction each : instructions) {
+      Markup result =
+          each.explanation() == null
+              ? mark(each.verdict())
+              : Markup.all(mark(each.verdict()), Element.of("pre", each.explanation()));
+      table.row(Markup.text(each.engine()), Markup.text(each.section()), result);
+    }
+    return table.drawn();
+  }
+
+  /** A time in a readable unit, or a dash. */
+  public static String seconds(@Nullable Double seconds) {
+    return seconds == null
+        ? "–"
+        : seconds >= 60
+            ? FailureWords.time(1_000 * seconds)
+            : String.format(Locale.ROOT, "%.1f s", seconds);
+  }
+
+  private static String word(Verdict verdict) {
+    return verdict.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Element mark(Verdict verdict) {
+    return switch (verdict) {
+      case HOLDS -> Element.of("span", "✓ holds").as("verdict holds");
+      case VIOLATED -> Element.of("span", "✗ violated").as("verdict violated");
+      case UNKNOWN -> Element.of("span", "? unknown").as("verdict open");
+    };
+  }
+}

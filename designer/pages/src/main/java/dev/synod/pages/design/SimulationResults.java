@@ -1,0 +1,90 @@
+package dev.synod.pages.design;
+
+import dev.synod.core.evidence.Evidence;
+import dev.synod.core.evidence.Evidence.Finding;
+import dev.synod.core.guarantee.Verdict;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.Design;
+import dev.synod.report.evidence.Verdicts;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Numbers;
+import java.util.List;
+import java.util.Optional;
+
+/** The simulation results of a design. */
+record SimulationResults(List<Evidence> evidence) {
+
+  SimulationResults {
+    evidence = List.copyOf(evidence);
+  }
+
+  Optional<Evidence> of(ClassDesign dataClass) {
+    return evidence.stream().filter(one -> one.subject().equals(dataClass.id())).findFirst();
+  }
+
+  /** The results in a sentence. */
+  Markup sentence(Design design) {
+    if (evidence.isEmpty()) {
+      boolean simulable =
+          design.classes().stream().anyMatch(each -> each.replication().scheme().isSimulated());
+      return Markup.text(simulable ? "Not simulated; --prove simulates it under faults." : "");
+    }
+    List<String> others =
+        design.classes().stream().filter(each -> of(each).isEmpty()).map(ClassDesign::id).toList();
+    Markup found =
+        evidence.stream().allMatch(Evidence::holds) ? clean() : Verdicts.sentence(evidence);
+    return others.isEmpty()
+        ? found
+        : Markup.all(found, Markup.text(" Not simulated: " + QuantityWords.some(others, 5) + "."));
+  }
+
+  private Markup clean() {
+    long seeds = evidence.stream().mapToLong(Evidence::seeds).sum();
+    List<String> subjects = evidence.stream().map(Evidence::subject).toList();
+    return Markup.all(
+        Element.of("span", "✓ No violation").as("holds"),
+        Markup.text(
+            " in %s of %s."
+                .formatted(
+                    Numbers.count(seeds, "simulated run", "simulated runs"),
+                    QuantityWords.some(subjects, 5))));
+  }
+
+  /** The result for a data class. */
+  Markup verdict(ClassDesign dataClass) {
+    return of(dataClass)
+        .map(one -> verdict(one.findings(), one))
+        .orElseGet(() -> missing(dataClass));
+  }
+
+  /** The worst finding, with the number of runs. */
+  static Markup verdict(List<Finding> findings, Evidence evidence) {
+    String runs = Numbers.count(evidence.seeds(), "run", "runs");
+    return findings.stream()
+        .map(Finding::verdict)
+        .reduce((one, other) -> rank(other) > rank(one) ? other : one)
+        .map(worst ->
+            Markup.all(
+                Verdicts.mark(worst),
+                Element.of("br"),
+                Element.of("span", "in " + runs).as("source")))
+        .orElseGet(() -> Element.of("span", "not judged").as("quiet"));
+  }
+
+  private static int rank(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Holds holds -> 0;
+      case Verdict.Unknown unknown -> 1;
+      case Verdict.Violated violated -> 2;
+    };
+  }
+
+  private Markup missing(ClassDesign dataClass) {
+    boolean simulable = dataClass.replication().scheme().isSimulated();
+    return Markup.all(
+        Element.of("span", "not simulated").as("quiet"),
+        Element.of("br"),
+        Element.of("span", simulable || evidence.isEmpty() ? "" : "no protocol yet").as("source"));
+  }
+}

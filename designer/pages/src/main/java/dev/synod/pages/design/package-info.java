@@ -1,0 +1,8 @@
+/**
+ * The page of a design: the overview, the data classes, transactions, assumptions and reference
+ * tables; and the wording that the command line uses too.
+ */
+@NullMarked
+package dev.synod.pages.design;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package dev.synod.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.report.Dom;
+import org.junit.jupiter.api.Test;
+
+class ComparisonReportTest {
+
+  private static final Dom PAGE = Dom.parse(ComparisonPage.html(SampleComparison.of(8)));
+
+  @Test
+  void overviewHasGuaranteesAndLatencies() {
+    assertThat(PAGE.texts("//section[@id='overview']/table/tbody/tr[1]/*"))
+        .containsExactly(
+            "protocol-0",
+            "linearizable",
+            "any 2 nodes or a region",
+            "2.0 s",
+            "6,800",
+            "8.0",
+            "4.0",
+            "3.0");
+    assertThat(PAGE.texts("//section[@id='overview']/table/tbody/tr[2]/td[position() < 3]"))
+        .containsExactly("session guarantees, eventual", "no node");
+  }
+
+  @Test
+  void endlessOutageHasNoNumber() {
+    assertThat(PAGE.texts("//section[@id='crash']//tbody/tr/td[2]"))
+        .startsWith("3.1 s", "no end", "3.1 s");
+  }
+
+  @Test
+  void latenciesAreGroupedByRegion() {
+    assertThat(PAGE.texts("//section[@id='latency']//*[@class='plot-row plot-head']"))
+        .containsExactly("us-east-1", "eu-west-1", "us-east-1");
+    assertThat(
+            PAGE.all("//*[@aria-label='eu-west-1, protocol-7: simulated p50 147 ms, p99 162 ms']"))
+        .hasSize(1);
+  }
+
+  @Test
+  void protocolsLimitedByLatencyAreNamed() {
+    assertThat(PAGE.texts("//section[@id='load']/ul/li"))
+        .containsExactly(
+            "protocol-3 reaches its maximum although its busiest node is only 50 % busy.");
+  }
+
+  @Test
+  void manyCurvesAreSplitIntoPlots() {
+    assertThat(PAGE.texts("//section[@id='load']//ul[@class='legend'][1]/li"))
+        .contains("protocol-5", "protocol-6");
+    assertThat(PAGE.texts("//section[@id='load']//figure")).hasSize(2);
+  }
+}

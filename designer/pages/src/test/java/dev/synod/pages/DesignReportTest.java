@@ -1,0 +1,327 @@
+package dev.synod.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.core.evidence.Evidence;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Conflict;
+import dev.synod.design.architecture.Design.NamedQuantity;
+import dev.synod.design.architecture.Design.Status;
+import dev.synod.design.architecture.Design.Subject;
+import dev.synod.pages.design.DesignPage;
+import dev.synod.report.Dom;
+import dev.synod.report.SampleEvidence;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+
+/** What the page of a design says, and what it says first. */
+class DesignReportTest {
+
+  private static final Design SHOP = SampleDesign.shop();
+
+  private static final Dom PAGE = Dom.parse(DesignPage.html(SHOP, SampleSimulation.of(SHOP)));
+
+  private static final String OVERVIEW = "//section[@id='overview']";
+  private static final String INVENTORY = "//section[@id='class-0']";
+  private static final String ORDERS = "//section[@id='class-1']";
+  private static final String BASKETS = "//section[@id='class-2']";
+
+  /** The shop's world with these classes and conflicts only. */
+  private static Dom page(List<ClassDesign> classes, List<Conflict> conflicts) {
+    Design.Header like = SHOP.design();
+    Status status = conflicts.isEmpty() ? Status.FEASIBLE : Status.INFEASIBLE;
+    return Dom.parse(
+        DesignPage.html(
+            new Design(
+                SHOP.apiVersion(),
+                new Design.Header(
+                    like.system(), status, like.inputHash(), like.toolVersion(), like.seed()),
+                SHOP.inputs(),
+                SHOP.environment(),
+                classes,
+                List.of(),
+                conflicts,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null),
+            List.of()));
+  }
+
+  private static String table(String caption) {
+    return "//table[starts-with(caption, '" + caption + "')]";
+  }
+
+  @Test
+  void topHasTheSummary() {
+    assertThat(PAGE.texts("//header/*[self::h1 or self::p]"))
+        .containsExactly(
+            "shop",
+            "Feasible so far, with 3 items open: 9 machines in 4 regions for 2,410 US dollars a"
+                + " month.",
+            "? Unknown: progress; no violation was found in 2,000 simulated runs under faults. Not"
+                + " simulated: baskets.");
+  }
+
+  @Test
+  void sectionsAreInOrder() {
+    assertThat(PAGE.texts("//section/h2"))
+        .containsExactly(
+            "Overview",
+            "Classes of data",
+            "Rehearsal",
+            "Transactions",
+            "Not decided",
+            "Assumptions",
+            "Requirements on other teams",
+            "Reference");
+    for (Element link : PAGE.all("//a[starts-with(@href, '#')]")) {
+      String target = link.getAttribute("href").substring(1);
+      assertThat(PAGE.all("//*[@id='" + target + "']")).as(target).hasSize(1);
+    }
+  }
+
+  @Test
+  void systemPictureShowsMachinesLeaderAndClients() {
+    assertThat(PAGE.texts(OVERVIEW + "//ul[@class='engines']/li"))
+        .containsExactly(
+            "PostgreSQL 18.1: inventory and orders (8 machines, 2,410 US dollars a month, 42 %"
+                + " busy)",
+            "Valkey inventory 9.0: baskets (1 machine)", "★ leader; each box is a zone");
+    assertThat(PAGE.texts(OVERVIEW + "//ul[@class='regions']/li"))
+        .startsWith(
+            "ca-central-1 4 machines, 1,205 US dollars PostgreSQL ★ a ×2 b ×2 Valkey inventory no"
+                + " machine clients read and write here",
+            "eu-west-1 2 machines, 603 US dollars PostgreSQL a ×2 clients read in ca-central-1 (72"
+                + " ms), write in 2 regions Valkey inventory no machine clients read and write"
+                + " here")
+        .endsWith(
+            "ap-southeast-1 no machines Valkey inventory no machine clients read and write here");
+  }
+
+  @Test
+  void overviewRowsLinkToTheirSections() {
+    String rows = OVERVIEW + table("Data classes: engines") + "/tbody/tr";
+    assertThat(PAGE.texts(rows + "[1]/*"))
+        .containsExactly(
+            "inventory",
+            "PostgreSQL 18.15 copies in 3 regions",
+            "any region or 2 machinespause of about 2.2 s",
+            "1.7–209 ms",
+            "89–296 ms",
+            "never",
+            "–",
+            "? unknownin 1,000 runs");
+    assertThat(PAGE.texts(rows + "[3]/*"))
+        .containsExactly(
+            "baskets",
+            "Valkey inventory 9.05 copies in 5 regions",
+            "any region, losing its last writes",
+            "1.0–1.3 ms20 ms asked",
+            "5.2–6.4 ms60 ms asked",
+            "0.1 % after 80 ms5 s asked",
+            "5 hours99.99 % asked",
+            "not simulated");
+    assertThat(PAGE.all(rows + "/th/a")).hasSize(3);
+  }
+
+  /** The same evidence, about inventory, with so many of its findings. */
+  private static Evidence ofInventory(Evidence like, int findings) {
+    return new Evidence(
+        "inventory",
+        like.scenario(),
+        like.firstSeed(),
+        like.seeds(),
+        like.events(),
+        like.operations(),
+        like.faults(),
+        like.exercise(),
+        like.findings().subList(0, findings),
+        List.of(),
+        like.availability(),
+        like.counterexample());
+  }
+
+  @Test
+  void runsWithoutAViolationSayWhatWasSimulated() {
+    Evidence holding = ofInventory(SampleSimulation.of(SHOP).getFirst(), 2);
+
+    assertThat(Dom.parse(DesignPage.html(SHOP, List.of(holding))).texts("//header/p[2]"))
+        .containsExactly(
+            "✓ No violation in 1,000 simulated runs of inventory. Not simulated: orders and"
+                + " baskets.");
+  }
+
+  @Test
+  void violationsAreInTheOverview() {
+    Evidence violated = ofInventory(SampleEvidence.violated(), 3);
+    Dom page = Dom.parse(DesignPage.html(SHOP, List.of(violated)));
+
+    assertThat(page.texts(OVERVIEW + "/div[@class='callout'][1]/p").getFirst())
+        .startsWith("✗ inventory breaks linearizable. Process 0 read 7 from x after");
+    assertThat(page.texts("//section/h2")).startsWith("Overview", "Violation: linearizable");
+    assertThat(page.texts(INVENTORY + "//span[@class='verdict violated']")).hasSize(1);
+  }
+
+  @Test
+  void conflictsHaveTheNearestPossibleValues() {
+    Conflict conflict =
+        new Conflict(
+            Subject.DATA_CLASS,
+            "ledger",
+            List.of("slo.write.p99Ms", "durability.rpoSeconds.region"),
+            "no news travels faster than its link",
+            "clients in eu-west cannot know sooner",
+            List.of(
+                new NamedQuantity("slo.write.p99Ms", 40, "ms", Basis.MEASURED_INPUT),
+                new NamedQuantity("the least possible", 70.4, "ms", Basis.THEOREM)));
+    Dom page = page(List.of(), List.of(conflict));
+
+    assertThat(page.texts("//header/p[@class='lead']"))
+        .containsExactly("Infeasible: what is required of ledger cannot be met.");
+    assertThat(page.texts(OVERVIEW + "//tbody/tr/*"))
+        .containsExactly(
+            "ledger",
+            "slo.write.p99Ms, durability.rpoSeconds.region",
+            "slo.write.p99Ms: 40 ms the least possible: 70.4 ms",
+            "clients in eu-west cannot know soonerno news travels faster than its link");
+  }
+
+  @Test
+  void simulatedFiguresAreShownWithPredictedOnes() {
+    String rows = INVENTORY + table("What clients see");
+    assertThat(PAGE.texts(rows + "//thead//th"))
+        .containsExactly("Clients in", "Reads", "simulated", "Writes", "simulated");
+    assertThat(PAGE.texts(rows + "/tbody/tr[2]/*"))
+        .containsExactly("eu-west-1", "72.2 / 73.7", "72.5 / 76.0", "151 / 161", "151 / 166");
+  }
+
+  @Test
+  void requirementsAreShownWithPredictions() {
+    assertThat(PAGE.texts(BASKETS + table("What clients see") + "/tbody/tr[1]/*"))
+        .containsExactly("asked", "p99 20", "p99 60", "5 s", "52 min 36 s");
+  }
+
+  @Test
+  void guaranteesHaveVerdictsAndInnerOnesAreFolded() {
+    String rows = INVENTORY + table("Guarantees") + "/tbody/tr";
+    assertThat(PAGE.texts(rows + "[1]/*")).endsWith("✓ holdsin 1,000 runs", "not yet");
+    assertThat(PAGE.texts(rows + "[2]/*"))
+        .containsExactly("Invariant: stock >= 0", "not judged", "not yet");
+    assertThat(PAGE.texts(rows + "[4]/td")).containsExactly("? unknownin 1,000 runs", "");
+    assertThat(PAGE.texts(INVENTORY + "//details[summary='1 inner guarantee holds']//tbody//th"))
+        .containsExactly("election-safety");
+  }
+
+  @Test
+  void equalFailureTablesAreLinked() {
+    assertThat(PAGE.texts(INVENTORY + table("Effects of a failure") + "/tbody/tr/*"))
+        .containsExactly("A machine, a zone or a region", "pause for about 2.2 s", "all kept");
+    Dom page =
+        page(
+            List.of(
+                SampleBaskets.named("baskets", SampleDesign.REGIONS),
+                SampleBaskets.named("wishes", SampleDesign.REGIONS)),
+            List.of());
+    assertThat(page.texts(ORDERS + "//p"))
+        .contains("Effects of a failure: the same as for baskets.");
+  }
+
+  @Test
+  void nearestCandidateIsShownForEachViolatedBound() {
+    String why = INVENTORY + "//h4[.='Alternatives']/following-sibling::ul[1]/li";
+    assertThat(PAGE.texts(why))
+        .containsExactly(
+            "3 voters: ca-central-1/a, ca-central-1/b, us-west-1/a: Two of three voters are in"
+                + " ca-central-1: its loss loses the majority. (0 regions; asked 1 region)",
+            "5 voters, leader in eu-west-1, variant 1: Clients in sa-east-1 wait too long for their"
+                + " writes. (265 ms; asked 250 ms)");
+    assertThat(PAGE.all(INVENTORY + "//details[summary='Other candidates']//tbody/tr")).hasSize(12);
+  }
+
+  @Test
+  void onlyAssumptionsThatWouldChangeADecisionAreShown() {
+    String rows = "//section[@id='assumptions']//tbody/tr";
+    assertThat(PAGE.texts(rows + "[1]/*"))
+        .startsWith(
+            "Clocks drift by at most 200 ppm.clock-drift", "200 ppmanother design at 90,000 ppm");
+    assertThat(PAGE.all(rows)).hasSize(1);
+  }
+
+  @Test
+  void figuresHaveTheirBasis() {
+    List<String> bases =
+        List.of(Basis.values()).stream()
+            .map(basis -> basis.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+            .toList();
+    List<String> rows = PAGE.texts(INVENTORY + "//details[summary='All figures']//tbody/tr");
+
+    assertThat(rows).hasSize(60);
+    assertThat(rows).allMatch(row -> bases.stream().anyMatch(row::endsWith));
+  }
+
+  @Test
+  void engineGuaranteesHaveSources() {
+    String rows = "//section[@id='reference']" + table("What postgresql-1") + "/tbody/tr";
+    assertThat(PAGE.texts(rows + "/td[1]")).containsExactly("promise", "promise", "gap");
+    assertThat(PAGE.texts(rows + "/td[3]"))
+        .containsExactly(
+            SampleDeployments.MANUAL, "the handbook of inventory", SampleDeployments.MANUAL);
+    assertThat(PAGE.all(rows + "//a")).hasSize(2);
+  }
+
+  @Test
+  void transactionHasStepsAndAnomalies() {
+    String transactions = "//section[@id='transactions']";
+    assertThat(PAGE.texts(transactions + "/h3"))
+        .containsExactly(
+            "checkout of inventory: saga, each step commits alone",
+            "rename: one transaction of one engine");
+    assertThat(PAGE.texts(transactions + table("Steps") + "/tbody/tr/*"))
+        .containsExactly(
+            "inventory.reserve", "release", "compensatable", "orders.create", "–", "pivot");
+    assertThat(PAGE.texts(transactions + "//h4/following-sibling::ul[1]/li"))
+        .containsExactly("Others see stock of inventory reserved for an order that fails later.");
+  }
+
+  @Test
+  void callsHaveTimeoutsAndLimits() {
+    assertThat(PAGE.texts(INVENTORY + "//details[summary='Timeouts and retries']//tbody/tr[1]/*"))
+        .containsExactly(
+            "reserve",
+            "ca-central-1",
+            "420",
+            "1,500",
+            "3",
+            "50 to 400",
+            "10.0 %, with a key",
+            "–",
+            "64",
+            "128");
+  }
+
+  @Test
+  void designWithoutSimulationHasNoVerdicts() {
+    Dom page = Dom.parse(DesignPage.html(SHOP, List.of()));
+
+    assertThat(page.texts("//header/p[2]"))
+        .containsExactly("Not simulated; --prove simulates it under faults.");
+    assertThat(page.texts("//*[contains(@class, 'holds')]")).isEmpty();
+  }
+
+  /** Designs written before there were engines, machines and transactions. */
+  @Test
+  void missingPartsAreOmitted() {
+    Dom page = page(List.of(SampleBaskets.of(SampleDesign.REGIONS)), List.of());
+
+    assertThat(page.texts("//header/p[@class='lead']")).containsExactly("Feasible.");
+    assertThat(page.texts("//section/h2"))
+        .containsExactly("Overview", "Classes of data", "Reference");
+    assertThat(page.all("//figure")).isEmpty();
+  }
+}

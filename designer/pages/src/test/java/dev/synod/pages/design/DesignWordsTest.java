@@ -1,0 +1,61 @@
+package dev.synod.pages.design;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.PartitionOutcome;
+import dev.synod.design.architecture.ClassDesign.Sides;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DesignWordsTest {
+
+  private static final Sides ALL = new Sides(List.of("a", "b", "c"), List.of());
+
+  private static PartitionOutcome cutOff(String region, Sides reads, Sides writes) {
+    return new PartitionOutcome(region, reads, writes, "nothing is lost", Basis.THEOREM);
+  }
+
+  private static PartitionOutcome alone(String region, List<String> others) {
+    Sides sides = new Sides(others, List.of(region));
+    return cutOff(region, sides, sides);
+  }
+
+  @Test
+  void equalPartitionEffectsAreMerged() {
+    assertThat(
+            DesignWords.cutOff(
+                List.of(alone("a", List.of("b", "c")), alone("b", List.of("a", "c")))))
+        .isEqualTo("while any one region is cut off, operations fail there");
+    assertThat(DesignWords.cutOff(List.of(cutOff("a", ALL, ALL), cutOff("b", ALL, ALL))))
+        .isEqualTo("while any one region is cut off, all operations go on");
+  }
+
+  @Test
+  void partitionEffectsNameTheLeadersRegion() {
+    Sides needed = new Sides(List.of("a"), List.of("b", "c"));
+    assertThat(
+            DesignWords.cutOff(
+                List.of(
+                    cutOff("a", ALL, needed),
+                    alone("b", List.of("a", "c")),
+                    alone("c", List.of("a", "b")))))
+        .isEqualTo(
+            "while a is cut off, writes fail in all others; while b or c is cut off, operations"
+                + " fail there");
+  }
+
+  @Test
+  void smallUtilisationIsNotRoundedToZero() {
+    assertThat(DesignWords.busy(0.004)).isEqualTo("less than 1 %");
+    assertThat(DesignWords.busy(0.43)).isEqualTo("43 %");
+  }
+
+  @Test
+  void readsAndWritesThatFailElsewhereAreNamed() {
+    Sides some = new Sides(List.of("a", "c"), List.of("b"));
+    Sides none = new Sides(List.of(), List.of("a", "b", "c"));
+    assertThat(DesignWords.cutOff(List.of(cutOff("a", some, none))))
+        .isEqualTo("while a is cut off, reads fail in b, writes in all regions");
+  }
+}

@@ -1,0 +1,125 @@
+package dev.synod.pages.design;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.FailureDomain;
+import dev.synod.design.architecture.ClassDesign.Promotion;
+import dev.synod.design.architecture.ClassDesign.Replica;
+import dev.synod.design.architecture.ClassDesign.ReplicaRole;
+import dev.synod.design.architecture.ClassDesign.Replication;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.ClassDesign.Survival;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.pages.SampleBaskets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class FailureWordsTest {
+
+  private static final Replica FIRST = new Replica(0, "home", "a");
+  private static final Replica SECOND = new Replica(1, "home", "b");
+  private static final Replica STANDBY = new Replica(1, "home", "b", ReplicaRole.STANDBY);
+
+  private static List<String> words(
+      Replication replication, @Nullable Quantity failover, Survival... survives) {
+    return FailureWords.of(design(replication, failover, survives), false);
+  }
+
+  private static String survives(
+      Replication replication, @Nullable Quantity failover, Survival... survives) {
+    return new FailureWords(design(replication, failover, survives)).survives();
+  }
+
+  private static ClassDesign design(
+      Replication replication, @Nullable Quantity failover, Survival... survives) {
+    ClassDesign like = SampleBaskets.of(List.of("home"));
+    return new ClassDesign(
+        like.id(),
+        like.workload(),
+        like.invariants(),
+        like.consistency(),
+        replication,
+        null,
+        like.predicted(),
+        like.claims(),
+        List.of(survives),
+        List.of(),
+        failover,
+        like.pacelc(),
+        like.candidates(),
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        null);
+  }
+
+  private static Replication replication(
+      Scheme scheme, int writeQuorum, @Nullable Promotion promotion, Replica... replicas) {
+    Integer leader = scheme == Scheme.SINGLE_SERVER || scheme == Scheme.PRIMARY_STANDBY ? 0 : null;
+    return new Replication(
+        scheme, List.of(replicas), leader, 1, writeQuorum, null, promotion, Basis.COMPUTED);
+  }
+
+  @Test
+  void singleServerIsRestoredFromABackup() {
+    assertThat(
+            words(
+                replication(Scheme.SINGLE_SERVER, 1, null, FIRST),
+                new Quantity(14_400_000, "ms", Basis.HEURISTIC)))
+        .containsExactly(
+            "after the loss of a machine, a zone or a region, operations stop until restored, about"
+                + " 4 h; acknowledged writes: lost since the last backup");
+  }
+
+  @Test
+  void laggingStandbyLosesWritesAndNeedsManualFailover() {
+    assertThat(
+            words(
+                replication(Scheme.PRIMARY_STANDBY, 1, Promotion.MANUAL, FIRST, STANDBY),
+                new Quantity(1_800_000, "ms", Basis.ASSUMED)))
+        .containsExactly(
+            "after the loss of a machine or a zone, operations pause for about 30 min, by hand;"
+                + " acknowledged writes: the last ones are lost",
+            "after the loss of a region, operations stop until it is back; acknowledged writes: all"
+                + " kept");
+  }
+
+  @Test
+  void multiLeaderRegionsLoseUnreplicatedWrites() {
+    Replica away = new Replica(2, "away", "a");
+    assertThat(
+            words(
+                replication(Scheme.MULTI_LEADER, 2, null, FIRST, SECOND, away),
+                null,
+                new Survival(FailureDomain.NODE, 1, Basis.THEOREM),
+                new Survival(FailureDomain.ZONE, 1, Basis.THEOREM)))
+        .containsExactly(
+            "after the loss of a machine or a zone, operations go on; acknowledged writes: all"
+                + " kept",
+            "after the loss of a region, operations go on elsewhere; acknowledged writes: the last"
+                + " ones are lost");
+  }
+
+  @Test
+  void survivedFailuresAreShort() {
+    Replica away = new Replica(2, "away", "a");
+    Survival node = new Survival(FailureDomain.NODE, 1, Basis.THEOREM);
+    Survival zone = new Survival(FailureDomain.ZONE, 1, Basis.THEOREM);
+    Replication server = replication(Scheme.SINGLE_SERVER, 1, null, FIRST);
+    Replication lagging = replication(Scheme.PRIMARY_STANDBY, 1, Promotion.MANUAL, FIRST, STANDBY);
+    Replication regions = replication(Scheme.MULTI_LEADER, 2, null, FIRST, SECOND, away);
+
+    assertThat(survives(server, new Quantity(14_400_000, "ms", Basis.HEURISTIC)))
+        .isEqualTo("nothing: 4 h from a backup");
+    assertThat(survives(lagging, null)).isEqualTo("any zone, losing its last writes");
+    assertThat(survives(regions, null, node)).isEqualTo("any machine");
+    assertThat(survives(regions, null, node, zone))
+        .isEqualTo("any zone; a region loses its last writes");
+    assertThat(survives(replication(Scheme.LEADERLESS, 2, null, FIRST, SECOND), null))
+        .isEqualTo("nothing: it waits for repair");
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The sections of a design: the overview, the data classes, transactions, assumptions and reference
- * tables; and the wording that the command line uses too.
- */
-@NullMarked
-package dev.synod.report.design;
-
-import org.jspecify.annotations.NullMarked;

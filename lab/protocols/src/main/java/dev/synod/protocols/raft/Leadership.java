@@ -58,6 +58,11 @@ final class Leadership {
     return reads;
   }
 
+  /** The leader's view of another member, for invariants; null for other nodes. */
+  @Nullable Progress progress(NodeId node) {
+    return replication.progress(node);
+  }
+
   /** Up to which index a member is known to have this log; 0 for others. */
   long match(NodeId node) {
     Progress progress = replication.progress(node);

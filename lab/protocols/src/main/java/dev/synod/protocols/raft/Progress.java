@@ -73,6 +73,11 @@ final class Progress {
     return next;
   }
 
+  /** The number of appends that are not acknowledged yet, for invariants. */
+  int inFlight() {
+    return inflightSize;
+  }
+
   CatchUp catchUp() {
     return catchUp;
   }

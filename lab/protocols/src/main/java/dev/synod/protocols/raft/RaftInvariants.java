@@ -113,11 +113,13 @@ final class RaftInvariants implements Invariants {
   private final LeaderInvariants ofLeaders = new LeaderInvariants();
   private final FollowerInvariants ofFollowers = new FollowerInvariants();
   private final VoterInvariants ofVoters = new VoterInvariants();
+  private final LivenessInvariants ofLiveness;
   private final NodeRecords<Server, View> views =
       new NodeRecords<>((id, server, before) -> new View(id, server));
 
   RaftInvariants(RaftConfig config) {
     ledger = new ObservedLog(config);
+    ofLiveness = new LivenessInvariants(config);
   }
 
   @Override
@@ -148,7 +150,10 @@ final class RaftInvariants implements Invariants {
     if (breach == null) {
       breach = ofFollowers.after(self, server, event, ledger.lastCommitted());
     }
-    return breach == null ? ofVoters.after(self, server, event) : breach;
+    if (breach == null) {
+      breach = ofVoters.after(self, server, event);
+    }
+    return breach == null ? ofLiveness.after(self, server, event) : breach;
   }
 
   // Logs

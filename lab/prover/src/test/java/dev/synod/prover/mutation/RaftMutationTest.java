@@ -87,6 +87,8 @@ class RaftMutationTest {
     "follower-trusts-its-age, 4000",
     "no-read-index-for-learners, 2000",
     "snapshot-drops-acknowledged-tail, 2000",
+    "rejections-restart-pipelines, 2000",
+    "campaign-judged-by-commit, 2000",
   })
   void aMutantIsCaughtByAGuaranteeThatOughtToCatchIt(String id, long seeds) {
     Mutant mutant = mutants().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();

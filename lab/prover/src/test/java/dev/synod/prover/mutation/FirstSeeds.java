@@ -39,6 +39,13 @@ public final class FirstSeeds {
     return new SwarmScenario(family, SwarmScenario.fewestNodes(family), FaultMix.all());
   }
 
+  /** The runs of a bug's tests: five members where three are too few for observers. */
+  static Scenario scenario(Family family, Mutant bug) {
+    return bug.id().startsWith("observers-")
+        ? new SwarmScenario(family, 5, FaultMix.all())
+        : scenario(family);
+  }
+
   /** Runs a pattern with a bug until it violates a guarantee, from the seed that finds the bug. */
   public static PatternTotals until(
       String guarantee, PatternScenario scenario, String bug, long seeds) {

@@ -39,7 +39,7 @@ class ProtocolMutationTest {
   @MethodSource("mutants")
   void aKnownBugIsCaughtByAGuaranteeThatOughtToCatchIt(Family family, Mutant mutant) {
     Family broken = COMPILERS.computeIfAbsent(family.name(), name -> compiler(family)).load(mutant);
-    Scenario scenario = FirstSeeds.scenario(broken);
+    Scenario scenario = FirstSeeds.scenario(broken, mutant);
     Totals totals =
         Campaign.run(
             scenario,

@@ -3,8 +3,11 @@ package dev.synod.prover.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.Family;
+import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternScenarios;
+import dev.synod.prover.coordination.Scenarios;
+import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.AlternatingScenario;
 import dev.synod.prover.scenario.Families;
@@ -28,6 +31,9 @@ import org.junit.jupiter.api.Test;
  * Finds the seeds of known bugs again, and writes them into the sources. A seed that still finds
  * its bug is kept. The property {@code synod.bugs} is a regular expression for the bugs to measure,
  * and {@code synod.bugs.seeds} the most seeds for each.
+ *
+ * <p>A seed finds a bug if it violates a guarantee that the bug names in {@code caught-by}, and the
+ * original does not. Any other failure may come from a stale edit or from a wrong check.
  */
 @Tag("recording")
 class KnownBugsMeasurementTest {
@@ -63,10 +69,10 @@ class KnownBugsMeasurementTest {
           continue;
         }
         if (family == null) {
-          PatternScenarios scenarios = compiler.load(bug, PatternScenarios.class);
-          measure(name, finder(scenarios.scenario(target, bug.store())), -1);
+          PatternScenarios broken = compiler.load(bug, PatternScenarios.class);
+          measure(name, finder(bug, target, broken), -1);
         } else {
-          measure(name, compiler.load(bug));
+          measure(name, bug, compiler.load(bug), family);
         }
         write();
       }
@@ -77,17 +83,22 @@ class KnownBugsMeasurementTest {
     assertThat(needed).isNotEmpty();
   }
 
-  private void measure(String name, Family broken) {
+  private void measure(String name, Mutant bug, Family broken, Family original) {
     long known = Long.parseLong(first.getOrDefault(name, "-1"));
     if (known >= 0) {
-      LongPredicate finds = finder(FirstSeeds.scenario(broken));
+      LongPredicate finds =
+          finder(bug, FirstSeeds.scenario(broken, bug), FirstSeeds.scenario(original, bug));
       known =
           finds.test(known)
               ? known
               : search(finds, Math.max(MOST_SEEDS, USUAL_SEEDS)).orElse(known);
       first.put(name, Long.toString(known));
     }
-    measure(name, finder(AlternatingScenario.ofSizes(broken, FaultMix.all(), null)), known);
+    measure(name, finder(bug, usual(broken), usual(original)), known);
+  }
+
+  private static Scenario usual(Family family) {
+    return AlternatingScenario.ofSizes(family, FaultMix.all(), null);
   }
 
   /** Tries another seed too, which may lie beyond those that are searched. */
@@ -105,14 +116,26 @@ class KnownBugsMeasurementTest {
     return LongStream.range(0, seeds).filter(finds).findFirst();
   }
 
-  private static LongPredicate finder(Scenario scenario) {
-    return seed -> Run.of(scenario.spec(seed)).failure() != null;
+  private static LongPredicate finder(Mutant bug, Scenario broken, Scenario original) {
+    return seed -> {
+      Result.Failure failure = Run.of(broken.spec(seed)).failure();
+      return failure != null
+          && bug.caughtBy().contains(failure.witness().guarantee().id())
+          && Run.of(original.spec(seed)).failure() == null;
+    };
   }
 
-  private static LongPredicate finder(PatternScenario scenario) {
-    return seed ->
-        scenario.run(seed, false).broken().stream()
-            .anyMatch(broken -> scenario.guarantees().contains(broken.guarantee()));
+  private static LongPredicate finder(Mutant bug, String pattern, PatternScenarios mutated) {
+    PatternScenario broken = mutated.scenario(pattern, bug.store());
+    PatternScenario original = new Scenarios().scenario(pattern, bug.store());
+    return seed -> violates(broken, seed, bug) && !violates(original, seed, bug);
+  }
+
+  private static boolean violates(PatternScenario scenario, long seed, Mutant bug) {
+    return scenario.run(seed, false).broken().stream()
+        .map(PatternRun.Broken::guarantee)
+        .filter(scenario.guarantees()::contains)
+        .anyMatch(guarantee -> bug.caughtBy().contains(guarantee.id()));
   }
 
   private void write() throws IOException {

@@ -42,8 +42,8 @@ final class Assumptions {
     assumptions.machines();
     assumptions.list.addAll(ScoreAssumptions.all());
     if (EngineCatalogue.all().stream()
-        .anyMatch(engine ->
-            ManagedServices.of(engine) != null && EngineFit.isOffered(engine, requirements))) {
+        .filter(engine -> ManagedServices.of(engine) != null)
+        .anyMatch(EnginePreferences.of(requirements)::isOffered)) {
       assumptions.add(
           "service-prices",
           "a managed service costs the same in every region, without discounts and free amounts",
@@ -81,13 +81,14 @@ final class Assumptions {
   /** Why engines that the team runs do not hold some classes. */
   static List<Assumption> notKept(Requirements requirements, List<Deployment> deployments) {
     Assumptions assumptions = new Assumptions();
-    // Whoever asks for services expects one that runs the team's engine.
-    boolean managed = requirements.platform() == Requirements.Platform.MANAGED;
+    EnginePreferences preferences = EnginePreferences.of(requirements);
+    // A team that asks for services expects one that runs its engine.
+    boolean managed = preferences.isForServices();
     List<String> have =
         EngineCatalogue.all().stream()
-            .filter(engine -> !managed || !EngineFit.isOwn(engine))
+            .filter(engine -> !managed || !engine.isSelfHosted())
             .filter(engine -> {
-              Familiarity familiarity = Familiarity.of(requirements.engines(), engine);
+              Familiarity familiarity = preferences.familiarity(engine);
               return familiarity == Familiarity.RUNS
                   || (managed && familiarity == Familiarity.COMPATIBLE);
             })

@@ -74,20 +74,22 @@ final class ConflictingRequirements {
 
   /** Begins with the engines that the team runs, and ends with those that it does not want. */
   private static String noEngine(ClassOptions dataClass, PlacementSearch search) {
+    EnginePreferences preferences = search.preferences();
     Set<String> lacks = new LinkedHashSet<>(search.refusals(dataClass.needs()));
     EngineCatalogue.all().stream()
         .sorted(
-            Comparator.comparing((EngineConfiguration engine) -> search.excluded(engine) != null)
-                .thenComparing(engine -> !search.runs(engine)))
+            Comparator.comparing(
+                    (EngineConfiguration engine) -> preferences.excluded(engine) != null)
+                .thenComparing(engine -> !preferences.runs(engine)))
         .forEach(engine -> {
-          String excluded = search.excluded(engine);
+          String excluded = preferences.excluded(engine);
           String lack = excluded == null ? search.lacks(engine, dataClass.needs()) : excluded;
           if (lack != null) {
             lacks.add(engine.engine() + ": " + lack);
           }
         });
     String none =
-        search.isForServices()
+        preferences.isForServices()
             ? "platform: managed allows only services, and none meets the requirements: "
             : "no engine meets the requirements: ";
     return none + Formatting.shortened(String.join("; ", lacks));

@@ -290,7 +290,7 @@ final class DeploymentSelection {
 
   /** The monthly cost of learning, operating and licensing an engine that is new to the team. */
   private double operatingDollars(Candidate candidate, long some, double bill) {
-    boolean cache = (some & ~caches) == 0 && candidate.engine().is("Redis");
+    boolean cache = (some & ~caches) == 0 && candidate.engine().cache();
     if (cache || candidate.familiarity() == Familiarity.RUNS) {
       return 0;
     }

@@ -25,9 +25,6 @@ final class DeploymentWriter {
   /** Of all names in a design. */
   private static final int LONGEST_NAME = 64;
 
-  /** Engines with prepared transactions, which a coordinator outside of them can commit. */
-  private static final List<String> PREPARING = List.of("PostgreSQL", "MariaDB", "MySQL");
-
   private final Infrastructure infrastructure;
   private final PlacementSearch search;
   private final List<ClassOptions> dataClasses;
@@ -220,6 +217,6 @@ final class DeploymentWriter {
     return new TransactionSupport(
         TransactionSupport.Scope.valueOf(engine.transactions().scope().name()),
         engine.transactions().isolation(),
-        PREPARING.contains(engine.engine()));
+        engine.transactions().prepared());
   }
 }

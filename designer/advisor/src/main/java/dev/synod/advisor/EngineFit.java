@@ -14,9 +14,6 @@ import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Invariant;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.Semantics;
-import dev.synod.design.requirements.Requirements;
-import dev.synod.design.requirements.Requirements.Engines;
-import dev.synod.design.requirements.Requirements.Platform;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -33,54 +30,6 @@ final class EngineFit {
 
   private EngineFit() {}
 
-  private static boolean avoids(@Nullable Engines engines, EngineConfiguration engine) {
-    return engines != null
-        && (named(engine, engines.avoid())
-            || (!runs(engines, engine)
-                && engines.avoid().stream()
-                    .flatMap(name -> EngineCatalogue.named(name).stream())
-                    .anyMatch(other -> engine.compatible() != null && engine.is(other.engine()))));
-  }
-
-  /** Whether the team runs it already. */
-  static boolean runs(@Nullable Engines engines, EngineConfiguration engine) {
-    return engines != null && named(engine, engines.have());
-  }
-
-  private static boolean named(EngineConfiguration engine, List<String> names) {
-    return names.stream().anyMatch(name -> EngineCatalogue.named(name).contains(engine));
-  }
-
-  /** Which key of the requirements excludes it; null if none does. */
-  static @Nullable String excluded(Requirements requirements, EngineConfiguration engine) {
-    if (avoids(requirements.engines(), engine)) {
-      return "engines.avoid excludes it";
-    }
-    Platform platform = requirements.platform();
-    return (platform == Platform.MANAGED && isOwn(engine))
-            || (platform == Platform.MACHINES && !isOwn(engine))
-        ? "platform: %s excludes it".formatted(RecordCodec.word(platform))
-        : null;
-  }
-
-  /**
-   * Whether the requirements name it, or it is a service and they allow all services or name the
-   * engine that it runs.
-   */
-  static boolean isWanted(Requirements requirements, EngineConfiguration engine) {
-    Familiarity familiarity = Familiarity.of(requirements.engines(), engine);
-    Platform platform = requirements.platform();
-    boolean allowed =
-        platform == null ? familiarity == Familiarity.COMPATIBLE : platform != Platform.MACHINES;
-    return familiarity == Familiarity.RUNS || (allowed && !isOwn(engine));
-  }
-
-  /** Whether it may be proposed at all. */
-  static boolean isOffered(EngineConfiguration engine, Requirements requirements) {
-    return excluded(requirements, engine) == null
-        && (isWanted(requirements, engine) || (isOwn(engine) && engine.onlyIfRun() == null));
-  }
-
   /** The reason why an engine does not support a placement; null if it does. */
   static @Nullable String lacks(EngineConfiguration engine, Placement placement) {
     if (!replicates(engine, placement)) {
@@ -96,7 +45,7 @@ final class EngineFit {
     int copies = copies(engine, placement);
     Integer most = engine.voters().max();
     // How many copies a service keeps in each region is its own affair.
-    boolean few = copies < engine.voters().min() && (placement.isLed() || isOwn(engine));
+    boolean few = copies < engine.voters().min() && (placement.isLed() || engine.isSelfHosted());
     boolean pair = placement.size() == 2 && engine.voters().pair();
     if ((few && !pair) || (placement.isLed() && most != null && copies > most)) {
       return "it does not run with %d copies".formatted(copies);
@@ -136,11 +85,6 @@ final class EngineFit {
     };
   }
 
-  /** Whether a team runs it itself. */
-  static boolean isOwn(EngineConfiguration engine) {
-    return engine.managedBy() == EngineConfiguration.Provider.NOBODY;
-  }
-
   private static boolean replicates(EngineConfiguration engine, Placement placement) {
     return switch (placement.kind()) {
       case SINGLE_SERVER -> engine.replication() == Replication.SINGLE_SERVER;
@@ -166,7 +110,7 @@ final class EngineFit {
    */
   static @Nullable String lacks(EngineConfiguration engine, ClassNeeds needs, boolean wanted) {
     DataClass data = needs.data();
-    if (!isOwn(engine) && !wanted) {
+    if (!engine.isSelfHosted() && !wanted) {
       return "it is only available as a service of %s"
           .formatted(RecordCodec.word(engine.managedBy()));
     }
@@ -228,15 +172,10 @@ final class EngineFit {
         && !engine.reads().contains(Reads.REPLICA)) {
       return "its standby answers no reads";
     }
-    return oldestMs(engine) <= youngestMs(needs)
+    return engine.oldestMs() <= youngestMs(needs)
         ? null
         : "its replicas return values that are at least %s s old"
-            .formatted(Formatting.plain(oldestMs(engine) / 1e3));
-  }
-
-  /** How old the values are at least that its copies return, in milliseconds. */
-  static double oldestMs(EngineConfiguration engine) {
-    return engine.oldReads() == null ? 0 : 1e3 * engine.oldReads().seconds();
+            .formatted(Formatting.plain(engine.oldestMs() / 1e3));
   }
 
   /** The strictest staleness bound of operations that may read old values, in milliseconds. */

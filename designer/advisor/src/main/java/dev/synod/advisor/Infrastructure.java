@@ -61,7 +61,7 @@ record Infrastructure(
         new MachineOffers(requirements),
         EngineCatalogue.all().stream()
             .filter(engine -> engine.replication() == EngineConfiguration.Replication.CONSENSUS)
-            .filter(engine -> EngineFit.isOffered(engine, requirements))
+            .filter(EnginePreferences.of(requirements)::isOffered)
             .map(EngineConfiguration::failover)
             .filter(Objects::nonNull)
             .mapToDouble(EngineConfiguration.Failover::seconds)

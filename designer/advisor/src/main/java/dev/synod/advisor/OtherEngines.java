@@ -30,6 +30,7 @@ final class OtherEngines {
           + " promote a replica";
 
   private final PlacementSearch search;
+  private final EnginePreferences preferences;
   private final SelectedDeployment chosen;
   private final List<ClassOptions> dataClasses;
 
@@ -38,6 +39,7 @@ final class OtherEngines {
    */
   OtherEngines(PlacementSearch search, SelectedDeployment chosen, List<ClassOptions> dataClasses) {
     this.search = search;
+    this.preferences = search.preferences();
     this.chosen = chosen;
     this.dataClasses = dataClasses;
   }
@@ -46,7 +48,7 @@ final class OtherEngines {
     return configurations()
         .filter(engine -> !engine.engine().equals(chosen.candidate().engine().engine()))
         .sorted(
-            Comparator.comparing((EngineConfiguration engine) -> !search.runs(engine))
+            Comparator.comparing((EngineConfiguration engine) -> !preferences.runs(engine))
                 .thenComparing(OtherEngines::percent, Comparator.reverseOrder()))
         .map(EngineConfiguration::engine)
         .distinct()
@@ -59,12 +61,14 @@ final class OtherEngines {
   private Stream<EngineConfiguration> configurations() {
     return EngineCatalogue.all().stream()
         .filter(engine ->
-            search.isWanted(engine)
-                || (!search.isForServices()
+            preferences.isWanted(engine)
+                || (!preferences.isForServices()
                     && engine.onlyIfRun() == null
-                    && EngineFit.isOwn(engine)))
+                    && engine.isSelfHosted()))
         .filter(engine ->
-            EngineFit.isOwn(engine) || search.runs(engine) || !search.placements(engine).isEmpty());
+            engine.isSelfHosted()
+                || preferences.runs(engine)
+                || !search.placements(engine).isEmpty());
   }
 
   private static double percent(EngineConfiguration engine) {
@@ -75,7 +79,7 @@ final class OtherEngines {
   private RunnerUp runnerUp(String name) {
     List<EngineConfiguration> configurations =
         configurations().filter(each -> each.engine().equals(name)).toList();
-    String excluded = search.excluded(configurations.getFirst());
+    String excluded = preferences.excluded(configurations.getFirst());
     if (excluded != null) {
       return lacks(configurations.getFirst(), excluded);
     }
@@ -123,7 +127,7 @@ final class OtherEngines {
                 price,
                 chosen.bill()));
     EngineConfiguration taken = chosen.candidate().engine();
-    if (search.runs(taken) && !search.runs(engine)) {
+    if (preferences.runs(taken) && !preferences.runs(engine)) {
       words.add("the team does not run it");
     } else if (percent(engine) < percent(taken)) {
       words.add(

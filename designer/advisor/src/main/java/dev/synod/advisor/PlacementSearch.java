@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class PlacementSearch {
 
   private final Requirements requirements;
+  private final EnginePreferences preferences;
   private final Infrastructure infrastructure;
   private final List<Goal> goals;
   private final Comparator<Score> order;
@@ -85,13 +86,14 @@ final class PlacementSearch {
       List<ClassNeeds> classes,
       Progress progress) {
     this.requirements = requirements;
+    this.preferences = EnginePreferences.of(requirements);
     this.infrastructure = infrastructure;
     this.goals = goals;
     this.order = order;
     this.usualFailures = usualFailures;
     this.placements = placements(classes);
     EngineCatalogue.all().stream()
-        .filter(engine -> excluded(engine) == null)
+        .filter(engine -> preferences.excluded(engine) == null)
         .forEach(this::support);
     for (ClassNeeds needs : classes) {
       progress.progressed("placing " + needs.data().id(), dataClasses.size(), classes.size());
@@ -109,6 +111,10 @@ final class PlacementSearch {
 
   Infrastructure infrastructure() {
     return infrastructure;
+  }
+
+  EnginePreferences preferences() {
+    return preferences;
   }
 
   List<ClassOptions> dataClasses() {
@@ -286,7 +292,7 @@ final class PlacementSearch {
   }
 
   private Stream<Candidate> candidates(List<ClassOptions> some, EngineConfiguration engine) {
-    Familiarity familiarity = Familiarity.of(requirements.engines(), engine);
+    Familiarity familiarity = preferences.familiarity(engine);
     BitSet eligible = new BitSet();
     BitSet fresh = new BitSet();
     for (int index = 0; index < some.size(); index++) {
@@ -350,13 +356,16 @@ final class PlacementSearch {
     if (ClassRequirements.byzantine(needs.data()) > 0) {
       EngineCatalogue.all().stream()
           .filter(engine -> engine.replication() == EngineConfiguration.Replication.BYZANTINE)
-          .filter(engine -> engine.onlyIfRun() != null && !runs(engine) && excluded(engine) == null)
+          .filter(engine ->
+              engine.onlyIfRun() != null
+                  && !preferences.runs(engine)
+                  && preferences.excluded(engine) == null)
           .map(engine -> engine.engine() + ": " + engine.onlyIfRun())
           .forEach(refusals::add);
     }
     supported.keySet().stream()
         .filter(engine -> lacks(engine, needs) == null)
-        .filter(engine -> runs(engine) || !placements(engine).isEmpty())
+        .filter(engine -> preferences.runs(engine) || !placements(engine).isEmpty())
         .map(engine -> ServiceFit.refusal(engine, placements))
         .filter(Objects::nonNull)
         .forEach(refusals::add);
@@ -369,25 +378,6 @@ final class PlacementSearch {
 
   /** The reason why an engine does not fit a class of data; null if it fits. */
   @Nullable String lacks(EngineConfiguration engine, ClassNeeds needs) {
-    return EngineFit.lacks(engine, needs, isWanted(engine));
-  }
-
-  /** Which key of the requirements excludes an engine; null if none does. */
-  @Nullable String excluded(EngineConfiguration engine) {
-    return EngineFit.excluded(requirements, engine);
-  }
-
-  /** Whether the requirements name an engine, or ask for services, of which it is one. */
-  boolean isWanted(EngineConfiguration engine) {
-    return EngineFit.isWanted(requirements, engine);
-  }
-
-  /** Whether only services may be chosen. */
-  boolean isForServices() {
-    return requirements.platform() == Requirements.Platform.MANAGED;
-  }
-
-  boolean runs(EngineConfiguration engine) {
-    return EngineFit.runs(requirements.engines(), engine);
+    return EngineFit.lacks(engine, needs, preferences.isWanted(engine));
   }
 }

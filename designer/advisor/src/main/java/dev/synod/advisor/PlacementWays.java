@@ -2,6 +2,7 @@ package dev.synod.advisor;
 
 import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
 import dev.synod.advisor.PlacementSearch.ClassOptions;
+import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class PlacementWays {
   private double oldestMs(int index) {
     return search.engines(dataClass.needs(), index).stream()
         .filter(engine -> EngineFit.lacksSpeed(engine, dataClass.needs().data()) == null)
-        .mapToDouble(EngineFit::oldestMs)
+        .mapToDouble(EngineConfiguration::oldestMs)
         .min()
         .orElse(0);
   }

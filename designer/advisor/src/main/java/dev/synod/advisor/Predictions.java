@@ -56,7 +56,7 @@ final class Predictions {
   record Reads(double oldestMs, Ordering ordering, Environment.@Nullable Service service) {
 
     static Reads of(EngineConfiguration engine, Machine machine) {
-      return new Reads(EngineFit.oldestMs(engine), Ordering.of(engine), machine.service());
+      return new Reads(engine.oldestMs(), Ordering.of(engine), machine.service());
     }
   }
 

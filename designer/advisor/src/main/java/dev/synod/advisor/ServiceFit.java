@@ -38,7 +38,7 @@ final class ServiceFit {
       }
     }
     boolean regions = placements.stream().map(Placement::home).distinct().count() > 1;
-    return regions && service.instances() != null && !engine.is("Redis")
+    return regions && service.instances() != null && !engine.cache()
         ? "Synod does not design replicas of managed SQL databases in other regions, and with"
             + " platform: either it takes machines for them"
         : null;

@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param leadersVote whether the leaders of partitions elect who takes the place of one of them
  * @param ordersReads whether a read of the latest value is ordered like a write, and costs as much
  * @param rangeScans whether ranges of keys can be read without asking every partition
+ * @param access what Synod's statements for it can do beside reading and writing by key
+ * @param cache whether teams usually keep caches in it, which takes little work
  * @param onlyIfRun why only a team that runs it already is offered it; null if others are too
  * @param mostGb the recommended maximum of data on one machine, in gigabytes; null if only the disk
  *     is a limit
@@ -80,6 +82,8 @@ public record EngineConfiguration(
     boolean leadersVote,
     boolean ordersReads,
     boolean rangeScans,
+    AccessPaths access,
+    boolean cache,
     @Nullable String onlyIfRun,
     @Nullable Double mostGb,
     List<Part> machinery,
@@ -107,6 +111,22 @@ public record EngineConfiguration(
   /** Whether it is the engine of this name, or a service that runs it. */
   public boolean is(String name) {
     return compatibleEngine().equals(name);
+  }
+
+  /** Whether a team runs it on its own machines. */
+  public boolean isSelfHosted() {
+    return managedBy == Provider.NOBODY;
+  }
+
+  /** The minimum age of the values that its followers return, in milliseconds. */
+  public double oldestMs() {
+    return oldReads == null ? 0 : 1e3 * oldReads.seconds();
+  }
+
+  /** The search often looks configurations up, and the id alone tells them apart. */
+  @Override
+  public int hashCode() {
+    return id.hashCode();
   }
 
   /**
@@ -238,8 +258,9 @@ public record EngineConfiguration(
    *
    * @param isolation the strongest level that is actually provided; null if only single keys can be
    *     changed
+   * @param prepared whether another process can commit a prepared transaction, as with XA
    */
-  public record Transactions(Scope scope, @Nullable Isolation isolation) {}
+  public record Transactions(Scope scope, @Nullable Isolation isolation, boolean prepared) {}
 
   /**
    * A kind of component that has to be operated or rented.

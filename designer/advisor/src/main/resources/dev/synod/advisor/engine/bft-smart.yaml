@@ -11,6 +11,7 @@ enforces:
   - {invariant: transition, how: the replicated service refuses operations that would break it}
 transactions: {scope: all, isolation: serializable}
 rangeScans: true
+access: {order: none, expiry: none}
 onlyIfRun: as published, one lying replica can deceive its clients
 mostGb: 8 # in memory, and sent whole; as etcd: no document of its own names a number
 gaps:

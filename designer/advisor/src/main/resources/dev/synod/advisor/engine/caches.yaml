@@ -16,6 +16,8 @@ readReplicas: true
 reads: [latest, replica]
 transactions: {scope: one-partition, isolation: serializable}
 rangeScans: false
+access: {order: one-partition, expiry: without-indexes}
+cache: true
 promises:
   - guarantee: Commands, scripts and transactions run one after the other.
     consistency: linearizable

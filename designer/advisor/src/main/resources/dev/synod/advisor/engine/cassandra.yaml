@@ -9,6 +9,7 @@ files: {checkedBy: documentation, version: "5.0", date: "2026-12-22"}
 managedBy: nobody
 partitioning: [hash]
 rangeScans: false
+access: {order: none, expiry: by-column, scansWithinKey: true}
 flush:
   seconds: 1
   setting: "commitlog_sync: periodic"

@@ -6,6 +6,7 @@ files: {checkedBy: parser, version: "2025", date: "2026-12-22"}
 managedBy: azure
 partitioning: [hash]
 rangeScans: false
+access: {order: none, expiry: none}
 machinery: [{name: Cosmos DB account}]
 configurations:
   - replication: primary-standby

@@ -6,6 +6,7 @@ files: {checkedBy: parser, version: "2026", date: "2026-12-22"}
 managedBy: aws
 partitioning: [hash]
 rangeScans: false
+access: {order: none, expiry: without-further-items}
 machinery: [{name: DynamoDB table}]
 configurations:
   - replication: consensus
@@ -54,6 +55,7 @@ configurations:
         configuration: a global table over three Regions with strong consistency (MRSC)
         votersAcrossRegions: true
         transactions: {scope: one-key}
+        access: {order: none, expiry: in-other-configurations}
         knobs:
           copies: three Regions, one of which may be a witness
           reads: "ConsistentRead: true for the latest value"

@@ -14,6 +14,7 @@
     - {invariant: transition, how: UPDATE ... WHERE the old state allows the transition}
   transactions: {scope: all, isolation: serializable}
   rangeScans: true
+  access: {order: any, expiry: any}
   configurations:
     - postgresql.yaml
     - postgresql-managed.yaml

@@ -12,6 +12,7 @@ enforces:
   - {invariant: transition, how: a transaction that compares the old state first}
 transactions: {scope: all, isolation: strict-serializable}
 rangeScans: true
+access: {order: none, expiry: none}
 onlyIfRun: it is made for small coordination data
 mostGb: 8
 configurations:

@@ -1,6 +1,7 @@
 engine: MariaDB
 aliases: [maria]
 version: "11.8"
+transactions: {scope: all, isolation: serializable, prepared: true}
 licence:
   name: GPL 2
   source: {title: "MariaDB: README", address: "https://github.com/MariaDB/server/blob/main/README.md"}

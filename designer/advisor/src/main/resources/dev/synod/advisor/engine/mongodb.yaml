@@ -26,6 +26,7 @@ enforces:
   - {invariant: transition, how: an update whose filter lists the allowed old states}
 transactions: {scope: all, isolation: snapshot-isolation}
 rangeScans: true
+access: {order: any, expiry: any}
 knobs:
   copies: the members of the replica set
   reads: "readConcern: linearizable, majority or local; readPreference"
@@ -67,6 +68,7 @@ configurations:
   - id: mongodb-sharded
     configuration: a sharded cluster of replica sets
     partitioning: [hash, range]
+    access: {order: none, expiry: any}
     ownMachines: true
     machinery: [{name: mongod}, {name: config servers}, {name: mongos}]
     gaps:

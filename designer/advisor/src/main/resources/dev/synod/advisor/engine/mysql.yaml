@@ -1,5 +1,6 @@
 engine: MySQL
 version: "8.4"
+transactions: {scope: all, isolation: serializable, prepared: true}
 licence:
   name: GPL 2
   source: {title: "MySQL: README", address: "https://github.com/mysql/mysql-server/blob/trunk/README"}

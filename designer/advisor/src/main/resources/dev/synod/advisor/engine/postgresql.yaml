@@ -1,6 +1,7 @@
 engine: PostgreSQL
 aliases: [postgres, pg]
 version: "17"
+transactions: {scope: all, isolation: serializable, prepared: true}
 licence:
   name: PostgreSQL Licence
   source: {title: "PostgreSQL: COPYRIGHT", address: "https://github.com/postgres/postgres/blob/master/COPYRIGHT"}

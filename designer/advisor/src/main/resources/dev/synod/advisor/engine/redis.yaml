@@ -19,6 +19,8 @@ flush:
 synchronous: false
 votersAcrossRegions: false
 rangeScans: false
+access: {order: one-partition, expiry: without-indexes}
+cache: true
 promises:
   - guarantee: Commands, scripts and transactions run one after the other.
     consistency: linearizable
@@ -94,6 +96,7 @@ configurations:
           - {invariant: unique, how: a script that stores the value only if its key is new, keyOnly: true}
         transactions: {scope: one-partition, isolation: serializable}
         partitioning: [hash]
+        access: {order: none, expiry: without-indexes}
         ownMachines: true
         leadersVote: true
         machinery: [{name: Redis server}]

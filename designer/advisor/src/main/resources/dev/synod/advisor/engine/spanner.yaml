@@ -18,6 +18,7 @@ readReplicas: true
 reads: [latest, replica]
 partitioning: [range]
 rangeScans: true
+access: {order: locking, expiry: none}
 machinery: [{name: Spanner instance}]
 knobs:
   copies: the instance configuration

@@ -10,6 +10,7 @@ enforces:
   - {invariant: transition, how: setData with the version that was read}
 transactions: {scope: all, isolation: serializable}
 rangeScans: false
+access: {order: none, expiry: none}
 onlyIfRun: it is made for small coordination data
 mostGb: 8 # as etcd: no document of its own names a number
 gaps:

@@ -74,6 +74,6 @@ final class AccessFit {
     return data.invariants().stream()
         .anyMatch(each ->
             each.type() == InvariantType.SEQUENCE
-                || (each.type() == InvariantType.UNIQUE && !EngineFit.isOfKey(each, data)));
+                || (each.type() == InvariantType.UNIQUE && !ClassRequirements.isOfKey(each, data)));
   }
 }

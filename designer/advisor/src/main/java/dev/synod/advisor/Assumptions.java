@@ -1,7 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.FailureCost;
@@ -34,8 +32,30 @@ final class Assumptions {
 
   private Assumptions() {}
 
+  /**
+   * All assumptions of a design.
+   *
+   * @param sensitivityWork how much may be spent on trying other values of assumed numbers
+   */
+  static List<Assumption> of(
+      Requirements requirements,
+      DesignChoice choice,
+      List<Deployment> deployments,
+      Progress progress,
+      long sensitivityWork) {
+    List<Assumption> all = new ArrayList<>(general(requirements));
+    for (int index = 0; index < choice.dataClasses().size(); index++) {
+      all.addAll(ofClass(choice.dataClasses().get(index), choice.holding(index).option(index)));
+    }
+    all.addAll(extraCosts(choice.selected().stream().map(SelectedDeployment::engine).toList()));
+    all.addAll(provisioned(choice.selected()));
+    all.addAll(new Sensitivity(requirements, choice, sensitivityWork).assumptions(progress));
+    all.addAll(notKept(requirements, deployments));
+    return all;
+  }
+
   /** Those that hold for every class. */
-  static List<Assumption> general(Requirements requirements) {
+  private static List<Assumption> general(Requirements requirements) {
     Assumptions assumptions = new Assumptions();
     assumptions.traffic(requirements);
     assumptions.delays(requirements);
@@ -63,7 +83,7 @@ final class Assumptions {
   }
 
   /** What the chosen engines cost beside what is in the totals. */
-  static List<Assumption> extraCosts(List<EngineConfiguration> engines) {
+  private static List<Assumption> extraCosts(List<EngineConfiguration> engines) {
     Assumptions assumptions = new Assumptions();
     for (EngineConfiguration engine : new LinkedHashSet<>(engines)) {
       EngineConfiguration.ExtraCost extra = engine.extraCost();
@@ -79,7 +99,7 @@ final class Assumptions {
   }
 
   /** Why engines that the team runs do not hold some classes. */
-  static List<Assumption> notKept(Requirements requirements, List<Deployment> deployments) {
+  private static List<Assumption> notKept(Requirements requirements, List<Deployment> deployments) {
     Assumptions assumptions = new Assumptions();
     EnginePreferences preferences = EnginePreferences.of(requirements);
     // A team that asks for services expects one that runs its engine.
@@ -117,7 +137,7 @@ final class Assumptions {
   }
 
   /** What services that charge each request would cost with capacity that is ordered ahead. */
-  static List<Assumption> provisioned(List<SelectedDeployment> selected) {
+  private static List<Assumption> provisioned(List<SelectedDeployment> selected) {
     Assumptions assumptions = new Assumptions();
     for (SelectedDeployment each : selected) {
       ServiceUse use = each.use();
@@ -128,7 +148,7 @@ final class Assumptions {
                 Locale.ROOT,
                 "%s is priced on demand, at %,.0f US dollars for %s; provisioned capacity costs"
                     + " %,.0f if the load uses all of it at all times",
-                each.candidate().engine().engine(),
+                each.engine().engine(),
                 use.dollars(),
                 String.join(", ", each.demand().names()),
                 use.dollars() - use.savedByProvisioning()),
@@ -140,7 +160,7 @@ final class Assumptions {
   }
 
   /** Those of one decided class. */
-  static List<Assumption> of(ClassOptions dataClass, PlacementOption option) {
+  private static List<Assumption> ofClass(ClassOptions dataClass, PlacementOption option) {
     Assumptions assumptions = new Assumptions();
     DataClass data = dataClass.needs().data();
     if (ClassRequirements.nodeFailures(data) == null) {

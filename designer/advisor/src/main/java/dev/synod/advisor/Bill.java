@@ -1,7 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.Deployment;
@@ -22,15 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Adds up what the deployments of a design cost in a month, by region and by kind of thing. */
 final class Bill {
 
-  /**
-   * A gigabyte in an object store for a month, in US dollars: S3 Standard in us-east-1. Other
-   * clouds charge a little less.
-   */
-  private static final double BACKUP_GB = 0.023;
-
-  /** The last backup stays until the next is complete; their logs compress about as well. */
-  private static final int BACKUPS = 2;
-
   private final Infrastructure infrastructure;
   private final List<ClassOptions> dataClasses;
   private final Map<Item, Double> items = new EnumMap<>(Item.class);
@@ -48,17 +37,12 @@ final class Bill {
     this.dataClasses = dataClasses;
   }
 
-  /** The monthly price of the backups of so much data. */
-  static double backup(double storageGb) {
-    return BACKUPS * storageGb * BACKUP_GB;
-  }
-
   void add(SelectedDeployment selected, Deployment deployment) {
     for (int index : selected.classes()) {
       MonthlyTraffic sent =
           MonthlyTraffic.of(
               dataClasses.get(index).needs(),
-              selected.candidate().placement(),
+              selected.placement(),
               selected.option(index).readPolicy(),
               infrastructure);
       for (String region : infrastructure.regions()) {
@@ -83,7 +67,7 @@ final class Bill {
     MachineCosts costs =
         new MachineCosts(infrastructure, selected.candidate(), selected.size(), selected.machine());
     costs.volumes(stored).forEach((region, dollars) -> charge(Item.STORAGE, region, dollars));
-    charge(Item.BACKUP, selected.candidate().placement().home(), backup(stored));
+    charge(Item.BACKUP, selected.placement().home(), MachineCosts.backup(stored));
     MachineType type = selected.machine().type();
     costs
         .machines()
@@ -102,7 +86,7 @@ final class Bill {
   /** A service costs the same in each of its regions, more or less. */
   private void ofService(SelectedDeployment selected, ServiceUse use) {
     List<String> regions =
-        selected.candidate().placement().all().stream().map(Place::region).distinct().toList();
+        selected.placement().all().stream().map(Place::region).distinct().toList();
     regions.forEach(region -> {
       charge(Item.TRAFFIC, region, use.trafficDollars() / regions.size());
       charge(Item.SERVICES, region, (use.dollars() - use.trafficDollars()) / regions.size());
@@ -127,7 +111,7 @@ final class Bill {
     }
     return new Totals(
         machines.values().stream().mapToInt(Integer::intValue).sum(),
-        dollars(all),
+        Formatting.dollars(all),
         items.entrySet().stream()
             .map(item -> new Cost(item.getKey(), Formatting.rounded(item.getValue(), 2)))
             .toList(),
@@ -141,12 +125,8 @@ final class Bill {
     return new Totals.Region(
         region,
         machines.getOrDefault(region, 0),
-        dollars(cost.getOrDefault(region, 0.0)),
+        Formatting.dollars(cost.getOrDefault(region, 0.0)),
         gigabytes(traffic.getOrDefault(region, 0.0)));
-  }
-
-  private static Quantity dollars(double amount) {
-    return new Quantity(Formatting.rounded(amount, 2), "US dollars", Basis.COMPUTED);
   }
 
   private static Quantity gigabytes(double amount) {

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for a design within the budget, and says what costs most if there is none. Tolerance of a
@@ -28,22 +27,18 @@ record BudgetSearch(Requirements requirements, Infrastructure infrastructure, do
   private static final double NOTABLE = 0.9;
 
   /**
-   * The result.
-   *
-   * @param conflict null if the design is within the budget
+   * The same design if it is within the budget; else the cheapest one, with a conflict if that is
+   * not.
    */
-  record Found(DesignChoice choice, @Nullable Conflict conflict) {}
-
-  /** The same design if it is within the budget, or else the cheapest one. */
-  Found instead(DesignChoice choice) {
+  DesignChoice instead(DesignChoice choice) {
     if (choice.bill() <= budget) {
-      return new Found(choice, null);
+      return choice;
     }
     DesignChoice cheapest = cheaper(choice, DesignChoice.cheapest(requirements, infrastructure, 1));
     if (cheapest.bill() > budget) {
       cheapest = cheaper(cheapest, DesignChoice.cheapest(requirements, infrastructure, 0));
     }
-    return new Found(cheapest, cheapest.bill() <= budget ? null : conflict(cheapest));
+    return cheapest.bill() <= budget ? cheapest : cheapest.withFirst(conflict(cheapest));
   }
 
   /** The second only if it has as many classes for less money. */

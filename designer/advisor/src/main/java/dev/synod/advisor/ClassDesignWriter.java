@@ -1,7 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.invariants.InvariantAnalysis;
 import dev.synod.advisor.invariants.Verdict;
@@ -44,36 +42,39 @@ import org.jspecify.annotations.Nullable;
 final class ClassDesignWriter {
 
   private final Requirements requirements;
+  private final DesignChoice choice;
   private final Infrastructure infrastructure;
   private final List<Placement> placements;
-  private final String criterion;
 
-  /**
-   * @param criterion the criteria by which designs are compared
-   */
-  ClassDesignWriter(
-      Requirements requirements,
-      Infrastructure infrastructure,
-      List<Placement> placements,
-      String criterion) {
+  ClassDesignWriter(Requirements requirements, DesignChoice choice) {
     this.requirements = requirements;
-    this.infrastructure = infrastructure;
-    this.placements = placements;
-    this.criterion = criterion;
+    this.choice = choice;
+    this.infrastructure = choice.search().infrastructure();
+    this.placements = choice.search().placements();
   }
 
-  ClassDesign of(
+  /** The design of the class with this index in the choice. */
+  ClassDesign of(int index) {
+    SelectedDeployment selected = choice.holding(index);
+    return of(
+        choice.dataClasses().get(index),
+        selected.option(index),
+        selected,
+        choice.predictions().get(index));
+  }
+
+  private ClassDesign of(
       ClassOptions dataClass,
       PlacementOption option,
       SelectedDeployment selected,
       Predictions predictions) {
-    EngineConfiguration engine = selected.candidate().engine();
+    EngineConfiguration engine = selected.engine();
     ClassNeeds needs = dataClass.needs();
     Placement placement = option.placement();
     ReadPolicy readPolicy = option.readPolicy();
     PlacementGuarantees outcomes =
         new PlacementGuarantees(needs, placement, readPolicy, infrastructure);
-    Predicted predicted = predictions.of(selected.size(), selected.machine());
+    Predicted predicted = predictions.all();
     ClassDesign.Pacelc pacelc = outcomes.pacelc(predictions);
     List<ClassDesign.Rejected> rejected = RejectedPlacements.of(dataClass, placements, option);
     Function<List<CallPolicy>, ClassDesign> with =
@@ -99,7 +100,7 @@ final class ClassDesignWriter {
                         + " region",
                     placements.size(),
                     dataClass.options().size(),
-                    criterion),
+                    criterion()),
                 rejected,
                 operations(needs, placement, readPolicy, engine),
                 partitioning(needs, placement, selected, option),
@@ -189,8 +190,7 @@ final class ClassDesignWriter {
     for (Place place : placement.copies()) {
       replicas.add(new Replica(replicas.size(), place.region(), place.zone()));
     }
-    boolean read =
-        needs.operations().stream().anyMatch(need -> OperationRouting.mayLag(need, readPolicy));
+    boolean read = needs.mayLag(readPolicy);
     for (Place place : placement.followers()) {
       replicas.add(
           new Replica(
@@ -245,7 +245,7 @@ final class ClassDesignWriter {
       ClassNeeds needs, Placement placement, ReadPolicy readPolicy, EngineConfiguration engine) {
     List<OperationDesign> operations = new ArrayList<>();
     for (OperationNeed need : needs.operations()) {
-      AnsweredBy by = OperationRouting.by(need, readPolicy);
+      AnsweredBy by = need.answeredBy(readPolicy);
       boolean proposed = engine.hasManyProposers() && by == AnsweredBy.LEADER;
       int copies =
           switch (readPolicy) {
@@ -275,7 +275,7 @@ final class ClassDesignWriter {
 
   private @Nullable Partitioning partitioning(
       ClassNeeds needs, Placement placement, SelectedDeployment selected, PlacementOption option) {
-    EngineConfiguration engine = selected.candidate().engine();
+    EngineConfiguration engine = selected.engine();
     ClusterSize size = selected.size();
     Machine machine = selected.machine();
     if (size.groups() == 1) {
@@ -324,10 +324,10 @@ final class ClassDesignWriter {
               Formatting.plain(Formatting.rounded(100 * busiest, 0)),
               Formatting.plain(Formatting.rounded(100 * machine.maxUtilisation(), 0)));
     }
-    return PlacementOption.storageGb(data) > machine.storageGb()
+    return ClassRequirements.storageGb(data) > machine.storageGb()
         ? "a copy takes %s GB; a machine holds %s"
             .formatted(
-                Formatting.plain(PlacementOption.storageGb(data)),
+                Formatting.plain(ClassRequirements.storageGb(data)),
                 Formatting.plain(machine.storageGb()))
         : "all classes on these machines together are too much for one group";
   }
@@ -344,11 +344,9 @@ final class ClassDesignWriter {
   }
 
   /** The goals in words. */
-  static String criterion(List<?> goals) {
+  private String criterion() {
     return "all requirements met, then "
-        + goals.stream()
-            .map(goal -> RecordCodec.word((Enum<?>) goal))
-            .collect(Collectors.joining(", "))
+        + choice.search().goals().stream().map(RecordCodec::word).collect(Collectors.joining(", "))
         + " of all classes together, then the lower latency";
   }
 }

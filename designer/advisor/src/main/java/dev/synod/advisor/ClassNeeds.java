@@ -3,6 +3,7 @@ package dev.synod.advisor;
 import dev.synod.advisor.OperationNeed.Freshness;
 import dev.synod.advisor.invariants.InvariantAnalysis;
 import dev.synod.advisor.invariants.Verdict;
+import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.ClassDesign.ConsistencyChoice;
@@ -10,7 +11,6 @@ import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Invariant;
 import dev.synod.design.requirements.DataClass.InvariantType;
 import dev.synod.design.requirements.DataClass.Operation;
-import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.PartitionAvailability;
 import dev.synod.design.requirements.DataClass.Semantics;
 import dev.synod.design.requirements.DataClass.Staleness;
@@ -78,6 +78,11 @@ record ClassNeeds(
             .allMatch(each ->
                 each.type() == InvariantType.LOWER_BOUND
                     || each.type() == InvariantType.UPPER_BOUND);
+  }
+
+  /** Whether a copy that may lack acknowledged writes answers some operation. */
+  boolean mayLag(ReadPolicy readPolicy) {
+    return operations.stream().anyMatch(need -> need.mayLag(readPolicy));
   }
 
   /** Whether writes may be acknowledged before they are on a disk. */
@@ -207,7 +212,7 @@ record ClassNeeds(
         return of(
             operation, Freshness.ANY, List.of(), staleness, "values may be " + age + " ms old");
       }
-      return stated == Consistency.EVENTUAL || reconciles()
+      return stated == Consistency.EVENTUAL || ClassRequirements.reconciles(data)
           ? of(
               operation,
               Freshness.ANY,
@@ -298,9 +303,7 @@ record ClassNeeds(
               .flatMap(op -> ClassRequirements.callers(op).stream())
               .distinct()
               .count();
-      boolean depends =
-          data.ops().stream()
-              .anyMatch(op -> op.kind() == OperationKind.RMW || op.kind() == OperationKind.INSERT);
+      boolean depends = ClassRequirements.hasConditionalWrites(data);
       Semantics semantics = data.conflict() == null ? null : data.conflict().semantics();
       if (semantics == Semantics.REJECT && demands.isEmpty()) {
         demands.add(new Demanded("conflict.semantics: reject", Strictness.PERHAPS));
@@ -311,10 +314,6 @@ record ClassNeeds(
             "the requirements do not say how concurrent writes are resolved, so all writes are"
                 + " ordered");
       }
-    }
-
-    private boolean reconciles() {
-      return data.conflict() != null && data.conflict().semantics() != Semantics.REJECT;
     }
 
     private static Strictness strictness(InvariantType type) {

@@ -1,19 +1,28 @@
 package dev.synod.advisor;
 
 import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Invariant;
 import dev.synod.design.requirements.DataClass.LatencyObjective;
 import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.PerDomain;
+import dev.synod.design.requirements.DataClass.Semantics;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Region;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the requirements of a class of data, with defaults for missing keys. */
 final class ClassRequirements {
 
   private static final PerDomain NOTHING = new PerDomain(null, null);
+
+  /** As {@code unique(users.name)}. */
+  private static final Pattern UNIQUE =
+      Pattern.compile("\\s*unique\\s*\\(\\s*[^.]+\\.([^)]+)\\)\\s*");
 
   private ClassRequirements() {}
 
@@ -85,5 +94,29 @@ final class ClassRequirements {
                 || region.residency().stream().anyMatch(data.residency().mustStayIn()::contains))
         .map(Region::id)
         .toList();
+  }
+
+  /** The size of one copy in gigabytes; 0 if not given. */
+  static double storageGb(DataClass data) {
+    Double stored = data.storageGb();
+    return stored == null ? 0 : stored;
+  }
+
+  /** Whether an invariant is not about columns beside the key, as far as one can read it. */
+  static boolean isOfKey(Invariant invariant, DataClass data) {
+    Matcher unique = UNIQUE.matcher(invariant.expr());
+    String key = data.key() == null ? "id" : data.key();
+    return !unique.matches() || unique.group(1).replace(" ", "").equals(key.replace(" ", ""));
+  }
+
+  /** Whether the requirements say how concurrent writes are combined. */
+  static boolean reconciles(DataClass data) {
+    return data.conflict() != null && data.conflict().semantics() != Semantics.REJECT;
+  }
+
+  /** Whether some write depends on the current value. */
+  static boolean hasConditionalWrites(DataClass data) {
+    return data.ops().stream()
+        .anyMatch(op -> op.kind() == OperationKind.RMW || op.kind() == OperationKind.INSERT);
   }
 }

@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.PlacementWays.Way;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
@@ -109,7 +108,7 @@ final class ConflictingRequirements {
     }
     double limit = machine.maxUtilisation();
     boolean hot = hottest >= limit;
-    double stored = PlacementOption.storageGb(dataClass.needs().data());
+    double stored = ClassRequirements.storageGb(dataClass.needs().data());
     double disk = machine.storageGb();
     if (!hot && least <= limit) {
       return conflict(

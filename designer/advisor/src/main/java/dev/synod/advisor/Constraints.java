@@ -126,7 +126,7 @@ final class Constraints {
       if (need.partition() == PartitionAvailability.NONE || regions.size() < 2) {
         continue;
       }
-      List<String> callers = ClassRequirements.callers(need.operation());
+      List<String> callers = need.callers();
       boolean everywhere = need.partition() == PartitionAvailability.EVERY_REGION;
       constraints.add(
           Constraint.that(
@@ -298,9 +298,8 @@ final class Constraints {
   private static double slowest(
       PlacementLatency latencies, Placement placement, ReadPolicy readPolicy, OperationNeed need) {
     double slowest = 0;
-    for (String region : ClassRequirements.callers(need.operation())) {
-      slowest =
-          Math.max(slowest, OperationRouting.p99(latencies, placement, readPolicy, need, region));
+    for (String region : need.callers()) {
+      slowest = Math.max(slowest, need.latency(latencies, placement, readPolicy, region));
     }
     return slowest;
   }
@@ -329,12 +328,12 @@ final class Constraints {
    * answers.
    */
   private double age(Placement placement, ReadPolicy readPolicy, OperationNeed need, double share) {
-    if (!OperationRouting.mayLag(need, readPolicy)) {
+    if (!need.mayLag(readPolicy)) {
       return 0;
     }
     double oldest = 0;
     PlacementLatency latencies = infrastructure.latencies();
-    for (String region : ClassRequirements.callers(need.operation())) {
+    for (String region : need.callers()) {
       Place answers = latencies.nearest(placement, region).place();
       for (Place writer : writers(placement)) {
         oldest =
@@ -366,7 +365,7 @@ final class Constraints {
   private double down(Placement placement, ReadPolicy readPolicy) {
     double most = 0;
     for (OperationNeed need : needs.operations()) {
-      for (String region : ClassRequirements.callers(need.operation())) {
+      for (String region : need.callers()) {
         most =
             Math.max(most, infrastructure.availability(placement, readPolicy, need, region).down());
       }

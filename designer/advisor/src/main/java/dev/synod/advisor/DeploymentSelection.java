@@ -1,7 +1,6 @@
 package dev.synod.advisor;
 
 import dev.synod.advisor.engine.EngineConfiguration;
-import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.service.ManagedServices;
 import dev.synod.design.architecture.FileCheck.CheckedBy;
 import dev.synod.design.requirements.DataClass;
@@ -72,50 +71,6 @@ final class DeploymentSelection {
             .mapToLong(index -> 1L << index)
             .sum();
     this.candidates = candidates;
-  }
-
-  /**
-   * A placement on an engine.
-   *
-   * @param options by the index of each class; null for those that it cannot hold
-   * @param holds the classes that it can hold, a bit each
-   */
-  record Candidate(
-      Placement placement,
-      EngineConfiguration engine,
-      Familiarity familiarity,
-      List<@Nullable PlacementOption> options,
-      long holds) {
-
-    PlacementOption option(int index) {
-      PlacementOption option = options.get(index);
-      if (option == null) {
-        throw new IllegalArgumentException("class " + index + " is not held here");
-      }
-      return option;
-    }
-  }
-
-  /**
-   * A deployment for some classes.
-   *
-   * @param machine of those that keep data
-   * @param use what it takes of a managed service; null if a team runs the engine itself
-   * @param bill the cloud's monthly price in US dollars
-   */
-  record SelectedDeployment(
-      Candidate candidate,
-      List<Integer> classes,
-      Demand demand,
-      ClusterSize size,
-      Machine machine,
-      @Nullable ServiceUse use,
-      double bill,
-      Score score) {
-
-    PlacementOption option(int index) {
-      return candidate.option(index);
-    }
   }
 
   private record Solution(
@@ -233,7 +188,7 @@ final class DeploymentSelection {
     ServiceUse use = ServiceUse.of(candidate, indexes, classes, infrastructure, sized);
     double bill =
         use == null
-            ? traffic(candidate, some) + sized.dollars() + Bill.backup(demand.storageGb())
+            ? traffic(candidate, some) + sized.dollars() + MachineCosts.backup(demand.storageGb())
             : use.dollars();
     return new SelectedDeployment(
         candidate,
@@ -257,7 +212,7 @@ final class DeploymentSelection {
       DataClass data = classes.get(index).data();
       names.add(data.id());
       loads.add(candidate.option(index).load());
-      stored += PlacementOption.storageGb(data);
+      stored += ClassRequirements.storageGb(data);
       slower = Math.max(slower, candidate.option(index).slower());
       undivided |= AccessFit.needsOneShard(candidate.engine(), data);
     }

@@ -1,20 +1,16 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.engine.EngineConfiguration.Flush;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.transaction.TransactionSupport;
 import dev.synod.core.topology.Place;
-import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Promise;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Environment;
-import dev.synod.design.architecture.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,22 +26,18 @@ final class DeploymentWriter {
   private final List<ClassOptions> dataClasses;
   private final List<SelectedDeployment> selected;
 
-  DeploymentWriter(
-      Infrastructure infrastructure,
-      PlacementSearch search,
-      List<ClassOptions> dataClasses,
-      List<SelectedDeployment> selected) {
-    this.infrastructure = infrastructure;
-    this.search = search;
-    this.dataClasses = dataClasses;
-    this.selected = selected;
+  DeploymentWriter(DesignChoice choice) {
+    this.search = choice.search();
+    this.infrastructure = search.infrastructure();
+    this.dataClasses = choice.dataClasses();
+    this.selected = choice.selected();
   }
 
   List<Deployment> all(Progress progress) {
     List<Deployment> deployments = new ArrayList<>();
     for (SelectedDeployment each : selected) {
       progress.progressed("comparing engines", deployments.size(), selected.size());
-      EngineConfiguration engine = each.candidate().engine();
+      EngineConfiguration engine = each.engine();
       deployments.add(
           new Deployment(
               name(each),
@@ -59,7 +51,7 @@ final class DeploymentWriter {
               hasMachines(each) ? Formatting.rounded(each.size().utilisation(), 4) : null,
               hasMachines(each) ? speed(each.machine()) : null,
               flushSeconds(flush(each)),
-              dollars(each.bill()),
+              Formatting.dollars(each.bill()),
               promises(engine),
               gaps(engine, flush(each)),
               new OtherEngines(search, each, dataClasses(each)).all()));
@@ -69,9 +61,8 @@ final class DeploymentWriter {
 
   /** The engine; where several deployments have the same, with the first class that it holds. */
   private String name(SelectedDeployment each) {
-    String engine = each.candidate().engine().id();
-    long alike =
-        selected.stream().filter(one -> one.candidate().engine().id().equals(engine)).count();
+    String engine = each.engine().id();
+    long alike = selected.stream().filter(one -> one.engine().id().equals(engine)).count();
     String named = engine + "." + dataClasses(each).getFirst().needs().data().id();
     if (alike == 1) {
       return engine;
@@ -81,10 +72,6 @@ final class DeploymentWriter {
 
   private List<ClassOptions> dataClasses(SelectedDeployment each) {
     return each.classes().stream().map(dataClasses::get).toList();
-  }
-
-  private static Quantity dollars(double amount) {
-    return new Quantity(Formatting.rounded(amount, 2), "US dollars", Basis.COMPUTED);
   }
 
   // ---- machines
@@ -110,19 +97,19 @@ final class DeploymentWriter {
   }
 
   private List<Machines> places(SelectedDeployment each) {
-    Placement placement = each.candidate().placement();
+    Placement placement = each.placement();
     List<Place> home = infrastructure.environment().places(placement.home());
     // How many machines a provider has is its own affair.
     int groups = hasMachines(each) ? each.size().groups() : 1;
     List<Machines> machines = new ArrayList<>();
-    if (each.candidate().engine().leadersVote()) {
+    if (each.engine().leadersVote()) {
       // Over all zones, although a partition may have copies in fewer.
       spread(machines, home, Role.VOTER, groups * placement.copies().size());
     } else {
       for (Place place : placement.copies()) {
         boolean leads =
             placement.isLed()
-                && !each.candidate().engine().hasManyProposers()
+                && !each.engine().hasManyProposers()
                 && place.equals(placement.copies().getFirst());
         Role role = leads && groups == 1 ? Role.PRIMARY : Role.VOTER;
         machines.add(new Machines(place.region(), place.zone(), role, groups));
@@ -136,7 +123,7 @@ final class DeploymentWriter {
     if (hasMachines(each)) {
       spread(machines, home, Role.READER, each.size().readers());
     }
-    for (EngineConfiguration.Part part : each.candidate().engine().machinery()) {
+    for (EngineConfiguration.Part part : each.engine().machinery()) {
       if (part.role() != null) {
         for (Place place : placement.separateCoordinators(infrastructure.environment())) {
           machines.add(new Machines(place.region(), place.zone(), part.role(), 1));
@@ -147,8 +134,7 @@ final class DeploymentWriter {
   }
 
   private boolean isReadNearby(SelectedDeployment each, int index) {
-    return dataClasses.get(index).needs().operations().stream()
-        .anyMatch(need -> OperationRouting.mayLag(need, each.option(index).readPolicy()));
+    return dataClasses.get(index).needs().mayLag(each.option(index).readPolicy());
   }
 
   /** So many machines, evenly over these zones. */
@@ -199,7 +185,7 @@ final class DeploymentWriter {
 
   /** The setting with which its writes do not wait for disks; null if they do. */
   private static @Nullable Flush flush(SelectedDeployment each) {
-    return each.candidate().placement().inMemory() ? each.candidate().engine().flush() : null;
+    return each.placement().inMemory() ? each.engine().flush() : null;
   }
 
   private static String source(EngineConfiguration.Source source) {

@@ -1,8 +1,6 @@
 package dev.synod.advisor;
 
 import dev.synod.advisor.ConflictingRequirements.Refusal;
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
@@ -10,13 +8,16 @@ import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.design.architecture.Shortfall;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.Budget;
 import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The chosen deployments for all classes of data, and the conflicts.
@@ -64,21 +65,23 @@ record DesignChoice(
     return selected.stream().mapToDouble(SelectedDeployment::bill).sum();
   }
 
-  /** By the goals of the requirements. */
-  static DesignChoice of(
-      Requirements requirements, Infrastructure infrastructure, Progress progress) {
-    List<Goal> goals =
-        requirements.objective() == null ? Score.USUAL_ORDER : requirements.objective().order();
-    return of(requirements, infrastructure, goals, progress);
+  /** The same with a further conflict before the others. */
+  DesignChoice withFirst(Conflict conflict) {
+    List<Conflict> all = Stream.concat(Stream.of(conflict), conflicts.stream()).toList();
+    return new DesignChoice(search, dataClasses, selected, predictions, decision, all, undecided);
   }
 
-  static DesignChoice of(
-      Requirements requirements,
-      Infrastructure infrastructure,
-      List<Goal> goals,
-      Progress progress) {
-    return of(
-        requirements, infrastructure, goals, Score.order(goals), 1, progress, Depth.PREDICTED);
+  /** The best by the goals of the requirements; the cheapest if that exceeds their budget. */
+  static DesignChoice of(Requirements requirements, Progress progress) {
+    Infrastructure infrastructure = Infrastructure.of(requirements);
+    List<Goal> goals =
+        requirements.objective() == null ? Score.USUAL_ORDER : requirements.objective().order();
+    DesignChoice best =
+        of(requirements, infrastructure, goals, Score.order(goals), 1, progress, Depth.PREDICTED);
+    Budget budget = requirements.budget();
+    return budget == null
+        ? best
+        : new BudgetSearch(requirements, infrastructure, budget.costPerMonth()).instead(best);
   }
 
   /** What the same search decides for other requirements, without load and reasons; fast. */
@@ -237,7 +240,8 @@ record DesignChoice(
       ClassOptions dataClass = dataClasses.get(index);
       List<Shortfall> missed =
           dataClass.misses()
-              ? dataClass.shortfalls(holding(selected, index).option(index), predictions.get(index))
+              ? shortfalls(
+                  dataClass, holding(selected, index).option(index), predictions.get(index))
               : List.of();
       all.replaceAll(conflict ->
           conflict.id().equals(dataClass.needs().data().id())
@@ -251,9 +255,9 @@ record DesignChoice(
     StringBuilder words = new StringBuilder();
     for (SelectedDeployment each : selected) {
       words.append(String.join(", ", each.demand().names())).append(" on ");
-      EngineConfiguration engine = each.candidate().engine();
+      EngineConfiguration engine = each.engine();
       words.append("%s (%s), ".formatted(engine.engine(), engine.configuration()));
-      words.append(each.candidate().placement().describe()).append('\n');
+      words.append(each.placement().describe()).append('\n');
     }
     return words.toString();
   }
@@ -270,12 +274,7 @@ record DesignChoice(
       SelectedDeployment holding = holding(selected, index);
       predictions.add(
           new Predictions(
-              search.infrastructure(),
-              needs,
-              holding.candidate().placement(),
-              holding.option(index).readPolicy(),
-              holding.size(),
-              Predictions.Reads.of(holding.candidate().engine(), holding.machine())));
+              search.infrastructure(), needs, holding.option(index).readPolicy(), holding));
     }
     return predictions;
   }
@@ -302,7 +301,7 @@ record DesignChoice(
       if (!dataClasses.get(index).misses() && slow != null) {
         SelectedDeployment holding = holding(selected, index);
         Map<Integer, PlacementOption> options = dataClasses.get(index).options();
-        int placement = search.placements().indexOf(holding.candidate().placement());
+        int placement = search.placements().indexOf(holding.placement());
         double excess = (predictions.get(index).slowest(slow) - slow.p99Nanos()) / 1e9;
         if (holding.machine().canBeFaster(excess)) {
           double faster = 2 * holding.machine().writesPerSecond();
@@ -314,5 +313,23 @@ record DesignChoice(
       }
     }
     return keeps;
+  }
+
+  /** The bounds that a design misses, with its values under load. */
+  private static List<Shortfall> shortfalls(
+      ClassOptions dataClass, PlacementOption option, Predictions predictions) {
+    Map<String, Shortfall> missed = new LinkedHashMap<>();
+    for (Constraint constraint : dataClass.constraints()) {
+      double value = constraint.value().of(option.placement(), option.readPolicy());
+      for (OperationNeed need : dataClass.needs().operations()) {
+        if (constraint.isLatency() && constraint.key().equals(Constraints.latencyKey(need))) {
+          value = Math.max(value, predictions.slowest(need) / 1e6);
+        }
+      }
+      if (value > constraint.bound()) {
+        missed.put(constraint.key(), constraint.missedBy(value));
+      }
+    }
+    return List.copyOf(missed.values());
   }
 }

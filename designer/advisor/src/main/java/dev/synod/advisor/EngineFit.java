@@ -12,21 +12,13 @@ import dev.synod.core.topology.Place;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Invariant;
-import dev.synod.design.requirements.DataClass.OperationKind;
-import dev.synod.design.requirements.DataClass.Semantics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tests which engines support a placement and a class of data. */
 final class EngineFit {
-
-  /** As {@code unique(users.name)}. */
-  private static final Pattern UNIQUE =
-      Pattern.compile("\\s*unique\\s*\\(\\s*[^.]+\\.([^)]+)\\)\\s*");
 
   private EngineFit() {}
 
@@ -120,11 +112,7 @@ final class EngineFit {
     if (data.rangeScans() && !engine.rangeScans() && !AccessFit.scansWithinKey(engine, data)) {
       return "it does not support range scans";
     }
-    boolean conditional =
-        needs.ordered()
-            && data.ops().stream()
-                .anyMatch(
-                    op -> op.kind() == OperationKind.RMW || op.kind() == OperationKind.INSERT);
+    boolean conditional = needs.ordered() && ClassRequirements.hasConditionalWrites(data);
     if (conditional && engine.conditionalWrites() == null) {
       return "it has no conditional writes";
     }
@@ -133,7 +121,7 @@ final class EngineFit {
           engine.enforces().stream()
               .anyMatch(each ->
                   each.invariant() == invariant.type()
-                      && (!each.keyOnly() || isOfKey(invariant, data)));
+                      && (!each.keyOnly() || ClassRequirements.isOfKey(invariant, data)));
       if (!needs.shared() && !enforced && engine.transactions().scope() != Scope.ALL) {
         return "it cannot enforce %s (%s)"
             .formatted(invariant.id(), RecordCodec.word(invariant.type()));
@@ -149,13 +137,6 @@ final class EngineFit {
     }
     String lacks = lacksForReads(engine, needs);
     return lacks == null ? ServiceFit.lacks(engine, needs) : lacks;
-  }
-
-  /** Whether an invariant is not about columns beside the key, as far as one can read it. */
-  static boolean isOfKey(Invariant invariant, DataClass data) {
-    Matcher unique = UNIQUE.matcher(invariant.expr());
-    String key = data.key() == null ? "id" : data.key();
-    return !unique.matches() || unique.group(1).replace(" ", "").equals(key.replace(" ", ""));
   }
 
   /** The reason why an engine's failover takes too long; null if it does not. */
@@ -181,7 +162,7 @@ final class EngineFit {
   /** The strictest staleness bound of operations that may read old values, in milliseconds. */
   private static double youngestMs(ClassNeeds needs) {
     return needs.operations().stream()
-        .filter(need -> OperationRouting.mayLag(need, new ReadPolicy.FromNearest()))
+        .filter(need -> need.mayLag(new ReadPolicy.FromNearest()))
         .map(OperationNeed::staleness)
         .filter(Objects::nonNull)
         .mapToDouble(DataClass.Staleness::maxMs)
@@ -207,12 +188,8 @@ final class EngineFit {
         engine.replication() == Replication.LEADERLESS
             || engine.replication() == Replication.MULTI_LEADER;
     // With a row for each element or each writer, merging gives a set of rows.
-    return alone && reconciles(needs.data()) && engine.conflicts().isEmpty()
+    return alone && ClassRequirements.reconciles(needs.data()) && engine.conflicts().isEmpty()
         ? "it does not define how concurrent writes are resolved"
         : null;
-  }
-
-  private static boolean reconciles(DataClass data) {
-    return data.conflict() != null && data.conflict().semantics() != Semantics.REJECT;
   }
 }

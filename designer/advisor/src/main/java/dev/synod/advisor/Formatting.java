@@ -1,5 +1,7 @@
 package dev.synod.advisor;
 
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
@@ -35,5 +37,10 @@ final class Formatting {
   static String shortened(String text) {
     int end = text.offsetByCodePoints(0, Math.min(LONGEST, text.codePointCount(0, text.length())));
     return end < text.length() ? text.substring(0, end) + " …" : text;
+  }
+
+  /** A computed price. */
+  static Quantity dollars(double amount) {
+    return new Quantity(rounded(amount, 2), "US dollars", Basis.COMPUTED);
   }
 }

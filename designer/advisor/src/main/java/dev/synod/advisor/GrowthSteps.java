@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.design.architecture.Totals.Growth;
 import dev.synod.design.requirements.Requirements;
@@ -35,7 +34,7 @@ final class GrowthSteps {
     if (selected.use() != null && selected.machine().type() == null) {
       return steps;
     }
-    Placement placement = selected.candidate().placement();
+    Placement placement = selected.placement();
     String now = Objects.requireNonNull(sized(selected, 1), "it was chosen").words(placement);
     for (int month = 1; month <= growth.months() && steps.size() < MOST; month++) {
       double times = Math.pow(growth.yearly(), month / MONTHS_PER_YEAR);
@@ -59,7 +58,7 @@ final class GrowthSteps {
 
   private static String beyond(SelectedDeployment selected) {
     return "the largest machine is not enough for %s: divide the data over several, or change the"
-            .formatted(selected.candidate().engine().engine())
+            .formatted(selected.engine().engine())
         + " engine";
   }
 

@@ -10,7 +10,6 @@ import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.advisor.replication.Availability;
 import dev.synod.advisor.staleness.SchemeStaleness;
 import dev.synod.core.topology.Place;
-import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.ClassDesign.FailureDomain;
 import dev.synod.design.architecture.Environment;
 import dev.synod.design.requirements.Requirements;
@@ -50,7 +49,11 @@ record Infrastructure(
   /** The time to repair a node where none is given, in minutes. */
   static final double REPAIR_MINUTES = 30;
 
-  static Infrastructure of(Requirements requirements, Environment environment) {
+  static Infrastructure of(Requirements requirements) {
+    return of(requirements, new EnvironmentDefaults(requirements).usual());
+  }
+
+  private static Infrastructure of(Requirements requirements, Environment environment) {
     boolean leases = environment.clockDriftPpm() != null;
     return new Infrastructure(
         environment,
@@ -144,8 +147,8 @@ record Infrastructure(
     return availability.of(
         placement,
         readPolicy,
-        need.writes() ? Access.WRITE : Access.READ,
-        OperationRouting.mayLag(need, readPolicy),
+        need.access(),
+        need.mayLag(readPolicy),
         region,
         domain -> failureCost(placement, readPolicy, domain, 1).pauseSeconds());
   }

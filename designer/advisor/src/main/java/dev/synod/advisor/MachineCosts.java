@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.Candidate;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.core.topology.Place;
@@ -12,6 +11,15 @@ record MachineCosts(
     Infrastructure infrastructure, Candidate candidate, ClusterSize size, Machine machine) {
 
   static final double HOURS = 730;
+
+  /**
+   * A gigabyte in an object store for a month, in US dollars: S3 Standard in us-east-1. Other
+   * clouds charge a little less.
+   */
+  private static final double BACKUP_GB = 0.023;
+
+  /** The last backup stays until the next is complete; their logs compress about as well. */
+  private static final int BACKUPS = 2;
 
   /** Those that keep data, with their volumes. This is computed for each type of machine. */
   double withData(double storageGb) {
@@ -75,5 +83,10 @@ record MachineCosts(
       dollars.merge(candidate.placement().home(), size.readers() * each, Double::sum);
     }
     return dollars;
+  }
+
+  /** The monthly price of the backups of so much data. */
+  static double backup(double storageGb) {
+    return BACKUPS * storageGb * BACKUP_GB;
   }
 }

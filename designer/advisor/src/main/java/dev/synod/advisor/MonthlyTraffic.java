@@ -66,7 +66,7 @@ record MonthlyTraffic(Map<String, Double> betweenZonesGb, Map<String, Double> be
       ReadPolicy readPolicy,
       Infrastructure infrastructure,
       Flows flows) {
-    boolean led = OperationRouting.by(need, readPolicy) == AnsweredBy.LEADER;
+    boolean led = need.answeredBy(readPolicy) == AnsweredBy.LEADER;
     double value = bytes(need.operation());
     double request = MESSAGE_BYTES + (need.writes() ? value : 0);
     double answer = MESSAGE_BYTES + (need.writes() ? 0 : value);

@@ -1,6 +1,11 @@
 package dev.synod.advisor;
 
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.PlacementLatency;
+import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.core.guarantee.Consistency;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.PartitionAvailability;
 import dev.synod.design.requirements.DataClass.Staleness;
@@ -45,5 +50,40 @@ record OperationNeed(
   /** Whether a copy may answer that lacks acknowledged writes. */
   boolean mayBeOld() {
     return !writes() && freshness == Freshness.ANY;
+  }
+
+  Access access() {
+    return writes() ? Access.WRITE : Access.READ;
+  }
+
+  /** The regions where clients call it. */
+  List<String> callers() {
+    return ClassRequirements.callers(operation);
+  }
+
+  /** Which copy answers it. */
+  AnsweredBy answeredBy(ReadPolicy readPolicy) {
+    return switch (readPolicy) {
+      case ReadPolicy.FromQuorum quorums -> AnsweredBy.REGION_QUORUM;
+      case ReadPolicy.FromLeader latest -> AnsweredBy.LEADER;
+      case ReadPolicy.FromNearest nearest ->
+          mayBeOld() ? AnsweredBy.NEAREST_COPY : AnsweredBy.LEADER;
+    };
+  }
+
+  /** Whether the copy that answers may lack acknowledged writes. */
+  boolean mayLag(ReadPolicy readPolicy) {
+    return !writes() && answeredBy(readPolicy) != AnsweredBy.LEADER;
+  }
+
+  /** The latency for clients of a region at the 99th percentile, without load, in nanoseconds. */
+  double latency(
+      PlacementLatency latencies, Placement placement, ReadPolicy readPolicy, String region) {
+    if (writes()) {
+      return latencies.write(placement, readPolicy, region);
+    }
+    return mayLag(readPolicy)
+        ? latencies.nearRead(placement, readPolicy, region)
+        : latencies.latestRead(placement, region);
   }
 }

@@ -1,7 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.engine.EngineConfiguration.Promotion;
@@ -46,7 +44,7 @@ final class OtherEngines {
 
   List<RunnerUp> all() {
     return configurations()
-        .filter(engine -> !engine.engine().equals(chosen.candidate().engine().engine()))
+        .filter(engine -> !engine.engine().equals(chosen.engine().engine()))
         .sorted(
             Comparator.comparing((EngineConfiguration engine) -> !preferences.runs(engine))
                 .thenComparing(OtherEngines::percent, Comparator.reverseOrder()))
@@ -85,7 +83,7 @@ final class OtherEngines {
     }
     List<SelectedDeployment> others = search.on(name, dataClasses);
     if (others != null) {
-      EngineConfiguration engine = others.getFirst().candidate().engine();
+      EngineConfiguration engine = others.getFirst().engine();
       return lacks(engine, wouldWork(engine, others));
     }
     List<EngineConfiguration> fitting =
@@ -126,7 +124,7 @@ final class OtherEngines {
                 "it would also work, for %,d US dollars a month instead of %,.0f",
                 price,
                 chosen.bill()));
-    EngineConfiguration taken = chosen.candidate().engine();
+    EngineConfiguration taken = chosen.engine();
     if (preferences.runs(taken) && !preferences.runs(engine)) {
       words.add("the team does not run it");
     } else if (percent(engine) < percent(taken)) {
@@ -199,7 +197,7 @@ final class OtherEngines {
 
   /** Those that are led from the region of the chosen one, as others take too long to test. */
   private List<Placement> placements(EngineConfiguration engine) {
-    String home = chosen.candidate().placement().home();
+    String home = chosen.placement().home();
     return search.placements(engine).stream()
         .filter(placement -> placement.home().equals(home))
         .toList();
@@ -210,14 +208,10 @@ final class OtherEngines {
     double storedGb =
         dataClasses.stream()
             .map(dataClass -> dataClass.needs().data())
-            .mapToDouble(PlacementOption::storageGb)
+            .mapToDouble(ClassRequirements::storageGb)
             .sum();
     double mostGb =
-        search
-            .infrastructure()
-            .machines()
-            .of(engine, chosen.candidate().placement().home(), List.of())
-            .stream()
+        search.infrastructure().machines().of(engine, chosen.placement().home(), List.of()).stream()
             .mapToDouble(Machine::storageGb)
             .max()
             .orElse(0);

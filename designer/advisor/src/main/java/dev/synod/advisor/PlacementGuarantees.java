@@ -32,8 +32,7 @@ record PlacementGuarantees(
 
   /** The models that all operations keep to together. */
   List<Consistency> claims() {
-    boolean lags =
-        needs.operations().stream().anyMatch(need -> OperationRouting.mayLag(need, readPolicy));
+    boolean lags = needs.mayLag(readPolicy);
     if (!(readPolicy instanceof ReadPolicy.FromQuorum quorums)) {
       return lags
           ? List.of(Consistency.MONOTONIC_WRITES, Consistency.EVENTUAL)

@@ -75,8 +75,7 @@ record PlacementOption(
       for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
         if (rate.getValue() > 0) {
           double p99 =
-              OperationRouting.p99(
-                  infrastructure.latencies(), placement, readPolicy, need, rate.getKey());
+              need.latency(infrastructure.latencies(), placement, readPolicy, rate.getKey());
           if (need.p99Nanos() < Double.POSITIVE_INFINITY) {
             margin = Math.min(margin, 1 - p99 / need.p99Nanos());
           }
@@ -110,10 +109,5 @@ record PlacementOption(
             .min()
             .orElse(0)
         / 1e6;
-  }
-
-  static double storageGb(DataClass data) {
-    Double stored = data.storageGb();
-    return stored == null ? 0 : stored;
   }
 }

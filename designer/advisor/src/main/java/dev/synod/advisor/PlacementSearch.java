@@ -1,13 +1,10 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.Candidate;
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
 import dev.synod.advisor.engine.EngineCatalogue;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.PlacementCandidates;
 import dev.synod.advisor.placement.ReadPolicy;
-import dev.synod.design.architecture.Shortfall;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
@@ -38,44 +35,6 @@ final class PlacementSearch {
   private final List<Placement> placements;
   private final Map<EngineConfiguration, BitSet> supported = new LinkedHashMap<>();
   private final List<ClassOptions> dataClasses = new ArrayList<>();
-
-  /**
-   * A class of data with its possible placements.
-   *
-   * @param constraints the constraints of the class
-   * @param possible the indexes of the placements that some engine supports for it
-   * @param options the placements that meet all constraints, by index
-   * @param nodeFailures the number of node failures that it tolerates
-   */
-  record ClassOptions(
-      ClassNeeds needs,
-      List<Constraint> constraints,
-      List<Integer> possible,
-      Map<Integer, PlacementOption> options,
-      int nodeFailures) {
-
-    /** Whether no design keeps all bounds, and this class takes the nearest one. */
-    boolean misses() {
-      return constraints.stream().anyMatch(each -> each.accepted() > each.bound());
-    }
-
-    /** The bounds that a design misses, with its values under load. */
-    List<Shortfall> shortfalls(PlacementOption option, Predictions predictions) {
-      Map<String, Shortfall> missed = new LinkedHashMap<>();
-      for (Constraint constraint : constraints) {
-        double value = constraint.value().of(option.placement(), option.readPolicy());
-        for (OperationNeed need : needs.operations()) {
-          if (constraint.isLatency() && constraint.key().equals(Constraints.latencyKey(need))) {
-            value = Math.max(value, predictions.slowest(need) / 1e6);
-          }
-        }
-        if (value > constraint.bound()) {
-          missed.put(constraint.key(), constraint.missedBy(value));
-        }
-      }
-      return List.copyOf(missed.values());
-    }
-  }
 
   PlacementSearch(
       Requirements requirements,

@@ -1,7 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.SelectedDeployment;
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
@@ -107,13 +105,7 @@ final class PlacementWays {
     SelectedDeployment alone = search.alone(dataClass, way.index(), way.readPolicy());
     return alone == null
         ? null
-        : new Predictions(
-            search.infrastructure(),
-            dataClass.needs(),
-            way.placement(),
-            way.readPolicy(),
-            alone.size(),
-            Predictions.Reads.of(alone.candidate().engine(), alone.machine()));
+        : new Predictions(search.infrastructure(), dataClass.needs(), way.readPolicy(), alone);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.latency.CallRates;
 import dev.synod.advisor.latency.Distribution;
 import dev.synod.advisor.latency.SchemeLatency;
@@ -44,43 +43,29 @@ final class Predictions {
   private final SchemeLatency nearLatency;
   private final Configuration leading;
   private final Configuration near;
-  private final Reads reads;
-
-  /**
-   * What an engine's reads cost.
-   *
-   * @param oldestMs how old values are at least that copies return which do not lead
-   * @param ordering how those of the latest value take turns with writes
-   * @param service how long its machines take for an operation; null for those of the environment
-   */
-  record Reads(double oldestMs, Ordering ordering, Environment.@Nullable Service service) {
-
-    static Reads of(EngineConfiguration engine, Machine machine) {
-      return new Reads(engine.oldestMs(), Ordering.of(engine), machine.service());
-    }
-  }
+  private final SelectedDeployment selected;
+  private final Ordering ordering;
 
   /** The calls are spread over groups of machines, and over those of a group that lead. */
   Predictions(
       Infrastructure infrastructure,
       ClassNeeds needs,
-      Placement placement,
       ReadPolicy readPolicy,
-      ClusterSize size,
-      Reads reads) {
-    this.reads = reads;
+      SelectedDeployment selected) {
+    this.selected = selected;
+    this.ordering = Ordering.of(selected.engine());
     this.infrastructure = infrastructure;
     this.needs = needs;
-    this.placement = placement;
+    this.placement = selected.placement();
     this.readPolicy = readPolicy;
     Environment given = infrastructure.environment(placement);
-    Environment environment = reads.service() == null ? given : given.with(reads.service());
+    Environment.Service service = selected.machine().service();
+    Environment environment = service == null ? given : given.with(service);
+    ClusterSize size = selected.size();
     int parts = size.groups() * size.leaders();
     this.demand = demand(need -> 1.0 / parts);
     this.latency =
-        new SchemeLatency(
-            environment,
-            demand(need -> OperationRouting.mayLag(need, readPolicy) ? 0 : 1.0 / parts));
+        new SchemeLatency(environment, demand(need -> need.mayLag(readPolicy) ? 0 : 1.0 / parts));
     this.nearLatency =
         new SchemeLatency(
             environment, demand(need -> need.writes() ? 1.0 / parts : nearShare() / size.groups()));
@@ -89,12 +74,12 @@ final class Predictions {
     this.leading =
         !placement.isLed()
             ? read
-            : switch (reads.ordering()) {
+            : switch (ordering) {
               case LED -> placement.configuration(new ReadPolicy.FromLeader(), leases);
               case LED_WITH_READS -> placement.ordering();
               case PROPOSED -> placement.proposing();
             };
-    boolean proposed = reads.ordering() == Ordering.PROPOSED;
+    boolean proposed = ordering == Ordering.PROPOSED;
     this.near = proposed && readPolicy instanceof ReadPolicy.FromLeader ? leading : read;
   }
 
@@ -137,17 +122,15 @@ final class Predictions {
     return near;
   }
 
-  /** All of it. */
-  Predicted of(ClusterSize size, Machine machine) {
-    return new Predicted(
-        latency(), staleness(), losses(), availability(), capacity(size, machine), null);
+  Predicted all() {
+    return new Predicted(latency(), staleness(), losses(), availability(), capacity(), null);
   }
 
   // ---- latency
 
   /** The 99th percentile of an operation for the region that waits longest, in nanoseconds. */
   double slowest(OperationNeed need) {
-    return ClassRequirements.callers(need.operation()).stream()
+    return need.callers().stream()
         .mapToDouble(region -> span(need, region).quantile(0.99))
         .max()
         .orElse(0);
@@ -164,8 +147,8 @@ final class Predictions {
   }
 
   private Distribution span(OperationNeed need, String region) {
-    Access access = need.writes() ? Access.WRITE : Access.READ;
-    return OperationRouting.mayLag(need, readPolicy) || !placement.isLed()
+    Access access = need.access();
+    return need.mayLag(readPolicy) || !placement.isLed()
         ? nearLatency.of(near, access, region)
         : latency.of(leading, access, region);
   }
@@ -174,9 +157,7 @@ final class Predictions {
   private List<Predicted.Latency> latency() {
     List<Predicted.Latency> list = new ArrayList<>();
     List<OperationNeed> reads = needs.operations().stream().filter(need -> !need.writes()).toList();
-    boolean alike =
-        reads.stream().map(need -> OperationRouting.mayLag(need, readPolicy)).distinct().count()
-            <= 1;
+    boolean alike = reads.stream().map(need -> need.mayLag(readPolicy)).distinct().count() <= 1;
     for (CallRates.Calls calls : demand.calls()) {
       boolean write = calls.access() == Access.WRITE;
       List<OperationNeed> some =
@@ -219,15 +200,14 @@ final class Predictions {
 
   private List<Predicted.Staleness> staleness() {
     List<Predicted.Staleness> list = new ArrayList<>();
-    boolean lags =
-        needs.operations().stream().anyMatch(need -> OperationRouting.mayLag(need, readPolicy));
+    boolean lags = needs.mayLag(readPolicy);
     if (!lags || demand.writes() == 0) {
       return list;
     }
     for (OperationNeed need : needs.operations()) {
-      for (String region : ClassRequirements.callers(need.operation())) {
+      for (String region : need.callers()) {
         boolean known = list.stream().anyMatch(each -> each.region().equals(region));
-        if (!known && OperationRouting.mayLag(need, readPolicy)) {
+        if (!known && need.mayLag(readPolicy)) {
           Visibility visibility =
               infrastructure.staleness(placement).visibility(near, demand, region);
           if (visibility.timeFor(CURVE_END) > 0) {
@@ -240,7 +220,7 @@ final class Predictions {
   }
 
   private Predicted.Staleness staleness(String region, Visibility visibility) {
-    double oldest = reads.oldestMs() * 1e6;
+    double oldest = selected.engine().oldestMs() * 1e6;
     double end = Math.max(1.25 * oldest, visibility.timeFor(CURVE_END));
     double[] shares = visibility.curve(end, CURVE_POINTS);
     List<Predicted.Visible> curve = new ArrayList<>();
@@ -329,10 +309,11 @@ final class Predictions {
 
   // ---- load
 
-  private Predicted.@Nullable Capacity capacity(ClusterSize size, Machine machine) {
+  private Predicted.@Nullable Capacity capacity() {
+    ClusterSize size = selected.size();
     double busiest =
         ReplicaLoad.of(needs, placement, readPolicy, infrastructure)
-                .on(machine, reads.ordering())
+                .on(selected.machine(), ordering)
                 .first(size.leaders())
             / size.groups();
     return busiest == 0

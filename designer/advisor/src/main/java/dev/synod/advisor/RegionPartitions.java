@@ -29,7 +29,7 @@ final class RegionPartitions {
   boolean completes(OperationNeed need, String isolated, boolean inside) {
     int there = copies.getOrDefault(isolated, 0);
     int reached = inside ? there : placement.copies().size() - there;
-    return switch (OperationRouting.by(need, readPolicy)) {
+    return switch (need.answeredBy(readPolicy)) {
       case NEAREST_COPY -> reached > 0 || reachesAny(placement.followers(), isolated, inside);
       case REGION_QUORUM, QUORUM -> reached > 0;
       case LEADER ->

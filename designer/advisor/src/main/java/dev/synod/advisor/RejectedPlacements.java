@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.PlacementSearch.ClassOptions;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.design.architecture.Basis;

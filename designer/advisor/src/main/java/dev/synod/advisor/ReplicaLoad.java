@@ -83,7 +83,7 @@ record ReplicaLoad(List<Requests> copies, Requests leading, Requests hottest) {
         stored = stored.plus(store);
         leading = leading.plus(new Requests(0, 0, calls * bytes * (each.length - 1)));
         hottest = hottest.plus(store.times(hot));
-      } else if (OperationRouting.by(need, readPolicy) == AnsweredBy.LEADER) {
+      } else if (need.answeredBy(readPolicy) == AnsweredBy.LEADER) {
         Requests answer = new Requests(calls * work, 0, calls * bytes);
         leading = leading.plus(answer);
         hottest = hottest.plus(answer.times(hot));

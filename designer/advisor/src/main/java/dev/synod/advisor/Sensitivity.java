@@ -1,8 +1,10 @@
 package dev.synod.advisor;
 
+import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.requirements.Requirements;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +21,14 @@ final class Sensitivity {
 
   private static final MathContext DIGITS = new MathContext(3);
 
-  /**
-   * How much work all searches together may be: placements times classes times regions. With ten
-   * regions and thirty classes they take about as long as the design itself.
-   */
-  static final long MOST_WORK = 1_500_000;
-
   private final DesignChoice choice;
+  private final List<AssumedNumber> numbers;
   private final String usual;
   private long searchesLeft;
 
   Sensitivity(Requirements requirements, DesignChoice choice, long mostWork) {
     this.choice = choice;
+    this.numbers = AssumedNumbers.of(requirements);
     // The search for the nearest design is too slow to repeat, so both sides go without it.
     this.usual = choice.misses() ? choice.decisionFor(requirements) : choice.decision();
     PlacementSearch search = choice.search();
@@ -50,7 +48,17 @@ final class Sensitivity {
    */
   record Finding(boolean tried, @Nullable Double flipsAt, @Nullable String other) {}
 
-  Finding of(AssumedNumber number) {
+  /** The assumed numbers, each with the value at which the design changes. */
+  List<Assumption> assumptions(Progress progress) {
+    List<Assumption> assumptions = new ArrayList<>();
+    for (AssumedNumber number : numbers) {
+      progress.progressed("trying assumptions", assumptions.size(), numbers.size());
+      assumptions.add(number.assumption(of(number)));
+    }
+    return assumptions;
+  }
+
+  private Finding of(AssumedNumber number) {
     if (searchesLeft < FACTORS.length + HALVINGS) {
       return new Finding(false, null, null);
     }

@@ -64,7 +64,7 @@ final class ServiceFit {
         double rate =
             need.operation().rate().values().stream().mapToDouble(Double::doubleValue).sum();
         double share = new Zipf((long) skew.keys(), skew.zipf()).share(1);
-        hottest += rate * share * ServiceUse.units(service, need, need.mayBeOld()) / most;
+        hottest += rate * share * units(service, need, need.mayBeOld()) / most;
       }
     }
     return hottest <= 1
@@ -80,8 +80,14 @@ final class ServiceFit {
         ? null
         : needs.operations().stream()
             .filter(OperationNeed::writes)
-            .mapToDouble(need -> most / ServiceUse.units(service, need, false))
+            .mapToDouble(need -> most / units(service, need, false))
             .min()
             .orElse(most);
+  }
+
+  /** The units that one call takes. */
+  static double units(ManagedService service, OperationNeed need, boolean mayBeOld) {
+    double bytes = MonthlyTraffic.bytes(need.operation());
+    return (need.writes() ? service.writes() : service.reads()).of(bytes, mayBeOld);
   }
 }

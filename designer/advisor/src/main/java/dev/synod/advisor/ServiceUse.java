@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.Candidate;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.advisor.service.InstanceClass;
@@ -158,14 +157,15 @@ record ServiceUse(Service service, double trafficDollars, double savedByProvisio
     Map<String, Double> reads = new HashMap<>();
     double writes = 0;
     for (OperationNeed need : needs.operations()) {
-      AnsweredBy by = OperationRouting.by(need, readPolicy);
-      double units = units(service, need, by == AnsweredBy.NEAREST_COPY);
+      AnsweredBy by = need.answeredBy(readPolicy);
+      double units = ServiceFit.units(service, need, by == AnsweredBy.NEAREST_COPY);
       for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
         if (need.writes()) {
           boolean joint =
               needs.data().invariants().stream()
                   .filter(each ->
-                      each.type() != InvariantType.UNIQUE || !EngineFit.isOfKey(each, needs.data()))
+                      each.type() != InvariantType.UNIQUE
+                          || !ClassRequirements.isOfKey(each, needs.data()))
                   .anyMatch(each ->
                       TOGETHER.contains(each.type()) && each.ops().contains(need.operation().id()));
           writes += rate.getValue() * units * (joint ? 2 * service.transactions() : 1);
@@ -178,13 +178,7 @@ record ServiceUse(Service service, double trafficDollars, double savedByProvisio
         }
       }
     }
-    return new Load(needs.data().id(), reads, writes, PlacementOption.storageGb(needs.data()));
-  }
-
-  /** The units that one call takes. */
-  static double units(ManagedService service, OperationNeed need, boolean mayBeOld) {
-    double bytes = MonthlyTraffic.bytes(need.operation());
-    return (need.writes() ? service.writes() : service.reads()).of(bytes, mayBeOld);
+    return new Load(needs.data().id(), reads, writes, ClassRequirements.storageGb(needs.data()));
   }
 
   private static List<Throughput> throughput(ManagedService service, List<Load> loads) {

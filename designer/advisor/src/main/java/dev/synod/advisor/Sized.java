@@ -1,6 +1,5 @@
 package dev.synod.advisor;
 
-import dev.synod.advisor.DeploymentSelection.Candidate;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.service.ManagedService;

@@ -46,10 +46,7 @@ class RelaxationPropertyTest {
 
   private static DesignChoice choice(Wanted wanted) throws Exception {
     Requirements requirements = Examples.read(wanted.yaml());
-    return DesignChoice.of(
-        requirements,
-        Infrastructure.of(requirements, new EnvironmentDefaults(requirements).usual()),
-        (what, done, of) -> {});
+    return DesignChoice.of(requirements, (what, done, of) -> {});
   }
 
   /** Random requirements: of each class the level of every bound, 0 being the strictest. */

@@ -1,6 +1,10 @@
 package dev.synod.advisor;
 
+import dev.synod.advisor.choice.DesignChoice;
 import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.infrastructure.MachineOffers;
+import dev.synod.advisor.search.Progress;
+import dev.synod.advisor.writer.DesignWriter;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Engines;

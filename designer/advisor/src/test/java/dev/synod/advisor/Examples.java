@@ -35,7 +35,7 @@ public final class Examples {
   }
 
   /** Requirements that a test writes down. */
-  static Requirements read(String text) throws Exception {
+  public static Requirements read(String text) throws Exception {
     return RequirementsReader.read(
         "test.yaml", text.getBytes(StandardCharsets.UTF_8), name -> new byte[0]);
   }
@@ -56,7 +56,7 @@ public final class Examples {
   }
 
   /** The design without trying other values of assumed numbers, which takes as long again. */
-  static Design decide(Requirements requirements) {
+  public static Design decide(Requirements requirements) {
     return Advisor.advise(requirements, "test", (what, done, of) -> {}, 0);
   }
 }

@@ -9,6 +9,10 @@
  * <p>Each guarantee, and each known violation, has a source: the vendor's documentation or a Jepsen
  * analysis, and the version to which it applies. A guarantee that no document states counts as not
  * given.
+ *
+ * <p>Every rule about a particular engine is a key in its file; the search compares no names.
+ * {@link dev.synod.advisor.engine.EnginePreferences} says which engines the requirements name,
+ * allow and exclude.
  */
 @NullMarked
 package dev.synod.advisor.engine;

@@ -1,0 +1,273 @@
+package dev.synod.advisor.assumption;
+
+import dev.synod.advisor.infrastructure.EnvironmentDefaults;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.infrastructure.MachineOffers;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.Network.Link;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.BuiltIn;
+import dev.synod.design.requirements.Requirements.Nodes;
+import dev.synod.design.requirements.Requirements.Percentiles;
+import dev.synod.design.requirements.Requirements.Region;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.DoubleFunction;
+
+/**
+ * The defaults for numbers that the requirements do not give, as far as they may change the design.
+ */
+final class AssumedNumbers {
+
+  private static final String SERVER = "a small cloud server; measure yours";
+  private static final String USUAL = "typical of public clouds; measure yours";
+  private static final String MACHINES =
+      "the number of machines, and whether the data is partitioned";
+  private static final String LATENCIES = "all predicted latencies";
+  private static final String COSTS = "all costs, and which of several designs is cheapest";
+  private static final double BUSIEST = 0.95;
+
+  /** Those that decide most often: where not all can be tried, they are. */
+  private static final List<String> FIRST =
+      List.of("network.rtt", "prices.nodeHour", "nodes.writesPerSecond", "fsync-p99");
+
+  private final Requirements requirements;
+  private final List<AssumedNumber> numbers = new ArrayList<>();
+
+  private AssumedNumbers(Requirements requirements) {
+    this.requirements = requirements;
+  }
+
+  /** The numbers, those first that decide most often. */
+  static List<AssumedNumber> of(Requirements requirements) {
+    AssumedNumbers assumed = new AssumedNumbers(requirements);
+    assumed.machines();
+    assumed.delays();
+    requirements.builtIns().forEach(assumed::builtIn);
+    assumed.numbers.sort(
+        Comparator.comparingInt(
+            number -> FIRST.contains(number.id()) ? FIRST.indexOf(number.id()) : FIRST.size()));
+    return assumed.numbers;
+  }
+
+  private Requirements with(String path, Object value) {
+    return RecordCodec.with(Requirements.class, requirements, path, value);
+  }
+
+  private void machines() {
+    Nodes given = requirements.nodes();
+    boolean described = new MachineOffers(requirements).isDescribed();
+    if (described) {
+      described(Objects.requireNonNull(given, "it describes the machines"));
+    } else {
+      numbers.add(
+          new AssumedNumber(
+              "ops.work",
+              "processor time of an operation, relative to a usual one on the same engine",
+              new Quantity(1, "times", Basis.ASSUMED),
+              "benchmarks of each engine; queries over many rows take more, and single rows less",
+              MACHINES,
+              factor -> factor,
+              this::withWork));
+    }
+    if (given == null || given.maxUtilisation() == null) {
+      double usual = described ? Machine.MAX_UTILISATION : Machine.USUAL_UTILISATION;
+      numbers.add(
+          new AssumedNumber(
+              "nodes.maxUtilisation",
+              "highest utilisation of a machine",
+              new Quantity(usual, "share", Basis.ASSUMED),
+              "queues grow quickly beyond it, and the others must take over a lost machine's load",
+              MACHINES,
+              factor -> Math.min(BUSIEST, usual * factor),
+              value -> with("nodes.maxUtilisation", value)));
+    }
+    if (given == null || given.availability() == null) {
+      availability(
+          "nodes.availability",
+          "availability of a machine",
+          Infrastructure.NODE_AVAILABILITY,
+          "about nine hours of downtime a year",
+          value -> with("nodes.availability", value));
+    }
+  }
+
+  /** What a description of machines leaves out. */
+  private void described(Nodes given) {
+    if (given.readsPerSecond() == null) {
+      key(
+          "nodes.readsPerSecond",
+          "reads a second of a machine that does nothing else",
+          Machine.READS_PER_SECOND,
+          "per second",
+          SERVER,
+          MACHINES);
+    }
+    if (given.writesPerSecond() == null) {
+      key(
+          "nodes.writesPerSecond",
+          "writes a second of a machine that does nothing else",
+          Machine.WRITES_PER_SECOND,
+          "per second",
+          SERVER,
+          MACHINES);
+    }
+    boolean sized = requirements.dataClasses().stream().anyMatch(data -> data.storageGb() != null);
+    if (sized && given.storageGb() == null) {
+      key(
+          "nodes.storageGb",
+          "data that a machine can hold",
+          Machine.STORAGE_GB,
+          "GB",
+          SERVER,
+          MACHINES);
+    }
+  }
+
+  private Requirements withWork(double factor) {
+    List<DataClass> classes = new ArrayList<>();
+    for (DataClass data : requirements.dataClasses()) {
+      List<Operation> operations = new ArrayList<>();
+      for (Operation operation : data.ops()) {
+        double work = operation.work() == null ? 1 : operation.work();
+        operations.add(RecordCodec.with(Operation.class, operation, "work", factor * work));
+      }
+      classes.add(RecordCodec.with(DataClass.class, data, "ops", operations));
+    }
+    return with("dataClasses", classes);
+  }
+
+  private void delays() {
+    if (requirements.nodes() == null || requirements.nodes().fsyncMs() == null) {
+      delay(
+          "fsync-p99",
+          "99th percentile of an fsync; the median is 1 ms",
+          EnvironmentDefaults.FSYNC_P99_MS,
+          value ->
+              with(
+                  "nodes.fsyncMs",
+                  new Percentiles(
+                      EnvironmentDefaults.FSYNC_P50_MS,
+                      Math.max(EnvironmentDefaults.FSYNC_P50_MS, value))));
+    }
+    if (requirements.network().interZoneRttMs() == null) {
+      delay(
+          "inter-zone-rtt",
+          "mean round trip between zones of a region",
+          EnvironmentDefaults.BETWEEN_ZONES_MS,
+          value -> with("network.interZoneRttMs", EnvironmentDefaults.withinRegion(value)));
+    }
+    if (requirements.network().intraZoneRttMs() == null) {
+      delay(
+          "intra-zone-rtt",
+          "mean round trip within a zone",
+          EnvironmentDefaults.WITHIN_ZONE_MS,
+          value -> with("network.intraZoneRttMs", EnvironmentDefaults.withinRegion(value)));
+    }
+  }
+
+  /** A number that was filled in when the requirements were read. */
+  private void builtIn(BuiltIn each) {
+    Quantity value =
+        new Quantity(each.value(), each.unit(), each.published() ? Basis.PUBLISHED : Basis.ASSUMED);
+    switch (each.key()) {
+      case "network.rtt" ->
+          numbers.add(
+              new AssumedNumber(
+                  each.key(),
+                  each.statement(),
+                  value,
+                  each.source(),
+                  LATENCIES + ", and where copies are",
+                  factor -> each.value() * factor,
+                  percent -> withRoundTrips(each, percent / each.value())));
+      case "regions.zoneAvailability", "regions.regionAvailability" ->
+          availability(
+              each.key(),
+              each.statement(),
+              each.value(),
+              each.source(),
+              share -> withRegions(each, share));
+      default ->
+          numbers.add(
+              new AssumedNumber(
+                  each.key(),
+                  each.statement(),
+                  value,
+                  each.source(),
+                  COSTS,
+                  factor -> each.value() * factor,
+                  dollars -> with(each.key(), dollars)));
+    }
+  }
+
+  private Requirements withRoundTrips(BuiltIn each, double factor) {
+    List<Link> links =
+        requirements.network().rtt().inline().stream()
+            .map(link ->
+                each.filled().contains(link.from() + " to " + link.to())
+                    ? new Link(link.from(), link.to(), null, link.avgMs() * factor, null)
+                    : link)
+            .toList();
+    return with("network.rtt.inline", links);
+  }
+
+  private Requirements withRegions(BuiltIn each, double share) {
+    String component = each.key().substring("regions.".length());
+    List<Region> regions =
+        requirements.regions().stream()
+            .map(region ->
+                each.filled().contains(region.id())
+                    ? RecordCodec.with(Region.class, region, component, share)
+                    : region)
+            .toList();
+    return with("regions", regions);
+  }
+
+  private void key(
+      String path, String statement, double usual, String unit, String source, String affects) {
+    numbers.add(
+        new AssumedNumber(
+            path,
+            statement,
+            new Quantity(usual, unit, Basis.ASSUMED),
+            source,
+            affects,
+            factor -> usual * factor,
+            value -> with(path, value)));
+  }
+
+  private void delay(
+      String id, String statement, double millis, DoubleFunction<Requirements> with) {
+    numbers.add(
+        new AssumedNumber(
+            id,
+            statement,
+            new Quantity(millis, "ms", Basis.ASSUMED),
+            USUAL,
+            LATENCIES,
+            factor -> millis * factor,
+            with));
+  }
+
+  /** A share of time, of which the rest grows or shrinks. */
+  private void availability(
+      String id, String statement, double share, String source, DoubleFunction<Requirements> with) {
+    numbers.add(
+        new AssumedNumber(
+            id,
+            statement,
+            new Quantity(share, "share", Basis.ASSUMED),
+            source,
+            "availability",
+            factor -> 1 - (1 - share) * factor,
+            with));
+  }
+}

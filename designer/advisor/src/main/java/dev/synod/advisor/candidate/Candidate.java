@@ -1,0 +1,29 @@
+package dev.synod.advisor.candidate;
+
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.Familiarity;
+import dev.synod.advisor.placement.Placement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A placement on an engine.
+ *
+ * @param options by the index of each class; null for those that it cannot hold
+ * @param holds the classes that it can hold, a bit each
+ */
+public record Candidate(
+    Placement placement,
+    EngineConfiguration engine,
+    Familiarity familiarity,
+    List<@Nullable PlacementOption> options,
+    long holds) {
+
+  public PlacementOption option(int index) {
+    PlacementOption option = options.get(index);
+    if (option == null) {
+      throw new IllegalArgumentException("class " + index + " is not held here");
+    }
+    return option;
+  }
+}

@@ -1,0 +1,379 @@
+package dev.synod.advisor.candidate;
+
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.needs.OperationNeed.Freshness;
+import dev.synod.advisor.placement.FailureCost;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.Placement.Kind;
+import dev.synod.advisor.placement.PlacementLatency;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.FailureDomain;
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.PartitionAvailability;
+import dev.synod.design.requirements.DataClass.PerDomain;
+import dev.synod.design.requirements.DataClass.Staleness;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All constraints of a class of data on its placement, the cheapest to compute first: allowed
+ * regions, consistency, partitions, failures, latency, staleness and availability.
+ */
+public final class Constraints {
+
+  /** Of reads that must all be fresh enough, so many must be: delays have no longest. */
+  static final double NEARLY_ALL = 0.9999;
+
+  public static final String NODE_FAILURES = "durability.nodeFailures";
+
+  /** The default limit for outages after the loss of nodes. */
+  static final double USUAL_PAUSE_SECONDS = 60;
+
+  private final ClassNeeds needs;
+  private final DataClass data;
+  private final Infrastructure infrastructure;
+  private final List<String> allowedRegions;
+  private final List<Constraint> constraints = new ArrayList<>();
+
+  private Constraints(
+      ClassNeeds needs, Infrastructure infrastructure, List<String> allowedRegions) {
+    this.needs = needs;
+    this.data = needs.data();
+    this.infrastructure = infrastructure;
+    this.allowedRegions = allowedRegions;
+  }
+
+  /**
+   * All that a class demands.
+   *
+   * @param allowedRegions the regions that may hold copies
+   * @param nodeFailures how many nodes may fail without loss of data or availability
+   */
+  public static List<Constraint> of(
+      ClassNeeds needs,
+      Infrastructure infrastructure,
+      List<String> allowedRegions,
+      int nodeFailures) {
+    Constraints constraints = new Constraints(needs, infrastructure, allowedRegions);
+    constraints.places();
+    constraints.order();
+    constraints.sessions();
+    constraints.partitions();
+    constraints.failures(nodeFailures);
+    constraints.byzantineNodes();
+    constraints.latency();
+    constraints.staleness();
+    constraints.availability();
+    return List.copyOf(constraints.constraints);
+  }
+
+  private static double broken(boolean isBroken) {
+    return isBroken ? 1 : 0;
+  }
+
+  // ---- guarantees of the scheme
+
+  private void places() {
+    if (data.residency() != null) {
+      constraints.add(
+          Constraint.that(
+              "residency.mustStayIn",
+              (placement, readPolicy) ->
+                  broken(
+                      placement.all().stream()
+                          .anyMatch(place -> !allowedRegions.contains(place.region()))),
+              "a copy would be outside " + String.join(", ", data.residency().mustStayIn())));
+    }
+  }
+
+  private void order() {
+    if (needs.ordered()) {
+      String key = needs.demands().isEmpty() ? "consistency" : needs.demands().getFirst().key();
+      constraints.add(
+          Constraint.that(
+              key,
+              (placement, readPolicy) -> broken(!placement.isLed()),
+              "copies that are written without coordination do not keep it"));
+    }
+  }
+
+  /**
+   * Quorums that meet hold a session's own writes; repair on reading keeps reads from going back.
+   */
+  private void sessions() {
+    for (OperationNeed need : needs.operations()) {
+      if (need.freshness() == Freshness.SESSION) {
+        constraints.add(
+            Constraint.that(
+                "ops." + need.operation().id() + ".session",
+                (placement, readPolicy) ->
+                    broken(
+                        readPolicy instanceof ReadPolicy.FromQuorum(int read, int write)
+                            && read + write <= placement.copiesIn(placement.home())),
+                "its read and write quorums need not intersect"));
+      }
+    }
+  }
+
+  // ---- partitions
+
+  private void partitions() {
+    List<String> regions = infrastructure.regions();
+    for (OperationNeed need : needs.operations()) {
+      if (need.partition() == PartitionAvailability.NONE || regions.size() < 2) {
+        continue;
+      }
+      List<String> callers = need.callers();
+      boolean everywhere = need.partition() == PartitionAvailability.EVERY_REGION;
+      constraints.add(
+          Constraint.that(
+              "slo.partitionAvailability: " + RecordCodec.word(need.partition()),
+              (placement, readPolicy) ->
+                  broken(
+                      !staysAvailable(placement, readPolicy, need, regions, callers, everywhere)),
+              "%s fails for some clients while a region is cut off"
+                  .formatted(need.operation().id())));
+    }
+  }
+
+  /**
+   * Whether an operation stays available when any one region is cut off: for all callers, or for
+   * those on the side with more regions. With two regions, one of them is enough.
+   */
+  private static boolean staysAvailable(
+      Placement placement,
+      ReadPolicy readPolicy,
+      OperationNeed need,
+      List<String> regions,
+      List<String> callers,
+      boolean everywhere) {
+    RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
+    for (String isolated : regions) {
+      boolean inside = partitions.completes(need, isolated, true);
+      boolean outside = partitions.completes(need, isolated, false);
+      boolean stays =
+          (!everywhere && regions.size() == 2)
+              ? inside || outside
+              : (inside || !everywhere || !callers.contains(isolated))
+                  && (outside || callers.stream().allMatch(isolated::equals));
+      if (!stays) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  // ---- failures
+
+  private void failures(int nodeFailures) {
+    PerDomain rpo = ClassRequirements.rpo(data);
+    PerDomain rto = ClassRequirements.rto(data);
+    if (nodeFailures > 0) {
+      FailureCost bound = toleratedCost(rpo, rto);
+      // A mere assumption does not let all writes depend on the only standby.
+      boolean assumed = ClassRequirements.nodeFailures(data) == null;
+      constraints.add(
+          new Constraint(
+              NODE_FAILURES,
+              -nodeFailures,
+              Constraint.NODES,
+              Basis.HEURISTIC,
+              (placement, readPolicy) ->
+                  assumed && placement.needsEachCopy()
+                      ? 0
+                      : -toleratedFailures(placement, readPolicy, nodeFailures, bound),
+              "it tolerates no more node failures without loss of data or availability"));
+    }
+    addCostLimits("durability.rpoSeconds.zone", FailureDomain.ZONE, rpo.zone(), null);
+    addCostLimits("durability.rpoSeconds.region", FailureDomain.REGION, rpo.region(), null);
+    addCostLimits("durability.rtoSeconds.zone", FailureDomain.ZONE, null, rto.zone());
+    addCostLimits("durability.rtoSeconds.region", FailureDomain.REGION, null, rto.region());
+  }
+
+  private void byzantineNodes() {
+    int byzantineNodes = ClassRequirements.byzantine(data);
+    if (byzantineNodes > 0) {
+      constraints.add(
+          new Constraint(
+              "durability.byzantine",
+              -byzantineNodes,
+              Constraint.NODES,
+              Basis.THEOREM,
+              (placement, readPolicy) -> -placement.byzantineNodes(),
+              "f Byzantine nodes need 3f + 1 copies"));
+    }
+  }
+
+  /**
+   * The permitted cost of node failures. If the requirements ask to tolerate them, no write may be
+   * lost, and the pause must be short. If it is an assumption, the limits of a zone failure apply,
+   * and an operator may promote a standby.
+   */
+  private FailureCost toleratedCost(PerDomain rpo, PerDomain rto) {
+    boolean asked = ClassRequirements.nodeFailures(data) != null;
+    Double still = rto.zone() != null ? rto.zone() : rto.region();
+    Double lostSeconds = asked ? null : rpo.zone();
+    return new FailureCost(
+        lostSeconds != null ? lostSeconds : data.isLossAssumed() ? FailureCost.LAG_SECONDS : 0,
+        still != null ? still : asked ? USUAL_PAUSE_SECONDS : Double.POSITIVE_INFINITY);
+  }
+
+  /** How many nodes may fail, up to a number, at no higher cost than this. */
+  private int toleratedFailures(
+      Placement placement, ReadPolicy readPolicy, int most, FailureCost bound) {
+    int count = 0;
+    while (count < most) {
+      FailureCost cost = cost(placement, readPolicy, FailureDomain.NODE, count + 1);
+      if (cost.lostWorkSeconds() > bound.lostWorkSeconds()
+          || cost.pauseSeconds() > bound.pauseSeconds()) {
+        break;
+      }
+      count++;
+    }
+    return count;
+  }
+
+  private void addCostLimits(
+      String key,
+      FailureDomain domain,
+      @Nullable Double lostWorkSeconds,
+      @Nullable Double pauseSeconds) {
+    String what = "a " + RecordCodec.word(domain);
+    if (lostWorkSeconds != null) {
+      constraints.add(
+          new Constraint(
+              key,
+              lostWorkSeconds,
+              "s",
+              Basis.HEURISTIC,
+              (placement, readPolicy) -> cost(placement, readPolicy, domain, 1).lostWorkSeconds(),
+              "acknowledged writes of this time span are lost with " + what));
+    }
+    if (pauseSeconds != null) {
+      constraints.add(
+          new Constraint(
+              key,
+              pauseSeconds,
+              "s",
+              Basis.HEURISTIC,
+              (placement, readPolicy) -> cost(placement, readPolicy, domain, 1).pauseSeconds(),
+              "operations stop for this long after the loss of " + what));
+    }
+  }
+
+  private FailureCost cost(
+      Placement placement, ReadPolicy readPolicy, FailureDomain domain, int count) {
+    return infrastructure.failureCost(placement, readPolicy, domain, count);
+  }
+
+  // ---- latency and staleness
+
+  private void latency() {
+    PlacementLatency latencies = infrastructure.latencies();
+    for (OperationNeed need : needs.operations()) {
+      if (Double.isInfinite(need.p99Nanos())) {
+        continue;
+      }
+      constraints.add(
+          new Constraint(
+              latencyKey(need),
+              need.p99Nanos() / 1e6,
+              "ms",
+              Basis.COMPUTED,
+              (placement, readPolicy) -> slowest(latencies, placement, readPolicy, need) / 1e6,
+              "clients of " + need.operation().id() + " would wait this long"));
+    }
+  }
+
+  /** The key in the requirements with the latency limit of an operation. */
+  public static String latencyKey(OperationNeed need) {
+    return need.operation().p99Ms() != null
+        ? "ops." + need.operation().id() + ".p99Ms"
+        : need.writes() ? "slo.write.p99Ms" : "slo.read.p99Ms";
+  }
+
+  private static double slowest(
+      PlacementLatency latencies, Placement placement, ReadPolicy readPolicy, OperationNeed need) {
+    double slowest = 0;
+    for (String region : need.callers()) {
+      slowest = Math.max(slowest, need.latency(latencies, placement, readPolicy, region));
+    }
+    return slowest;
+  }
+
+  private void staleness() {
+    for (OperationNeed need : needs.operations()) {
+      Staleness staleness = need.staleness();
+      if (staleness == null || need.writes()) {
+        continue;
+      }
+      Double share = staleness.p();
+      double fresh = Math.min(NEARLY_ALL, share == null ? NEARLY_ALL : share);
+      constraints.add(
+          new Constraint(
+              Constraint.STALENESS,
+              staleness.maxMs(),
+              "ms",
+              Basis.COMPUTED,
+              (placement, readPolicy) -> age(placement, readPolicy, need, fresh) / 1e6,
+              need.operation().id() + " would return values this old"));
+    }
+  }
+
+  /**
+   * A bound on the age of the values that a read returns: the delay from a write to the copy that
+   * answers.
+   */
+  private double age(Placement placement, ReadPolicy readPolicy, OperationNeed need, double share) {
+    if (!need.mayLag(readPolicy)) {
+      return 0;
+    }
+    double oldest = 0;
+    PlacementLatency latencies = infrastructure.latencies();
+    for (String region : need.callers()) {
+      Place answers = latencies.nearest(placement, region).place();
+      for (Place writer : writers(placement)) {
+        oldest =
+            Math.max(oldest, writer.equals(answers) ? 0 : latencies.stored(writer, answers, share));
+      }
+    }
+    return oldest;
+  }
+
+  private static List<Place> writers(Placement placement) {
+    return placement.kind() == Kind.REGIONS ? placement.copies() : placement.copies().subList(0, 1);
+  }
+
+  private void availability() {
+    Double asked = data.slo() == null ? null : data.slo().availability();
+    if (asked == null) {
+      return;
+    }
+    constraints.add(
+        new Constraint(
+            "slo.availability",
+            1 - asked,
+            Constraint.UPTIME,
+            Basis.COMPUTED,
+            this::down,
+            "its availability is no higher"));
+  }
+
+  private double down(Placement placement, ReadPolicy readPolicy) {
+    double most = 0;
+    for (OperationNeed need : needs.operations()) {
+      for (String region : need.callers()) {
+        most =
+            Math.max(most, infrastructure.availability(placement, readPolicy, need, region).down());
+      }
+    }
+    return most;
+  }
+}

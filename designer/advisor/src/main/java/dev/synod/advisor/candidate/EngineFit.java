@@ -1,0 +1,200 @@
+package dev.synod.advisor.candidate;
+
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EngineConfiguration.Reads;
+import dev.synod.advisor.engine.EngineConfiguration.Replication;
+import dev.synod.advisor.engine.EngineConfiguration.Scope;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.needs.OperationNeed.Freshness;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Invariant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Tests which engines support a placement and a class of data. */
+public final class EngineFit {
+
+  private EngineFit() {}
+
+  /** The reason why an engine does not support a placement; null if it does. */
+  public static @Nullable String lacks(EngineConfiguration engine, Placement placement) {
+    if (!replicates(engine, placement)) {
+      return "it does not replicate in this way";
+    }
+    EngineConfiguration.Flush flush = engine.flush();
+    if (placement.inMemory() && flush == null) {
+      return "its writes wait for disks";
+    }
+    if (!placement.inMemory() && flush != null && flush.always()) {
+      return "its writes do not wait for disks";
+    }
+    int copies = copies(engine, placement);
+    Integer most = engine.voters().max();
+    // How many copies a service keeps in each region is its own affair.
+    boolean few = copies < engine.voters().min() && (placement.isLed() || engine.isSelfHosted());
+    boolean pair = placement.size() == 2 && engine.voters().pair();
+    if ((few && !pair) || (placement.isLed() && most != null && copies > most)) {
+      return "it does not run with %d copies".formatted(copies);
+    }
+    if (placement.writeQuorum() > 1 && !engine.synchronous()) {
+      return "its writes do not wait for other copies";
+    }
+    boolean far =
+        placement.isLed()
+            && placement.copies().stream()
+                .map(Place::region)
+                .anyMatch(region -> !region.equals(placement.home()));
+    if (far && !engine.votersAcrossRegions()) {
+      return "copies that writes wait for must be in one region";
+    }
+    return placement.followers().isEmpty() || engine.readReplicas()
+        ? ServiceFit.lacks(engine, placement)
+        : "it has no read replicas";
+  }
+
+  /** The placements where writes need not wait for disks, as some engine supports it. */
+  public static List<Placement> acknowledgingInMemory(Collection<Placement> placements) {
+    List<EngineConfiguration> engines =
+        EngineCatalogue.all().stream().filter(engine -> engine.flush() != null).toList();
+    return placements.stream()
+        .map(Placement::acknowledgingInMemory)
+        .filter(each -> engines.stream().anyMatch(engine -> lacks(engine, each) == null))
+        .toList();
+  }
+
+  /** Those that writes can wait for, or that can take over; in one region where each writes. */
+  private static int copies(EngineConfiguration engine, Placement placement) {
+    return switch (placement.kind()) {
+      case SINGLE_SERVER, CONSENSUS, BYZANTINE -> placement.copies().size();
+      case PRIMARY_STANDBY -> (engine.synchronous() ? placement.copies() : placement.all()).size();
+      case REGIONS -> placement.copiesIn(placement.home());
+    };
+  }
+
+  private static boolean replicates(EngineConfiguration engine, Placement placement) {
+    return switch (placement.kind()) {
+      case SINGLE_SERVER -> engine.replication() == Replication.SINGLE_SERVER;
+      case PRIMARY_STANDBY ->
+          engine.replication() == Replication.PRIMARY_STANDBY
+              && engine.promotion().name().equals(placement.promotion().name())
+              // A placement without synchronous standbys needs an asynchronous engine.
+              && engine.synchronous() == placement.writeQuorum() > 1;
+      case CONSENSUS -> engine.replication() == Replication.CONSENSUS || engine.hasManyProposers();
+      case BYZANTINE -> engine.replication() == Replication.BYZANTINE;
+      case REGIONS ->
+          engine.replication()
+              == (placement.copies().size() == placement.copiesIn(placement.home())
+                  ? Replication.LEADERLESS
+                  : Replication.MULTI_LEADER);
+    };
+  }
+
+  /**
+   * The reason why an engine does not fit a class of data, with any placement; null if it fits.
+   *
+   * @param wanted whether the requirements ask for it
+   */
+  public static @Nullable String lacks(
+      EngineConfiguration engine, ClassNeeds needs, boolean wanted) {
+    DataClass data = needs.data();
+    if (!engine.isSelfHosted() && !wanted) {
+      return "it is only available as a service of %s"
+          .formatted(RecordCodec.word(engine.managedBy()));
+    }
+    if (engine.onlyIfRun() != null && !wanted) {
+      return engine.onlyIfRun();
+    }
+    if (data.rangeScans() && !engine.rangeScans() && !AccessFit.scansWithinKey(engine, data)) {
+      return "it does not support range scans";
+    }
+    boolean conditional = needs.ordered() && ClassRequirements.hasConditionalWrites(data);
+    if (conditional && engine.conditionalWrites() == null) {
+      return "it has no conditional writes";
+    }
+    for (Invariant invariant : data.invariants()) {
+      boolean enforced =
+          engine.enforces().stream()
+              .anyMatch(each ->
+                  each.invariant() == invariant.type()
+                      && (!each.keyOnly() || ClassRequirements.isOfKey(invariant, data)));
+      if (!needs.shared() && !enforced && engine.transactions().scope() != Scope.ALL) {
+        return "it cannot enforce %s (%s)"
+            .formatted(invariant.id(), RecordCodec.word(invariant.type()));
+      }
+    }
+    EngineConfiguration.Flush flush = engine.flush();
+    if (flush != null && flush.always() && ClassRequirements.rpo(data).region() != null) {
+      return "it loses more than the last writes with a region";
+    }
+    String access = AccessFit.lacks(engine, data);
+    if (access != null) {
+      return access;
+    }
+    String lacks = lacksForReads(engine, needs);
+    return lacks == null ? ServiceFit.lacks(engine, needs) : lacks;
+  }
+
+  /** The reason why an engine's failover takes too long; null if it does not. */
+  public static @Nullable String lacksSpeed(EngineConfiguration engine, DataClass data) {
+    EngineConfiguration.Failover failover = engine.failover();
+    return failover == null || failover.seconds() <= ClassRequirements.shortestPause(data)
+        ? null
+        : "its failover takes %s s".formatted(Formatting.plain(failover.seconds()));
+  }
+
+  /** The reason why an engine's followers are too stale for reads; null if they are not. */
+  public static @Nullable String lacksFreshCopies(EngineConfiguration engine, ClassNeeds needs) {
+    if (engine.replication() == Replication.PRIMARY_STANDBY
+        && !engine.reads().contains(Reads.REPLICA)) {
+      return "its standby answers no reads";
+    }
+    return engine.oldestMs() <= youngestMs(needs)
+        ? null
+        : "its replicas return values that are at least %s s old"
+            .formatted(Formatting.plain(engine.oldestMs() / 1e3));
+  }
+
+  /** The strictest staleness bound of operations that may read old values, in milliseconds. */
+  private static double youngestMs(ClassNeeds needs) {
+    return needs.operations().stream()
+        .filter(need -> need.mayLag(new ReadPolicy.FromNearest()))
+        .map(OperationNeed::staleness)
+        .filter(Objects::nonNull)
+        .mapToDouble(DataClass.Staleness::maxMs)
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  private static @Nullable String lacksForReads(EngineConfiguration engine, ClassNeeds needs) {
+    for (OperationNeed need : needs.operations()) {
+      if (need.writes()) {
+        continue;
+      }
+      if (need.freshness() == Freshness.LATEST && !engine.reads().contains(Reads.LATEST)) {
+        return "its reads may miss acknowledged writes";
+      }
+      if (need.freshness() == Freshness.SESSION
+          && !engine.reads().contains(Reads.LATEST)
+          && !engine.reads().contains(Reads.SESSION)) {
+        return "its reads may miss the reader's own writes";
+      }
+    }
+    boolean alone =
+        engine.replication() == Replication.LEADERLESS
+            || engine.replication() == Replication.MULTI_LEADER;
+    // With a row for each element or each writer, merging gives a set of rows.
+    return alone && ClassRequirements.reconciles(needs.data()) && engine.conflicts().isEmpty()
+        ? "it does not define how concurrent writes are resolved"
+        : null;
+  }
+}

@@ -1,0 +1,95 @@
+package dev.synod.advisor.candidate;
+
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.load.Zipf;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.service.ManagedService;
+import dev.synod.advisor.service.ManagedServices;
+import dev.synod.design.requirements.DataClass.KeySkew;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Tests what the providers of managed services refuse; engines that a team runs always pass. */
+public final class ServiceFit {
+
+  private ServiceFit() {}
+
+  /** The reason why a service is not offered at these places; null if it is. */
+  static @Nullable String lacks(EngineConfiguration engine, Placement placement) {
+    ManagedService service = ManagedServices.of(engine);
+    return service == null
+        ? null
+        : service.refuses(engine.id(), placement.copies(), placement.followers());
+  }
+
+  /**
+   * Why a service is not offered for some placements, with its name; null if nothing stands out.
+   */
+  public static @Nullable String refusal(EngineConfiguration engine, List<Placement> placements) {
+    ManagedService service = ManagedServices.of(engine);
+    if (service == null) {
+      return null;
+    }
+    for (Placement placement : placements) {
+      String lacks = lacks(engine, placement);
+      if (lacks != null && lacks.equals(EngineFit.lacks(engine, placement))) {
+        return "%s, %s: %s".formatted(engine.engine(), engine.configuration(), lacks);
+      }
+    }
+    boolean regions = placements.stream().map(Placement::home).distinct().count() > 1;
+    return regions && service.instances() != null && !engine.cache()
+        ? "Synod does not design replicas of managed SQL databases in other regions, and with"
+            + " platform: either it takes machines for them"
+        : null;
+  }
+
+  /** The reason why a service does not take a class of data; null if it does. */
+  static @Nullable String lacks(EngineConfiguration engine, ClassNeeds needs) {
+    ManagedService service = ManagedServices.of(engine);
+    if (service == null) {
+      return null;
+    }
+    ManagedService.Limits limits = service.limits();
+    double hottest = 0;
+    for (OperationNeed need : needs.operations()) {
+      double bytes = MonthlyTraffic.bytes(need.operation());
+      if (bytes > limits.itemBytes()) {
+        return String.format(
+            Locale.ROOT, "its values have at most %,d KB", limits.itemBytes() / 1024);
+      }
+      Double most = need.writes() ? limits.keyWrites() : limits.keyReads();
+      KeySkew skew = need.operation().keySkew();
+      if (most != null && skew != null && skew.zipf() > 0) {
+        double rate =
+            need.operation().rate().values().stream().mapToDouble(Double::doubleValue).sum();
+        double share = new Zipf((long) skew.keys(), skew.zipf()).share(1);
+        hottest += rate * share * units(service, need, need.mayBeOld()) / most;
+      }
+    }
+    return hottest <= 1
+        ? null
+        : String.format(Locale.ROOT, "its hottest key needs %.1f times what one key gets", hottest);
+  }
+
+  /** How many writes a second one key takes; null if no document limits it. */
+  public static @Nullable Double writesOfAKey(EngineConfiguration engine, ClassNeeds needs) {
+    ManagedService service = ManagedServices.of(engine);
+    Double most = service == null ? null : service.limits().keyWrites();
+    return service == null || most == null
+        ? null
+        : needs.operations().stream()
+            .filter(OperationNeed::writes)
+            .mapToDouble(need -> most / units(service, need, false))
+            .min()
+            .orElse(most);
+  }
+
+  /** The units that one call takes. */
+  public static double units(ManagedService service, OperationNeed need, boolean mayBeOld) {
+    double bytes = MonthlyTraffic.bytes(need.operation());
+    return (need.writes() ? service.writes() : service.reads()).of(bytes, mayBeOld);
+  }
+}

@@ -1,0 +1,310 @@
+package dev.synod.advisor.choice;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.Constraint;
+import dev.synod.advisor.candidate.Constraints;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.candidate.ReplicaLoad;
+import dev.synod.advisor.choice.PlacementWays.Way;
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EnginePreferences;
+import dev.synod.advisor.engine.Ordering;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.search.PlacementSearch;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Conflict;
+import dev.synod.design.architecture.Design.NamedQuantity;
+import dev.synod.design.architecture.Formatting;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why no placement meets all requirements of a class: a minimal set of requirements that
+ * conflict, with the nearest possible value of each.
+ */
+final class ConflictingRequirements {
+
+  private final ClassOptions dataClass;
+  private final int regions;
+  private final List<String> refusals;
+  private final PlacementWays ways;
+
+  /**
+   * Why a class cannot have what is asked.
+   *
+   * @param nearest the class with bounds that can be kept; null if no design comes near
+   */
+  record Refusal(Conflict conflict, @Nullable ClassOptions nearest) {}
+
+  private ConflictingRequirements(ClassOptions dataClass, PlacementSearch search) {
+    this.dataClass = dataClass;
+    this.regions = search.infrastructure().regions().size();
+    this.refusals = search.refusals(dataClass.needs());
+    this.ways = new PlacementWays(dataClass, search);
+  }
+
+  /**
+   * The conflict, with reasons unless only possible designs count; null if some placement, engine
+   * and number of machines will do.
+   */
+  static @Nullable Refusal of(
+      ClassOptions dataClass, PlacementSearch search, DesignChoice.Depth depth) {
+    if (depth == DesignChoice.Depth.POSSIBLE) {
+      return !search.isPossible(dataClass)
+          ? new Refusal(conflict(dataClass, List.of(), "", List.of()), null)
+          : null;
+    }
+    if (dataClass.possible().isEmpty()) {
+      return new Refusal(
+          conflict(dataClass, List.of("engines"), noEngine(dataClass, search), List.of()), null);
+    }
+    if (!dataClass.options().isEmpty()) {
+      return !search.isPossible(dataClass) ? new Refusal(tooMuch(dataClass, search), null) : null;
+    }
+    ClassOptions patient =
+        search.accepting(
+            dataClass,
+            dataClass.constraints().stream()
+                .map(each -> each.mayBeMissed() ? each.accepting(Double.POSITIVE_INFINITY) : each)
+                .toList());
+    if (!patient.options().isEmpty() && !search.isPossible(patient)) {
+      return new Refusal(tooMuch(patient, search), null);
+    }
+    ConflictingRequirements conflicting = new ConflictingRequirements(dataClass, search);
+    return new Refusal(conflicting.conflict(), conflicting.ways.nearest());
+  }
+
+  /** Begins with the engines that the team runs, and ends with those that it does not want. */
+  private static String noEngine(ClassOptions dataClass, PlacementSearch search) {
+    EnginePreferences preferences = search.preferences();
+    Set<String> lacks = new LinkedHashSet<>(search.refusals(dataClass.needs()));
+    EngineCatalogue.all().stream()
+        .sorted(
+            Comparator.comparing(
+                    (EngineConfiguration engine) -> preferences.excluded(engine) != null)
+                .thenComparing(engine -> !preferences.runs(engine)))
+        .forEach(engine -> {
+          String excluded = preferences.excluded(engine);
+          String lack = excluded == null ? search.lacks(engine, dataClass.needs()) : excluded;
+          if (lack != null) {
+            lacks.add(engine.engine() + ": " + lack);
+          }
+        });
+    String none =
+        preferences.isForServices()
+            ? "platform: managed allows only services, and none meets the requirements: "
+            : "no engine meets the requirements: ";
+    return none + Formatting.shortened(String.join("; ", lacks));
+  }
+
+  /** One key that is asked for more often than a machine can answer stays on one machine. */
+  private static Conflict tooMuch(ClassOptions dataClass, PlacementSearch search) {
+    Machine machine = search.strongest(dataClass.needs());
+    double least = Double.POSITIVE_INFINITY;
+    double hottest = 0;
+    for (PlacementOption option : dataClass.options().values()) {
+      ReplicaLoad.Shares load = option.load().on(machine, Ordering.LED);
+      if (load.first(1) < least) {
+        least = load.first(1);
+        hottest = load.hottest();
+      }
+    }
+    double limit = machine.maxUtilisation();
+    boolean hot = hottest >= limit;
+    double stored = ClassRequirements.storageGb(dataClass.needs().data());
+    double disk = machine.storageGb();
+    if (!hot && least <= limit) {
+      return conflict(
+          dataClass,
+          List.of("storageGb", "nodes.storageGb"),
+          "the data does not fit on one machine, and no allowed engine partitions it",
+          List.of(
+              new NamedQuantity("storageGb", stored, "GB", Basis.MEASURED_INPUT),
+              new NamedQuantity("nodes.storageGb", disk, "GB", Basis.MEASURED_INPUT)));
+    }
+    return conflict(
+        dataClass,
+        List.of("ops.rate", "nodes.readsPerSecond and writesPerSecond"),
+        hot
+            ? "the hottest key alone is too much for a machine, and a key cannot be partitioned;"
+                + " split its value over several keys, or allow stale reads"
+            : "the load is too much for one machine, and no allowed engine partitions the data",
+        List.of(
+            new NamedQuantity(
+                "needed machine time",
+                Formatting.rounded(hot ? hottest : least, 4),
+                "machines",
+                Basis.COMPUTED),
+            new NamedQuantity("allowed", limit, "machines", Basis.MEASURED_INPUT)));
+  }
+
+  private Conflict conflict() {
+    BitSet core = core();
+    List<String> keys = new ArrayList<>();
+    List<NamedQuantity> numbers = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
+    List<String> hints = new ArrayList<>();
+    for (int i : core.stream().toArray()) {
+      Constraint constraint = dataClass.constraints().get(i);
+      if (!keys.contains(constraint.key())) {
+        keys.add(constraint.key());
+      }
+      double nearest = nearest(i);
+      if (Double.isFinite(nearest)) {
+        sentences.add(relaxed(constraint, constraint.attainable(nearest), numbers));
+      }
+      fresh(constraint, keys, hints);
+      if (constraint.key().equals(ImpossibilityTheorems.EVERY_REGION)
+          && dataClass.needs().ordered()) {
+        // Engines that stay available in all regions cannot meet these either; no constraint covers
+        // that.
+        dataClass.needs().demands().stream()
+            .map(ClassNeeds.Demanded::key)
+            .filter(key -> !keys.contains(key))
+            .forEach(keys::add);
+      }
+      if (constraint.unit().equals(Constraint.UPTIME)) {
+        hints.add(
+            "%s would raise it, or a higher measured availability of machines, zones and regions"
+                .formatted(regions == 1 ? "a second region" : "more regions"));
+      }
+    }
+    if (sentences.isEmpty()) {
+      sentences.add(together());
+    }
+    sentences.addAll(hints);
+    sentences.addAll(refusals);
+    return conflict(dataClass, keys, String.join("; ", sentences), numbers);
+  }
+
+  /** The value that would be possible if only this requirement is relaxed. */
+  private static String relaxed(
+      Constraint constraint, double possible, List<NamedQuantity> numbers) {
+    if (constraint.isYesOrNo()) {
+      return constraint.key().equals("conflict.semantics")
+          ? "all other requirements can be met if conflict.semantics says how concurrent writes are"
+              + " resolved"
+          : "all other requirements can be met without " + constraint.key();
+    }
+    double asked = constraint.written(constraint.bound());
+    String best = constraint.asksForMore() ? "highest" : "lowest";
+    numbers.add(
+        new NamedQuantity(constraint.key(), asked, constraint.unit(), Basis.MEASURED_INPUT));
+    numbers.add(
+        new NamedQuantity(best + " possible", possible, constraint.unit(), constraint.basis()));
+    return "%s asks for %s; with all other requirements the %s possible value is %s"
+        .formatted(
+            constraint.key(), constraint.measured(asked), best, constraint.measured(possible));
+  }
+
+  /**
+   * Reads wait for the leader because they must see every write, so the requirement for that is
+   * named too.
+   */
+  private void fresh(Constraint constraint, List<String> keys, List<String> hints) {
+    for (OperationNeed need : dataClass.needs().operations()) {
+      if (!need.writes()
+          && need.freshness() == OperationNeed.Freshness.LATEST
+          && constraint.key().equals(Constraints.latencyKey(need))) {
+        dataClass.needs().demands().stream()
+            .filter(demand -> demand.strictness() == ClassNeeds.Strictness.LINEARIZABLE)
+            .map(ClassNeeds.Demanded::key)
+            .filter(key -> !keys.contains(key))
+            .forEach(keys::add);
+        hints.add(
+            "%s waits for the leader (%s); it would not if stale values were allowed"
+                .formatted(need.operation().id(), need.reason()));
+        return;
+      }
+    }
+  }
+
+  /** The fewest changes that are enough, where one is not. */
+  private String together() {
+    Way nearest =
+        ways.all().stream()
+            .sorted(
+                Comparator.comparingInt((Way way) -> way.broken().cardinality())
+                    .thenComparingDouble(ways::excess))
+            .filter(this::holdsTheLoad)
+            .findFirst()
+            .orElse(null);
+    if (nearest == null) {
+      return "relaxing them is not enough: no allowed engine holds the load, with a failover in"
+          + " time";
+    }
+    List<String> changes = new ArrayList<>();
+    for (int i : nearest.broken().stream().toArray()) {
+      Constraint constraint = dataClass.constraints().get(i);
+      changes.add(
+          constraint.isYesOrNo()
+              ? "no " + constraint.key()
+              : "%s of %s"
+                  .formatted(
+                      constraint.key(),
+                      constraint.measured(constraint.attainable(ways.value(nearest, constraint)))));
+    }
+    List<String> different = changes.stream().distinct().toList();
+    return different.size() == 1
+        ? "all other requirements can be met with " + different.getFirst()
+        : "relaxing one of them is not enough; these changes together are: "
+            + String.join(", ", different);
+  }
+
+  private boolean holdsTheLoad(Way way) {
+    return way.broken().stream()
+        .mapToObj(dataClass.constraints()::get)
+        .allMatch(constraint -> Double.isFinite(ways.value(way, constraint)));
+  }
+
+  private static Conflict conflict(
+      ClassOptions dataClass, List<String> keys, String explanation, List<NamedQuantity> numbers) {
+    return new Conflict(
+        Design.Subject.DATA_CLASS,
+        dataClass.needs().data().id(),
+        keys,
+        "no placement that was considered meets all of them",
+        explanation,
+        numbers);
+  }
+
+  /** Checks that no way keeps together, of which every one is needed for that. */
+  private BitSet core() {
+    BitSet core = new BitSet();
+    core.set(0, dataClass.constraints().size());
+    for (int i = dataClass.constraints().size() - 1; i >= 0; i--) {
+      core.clear(i);
+      if (ways.all().stream().anyMatch(way -> !way.broken().intersects(core))) {
+        core.set(i);
+      }
+    }
+    return core;
+  }
+
+  /** The best value of a check among the ways that keep all others; infinite if none does. */
+  private double nearest(int index) {
+    BitSet others = new BitSet();
+    others.set(0, dataClass.constraints().size());
+    others.clear(index);
+    Constraint constraint = dataClass.constraints().get(index);
+    return ways.all().stream()
+        .filter(way -> !way.broken().intersects(others))
+        .sorted(
+            Comparator.comparingDouble(
+                way -> constraint.value().of(way.placement(), way.readPolicy())))
+        .mapToDouble(way -> ways.value(way, constraint))
+        .filter(Double::isFinite)
+        .findFirst()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+}

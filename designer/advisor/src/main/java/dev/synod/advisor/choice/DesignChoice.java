@@ -1,0 +1,348 @@
+package dev.synod.advisor.choice;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.Constraint;
+import dev.synod.advisor.candidate.Constraints;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.choice.ConflictingRequirements.Refusal;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.search.PlacementSearch;
+import dev.synod.advisor.search.Predictions;
+import dev.synod.advisor.search.Progress;
+import dev.synod.advisor.search.Score;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Conflict;
+import dev.synod.design.architecture.Design.Undecided;
+import dev.synod.design.architecture.Shortfall;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.Budget;
+import dev.synod.design.requirements.Requirements.Goal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The chosen deployments for all classes of data, and the conflicts.
+ *
+ * @param dataClasses the classes with a deployment, in the order of the requirements
+ * @param selected the deployments, which name classes by their index in {@code dataClasses}
+ * @param predictions the predictions for each class, in the order of {@code dataClasses}; empty if
+ *     only the decision was requested
+ * @param decision the first choice in words, for comparing it with others
+ */
+public record DesignChoice(
+    PlacementSearch search,
+    List<ClassOptions> dataClasses,
+    List<SelectedDeployment> selected,
+    List<Predictions> predictions,
+    String decision,
+    List<Conflict> conflicts,
+    List<Undecided> undecided) {
+
+  /** How much is computed. */
+  enum Depth {
+    /** The deployments of classes whose requirements can be met. */
+    POSSIBLE,
+    /** Those of the others too, as near as possible to what is asked, and all under load. */
+    PREDICTED
+  }
+
+  /** Whether a class has the nearest possible design instead of what is asked. */
+  public boolean misses() {
+    return dataClasses.stream().anyMatch(ClassOptions::misses);
+  }
+
+  /** The deployment that holds a class. */
+  public SelectedDeployment holding(int index) {
+    return holding(selected, index);
+  }
+
+  /** How good all of it is. */
+  Score score() {
+    return selected.stream().map(SelectedDeployment::score).reduce(Score.NOTHING, Score::plus);
+  }
+
+  /** The cloud's monthly price of all deployments, in US dollars. */
+  double bill() {
+    return selected.stream().mapToDouble(SelectedDeployment::bill).sum();
+  }
+
+  /** The same with a further conflict before the others. */
+  DesignChoice withFirst(Conflict conflict) {
+    List<Conflict> all = Stream.concat(Stream.of(conflict), conflicts.stream()).toList();
+    return new DesignChoice(search, dataClasses, selected, predictions, decision, all, undecided);
+  }
+
+  /** The best by the goals of the requirements; the cheapest if that exceeds their budget. */
+  public static DesignChoice of(Requirements requirements, Progress progress) {
+    Infrastructure infrastructure = Infrastructure.of(requirements);
+    List<Goal> goals =
+        requirements.objective() == null ? Score.USUAL_ORDER : requirements.objective().order();
+    DesignChoice best =
+        of(requirements, infrastructure, goals, Score.order(goals), 1, progress, Depth.PREDICTED);
+    Budget budget = requirements.budget();
+    return budget == null
+        ? best
+        : new BudgetSearch(requirements, infrastructure, budget.costPerMonth()).instead(best);
+  }
+
+  /** What the same search decides for other requirements, without load and reasons; fast. */
+  public String decisionFor(Requirements requirements) {
+    return of(
+            requirements,
+            search.infrastructure().with(requirements),
+            search.goals(),
+            search.order(),
+            search.usualFailures(),
+            (what, done, of) -> {},
+            Depth.POSSIBLE)
+        .decision();
+  }
+
+  /**
+   * The one with the lowest bill.
+   *
+   * @param usualFailures the number of nodes that may fail where the requirements give none
+   */
+  static DesignChoice cheapest(
+      Requirements requirements, Infrastructure infrastructure, int usualFailures) {
+    return cheapest(requirements, infrastructure, usualFailures, Depth.PREDICTED);
+  }
+
+  /** The lowest bill; infinite if some class cannot be designed. */
+  static double bill(Requirements requirements, Infrastructure infrastructure) {
+    DesignChoice choice = cheapest(requirements, infrastructure, 0, Depth.POSSIBLE);
+    return choice.conflicts().isEmpty() ? choice.bill() : Double.POSITIVE_INFINITY;
+  }
+
+  private static DesignChoice cheapest(
+      Requirements requirements, Infrastructure infrastructure, int usualFailures, Depth depth) {
+    return of(
+        requirements,
+        infrastructure,
+        List.of(Goal.COST_PER_MONTH),
+        Score.cheapest(),
+        usualFailures,
+        (what, done, of) -> {},
+        depth);
+  }
+
+  private static DesignChoice of(
+      Requirements requirements,
+      Infrastructure infrastructure,
+      List<Goal> goals,
+      Comparator<Score> order,
+      int usualFailures,
+      Progress progress,
+      Depth depth) {
+    List<Conflict> conflicts = new ArrayList<>();
+    List<Undecided> undecided = new ArrayList<>();
+    List<ClassNeeds> classes = needs(requirements, infrastructure, conflicts, undecided);
+    PlacementSearch search =
+        new PlacementSearch(
+            requirements, infrastructure, goals, order, usualFailures, classes, progress);
+    List<ClassOptions> dataClasses = new ArrayList<>(search.dataClasses());
+    String decision = null;
+    while (true) {
+      progress.progressed("choosing engines", 0, 1);
+      conflicts.addAll(removeInfeasible(dataClasses, search, depth));
+      List<SelectedDeployment> selected =
+          dataClasses.isEmpty() ? List.of() : Objects.requireNonNull(search.best(dataClasses));
+      decision = decision == null ? words(selected) : decision;
+      List<Predictions> predictions =
+          depth == Depth.PREDICTED
+              ? predictions(selected, dataClasses, search, progress)
+              : List.of();
+      if (depth != Depth.PREDICTED || keepsBounds(selected, dataClasses, predictions, search)) {
+        return new DesignChoice(
+            search,
+            dataClasses,
+            selected,
+            predictions,
+            decision,
+            predictions.isEmpty()
+                ? conflicts
+                : missed(conflicts, dataClasses, selected, predictions),
+            undecided);
+      }
+    }
+  }
+
+  /** The needs of the classes that can have a design; adds the reasons of the others. */
+  private static List<ClassNeeds> needs(
+      Requirements requirements,
+      Infrastructure infrastructure,
+      List<Conflict> conflicts,
+      List<Undecided> undecided) {
+    List<ClassNeeds> classes = new ArrayList<>();
+    MinimumDelays minimumDelays = new MinimumDelays(infrastructure.environment());
+    for (DataClass data : requirements.dataClasses()) {
+      ClassNeeds needs = ClassNeeds.of(data);
+      Conflict conflict =
+          ImpossibilityTheorems.of(
+              needs,
+              infrastructure.environment(),
+              minimumDelays,
+              ClassRequirements.regions(data, requirements));
+      if (conflict != null) {
+        conflicts.add(conflict);
+      } else if (!ClassRequirements.isCalled(data)) {
+        undecided.add(
+            new Undecided(
+                Design.Subject.DATA_CLASS,
+                data.id(),
+                "no client calls it, so there is no region to place copies in"));
+      } else {
+        classes.add(needs);
+      }
+    }
+    return classes;
+  }
+
+  /**
+   * Handles classes for which no placement is possible, after a try without the assumed
+   * requirements: they get the nearest possible design, or none.
+   */
+  private static List<Conflict> removeInfeasible(
+      List<ClassOptions> dataClasses, PlacementSearch search, Depth depth) {
+    List<Conflict> conflicts = new ArrayList<>();
+    for (ListIterator<ClassOptions> each = dataClasses.listIterator(); each.hasNext(); ) {
+      ClassOptions dataClass = each.next();
+      Refusal refusal = ConflictingRequirements.of(dataClass, search, depth);
+      if (refusal == null) {
+        continue;
+      }
+      ClassOptions weaker = search.withoutFailures(dataClass);
+      if (weaker.nodeFailures() < dataClass.nodeFailures()) {
+        Refusal other = ConflictingRequirements.of(weaker, search, depth);
+        boolean rests = refusal.conflict().requirements().contains(Constraints.NODE_FAILURES);
+        refusal = other == null || rests || refusal.nearest() == null ? other : refusal;
+      }
+      if (refusal != null) {
+        conflicts.add(refusal.conflict());
+      }
+      ClassOptions instead = refusal == null ? weaker : refusal.nearest();
+      if (instead == null) {
+        each.remove();
+      } else {
+        each.set(instead);
+      }
+    }
+    return conflicts;
+  }
+
+  /** The conflicts with what the nearest design misses. */
+  private static List<Conflict> missed(
+      List<Conflict> conflicts,
+      List<ClassOptions> dataClasses,
+      List<SelectedDeployment> selected,
+      List<Predictions> predictions) {
+    List<Conflict> all = new ArrayList<>(conflicts);
+    for (int index = 0; index < dataClasses.size(); index++) {
+      ClassOptions dataClass = dataClasses.get(index);
+      List<Shortfall> missed =
+          dataClass.misses()
+              ? shortfalls(
+                  dataClass, holding(selected, index).option(index), predictions.get(index))
+              : List.of();
+      all.replaceAll(conflict ->
+          conflict.id().equals(dataClass.needs().data().id())
+              ? conflict.missing(missed)
+              : conflict);
+    }
+    return all;
+  }
+
+  private static String words(List<SelectedDeployment> selected) {
+    StringBuilder words = new StringBuilder();
+    for (SelectedDeployment each : selected) {
+      words.append(String.join(", ", each.demand().names())).append(" on ");
+      EngineConfiguration engine = each.engine();
+      words.append("%s (%s), ".formatted(engine.engine(), engine.configuration()));
+      words.append(each.placement().describe()).append('\n');
+    }
+    return words.toString();
+  }
+
+  private static List<Predictions> predictions(
+      List<SelectedDeployment> selected,
+      List<ClassOptions> dataClasses,
+      PlacementSearch search,
+      Progress progress) {
+    List<Predictions> predictions = new ArrayList<>();
+    for (int index = 0; index < dataClasses.size(); index++) {
+      ClassNeeds needs = dataClasses.get(index).needs();
+      progress.progressed("testing the load of " + needs.data().id(), index, dataClasses.size());
+      SelectedDeployment holding = holding(selected, index);
+      predictions.add(
+          new Predictions(
+              search.infrastructure(), needs, holding.option(index).readPolicy(), holding));
+    }
+    return predictions;
+  }
+
+  private static SelectedDeployment holding(List<SelectedDeployment> selected, int index) {
+    return selected.stream()
+        .filter(each -> each.classes().contains(index))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * Whether the latencies under load are within all bounds. The search compares placements without
+   * load. One that exceeds a bound gets faster machines, or is removed from the options.
+   */
+  private static boolean keepsBounds(
+      List<SelectedDeployment> selected,
+      List<ClassOptions> dataClasses,
+      List<Predictions> predictions,
+      PlacementSearch search) {
+    boolean keeps = true;
+    for (int index = 0; index < dataClasses.size(); index++) {
+      OperationNeed slow = predictions.get(index).tooSlow();
+      if (!dataClasses.get(index).misses() && slow != null) {
+        SelectedDeployment holding = holding(selected, index);
+        Map<Integer, PlacementOption> options = dataClasses.get(index).options();
+        int placement = search.placements().indexOf(holding.placement());
+        double excess = (predictions.get(index).slowest(slow) - slow.p99Nanos()) / 1e9;
+        if (holding.machine().canBeFaster(excess)) {
+          double faster = 2 * holding.machine().writesPerSecond();
+          options.computeIfPresent(placement, (key, option) -> option.faster(faster));
+        } else {
+          options.remove(placement);
+        }
+        keeps = false;
+      }
+    }
+    return keeps;
+  }
+
+  /** The bounds that a design misses, with its values under load. */
+  private static List<Shortfall> shortfalls(
+      ClassOptions dataClass, PlacementOption option, Predictions predictions) {
+    Map<String, Shortfall> missed = new LinkedHashMap<>();
+    for (Constraint constraint : dataClass.constraints()) {
+      double value = constraint.value().of(option.placement(), option.readPolicy());
+      for (OperationNeed need : dataClass.needs().operations()) {
+        if (constraint.isLatency() && constraint.key().equals(Constraints.latencyKey(need))) {
+          value = Math.max(value, predictions.slowest(need) / 1e6);
+        }
+      }
+      if (value > constraint.bound()) {
+        missed.put(constraint.key(), constraint.missedBy(value));
+      }
+    }
+    return List.copyOf(missed.values());
+  }
+}

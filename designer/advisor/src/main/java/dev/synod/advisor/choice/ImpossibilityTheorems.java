@@ -1,0 +1,263 @@
+package dev.synod.advisor.choice;
+
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassNeeds.Demanded;
+import dev.synod.advisor.needs.ClassNeeds.Strictness;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.needs.OperationNeed.Freshness;
+import dev.synod.advisor.placement.FailureCost;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.Design.Conflict;
+import dev.synod.design.architecture.Design.NamedQuantity;
+import dev.synod.design.architecture.Design.Subject;
+import dev.synod.design.architecture.Environment;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.OperationKind;
+import dev.synod.design.requirements.DataClass.PartitionAvailability;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds requirements that no protocol can meet together, each with the theorem that proves it. */
+final class ImpossibilityTheorems {
+
+  static final String EVERY_REGION = "slo.partitionAvailability: every-region";
+
+  private static final String CAUSAL = "consistency: causal";
+  private static final String READ = "slo.read.p99Ms";
+  private static final String WRITE = "slo.write.p99Ms";
+  private static final String REGION_RPO = "durability.rpoSeconds.region";
+
+  private final ClassNeeds needs;
+  private final DataClass data;
+  private final List<Demanded> demands;
+  private final Environment environment;
+  private final List<String> allowedRegions;
+  private final MinimumDelays minimumDelays;
+
+  private ImpossibilityTheorems(
+      ClassNeeds needs,
+      Environment environment,
+      MinimumDelays minimumDelays,
+      List<String> allowedRegions) {
+    this.needs = needs;
+    this.data = needs.data();
+    this.demands = needs.demands();
+    this.environment = environment;
+    this.allowedRegions = allowedRegions;
+    this.minimumDelays = minimumDelays;
+  }
+
+  /**
+   * The first conflict; null if no theorem forbids the requirements.
+   *
+   * @param allowedRegions the regions that may hold copies
+   */
+  static @Nullable Conflict of(
+      ClassNeeds needs,
+      Environment environment,
+      MinimumDelays minimumDelays,
+      List<String> allowedRegions) {
+    ImpossibilityTheorems conflicts =
+        new ImpossibilityTheorems(needs, environment, minimumDelays, allowedRegions);
+    Conflict found = conflicts.partition();
+    found = found == null ? conflicts.copies() : found;
+    found = found == null ? conflicts.distantCopy() : found;
+    return found == null ? conflicts.visibility() : found;
+  }
+
+  private @Nullable Conflict partition() {
+    if (needs.operations().stream()
+        .noneMatch(need -> need.partition() == PartitionAvailability.EVERY_REGION)) {
+      return null;
+    }
+    for (Demanded demand : demands) {
+      if (demand.key().equals(CAUSAL)) {
+        continue;
+      }
+      Pair pair = demand.strictness() == Strictness.PERHAPS ? null : observedElsewhere();
+      if (pair != null) {
+        boolean atomic = demand.strictness() == Strictness.LINEARIZABLE;
+        return conflict(
+            List.of(EVERY_REGION, demand.key()),
+            atomic
+                ? "CAP: no linearizable object is available on both sides of a partition (Gilbert"
+                    + " and Lynch, SIGACT News 2002, theorem 1)"
+                : "an invariant that is not I-confluent cannot be kept without coordination (Bailis"
+                    + " et al., VLDB 2015, theorem 1)",
+            "during a partition between %s and %s, %s in one must be visible to %s in the other"
+                .formatted(pair.from(), pair.to(), pair.update(), pair.observation()),
+            List.of());
+      }
+    }
+    boolean causal = demands.stream().anyMatch(demand -> demand.key().equals(CAUSAL));
+    return causal && observedElsewhere() != null ? causal() : null;
+  }
+
+  /** No theorem forbids it, but nobody can buy it. */
+  private Conflict causal() {
+    return conflict(
+        List.of(EVERY_REGION, CAUSAL),
+        "causal consistency is possible for clients that always use the same copies (Bailis et al.,"
+            + " VLDB 2014, table 3), and no engine in the catalogue has it in every region",
+        "clients that stay in their region could keep causal consistency during a partition, but no"
+            + " engine in the catalogue offers it; ask for read-your-writes or monotonic-reads, or"
+            + " for partitionAvailability: majority",
+        List.of());
+  }
+
+  /** An update in one region, and a read in another that must see it. */
+  private record Pair(String from, String update, String to, String observation, boolean reads) {}
+
+  private List<Pair> pairs() {
+    List<Pair> pairs = new ArrayList<>();
+    for (DataClass.Operation update : data.ops()) {
+      for (OperationNeed need : needs.operations()) {
+        DataClass.Operation seen = need.operation();
+        boolean observes = observes(seen.kind()) && need.freshness() == Freshness.LATEST;
+        if (!update.kind().writes() || !observes) {
+          continue;
+        }
+        for (String from : ClassRequirements.callers(update)) {
+          for (String to : ClassRequirements.callers(seen)) {
+            boolean reads = seen.kind() == OperationKind.READ;
+            if (!from.equals(to)) {
+              pairs.add(new Pair(from, update.id(), to, seen.id(), reads));
+            }
+          }
+        }
+      }
+    }
+    return pairs;
+  }
+
+  private @Nullable Pair observedElsewhere() {
+    return pairs().stream().findFirst().orElse(null);
+  }
+
+  /** Whether the result depends on the current data. That of blind writes and deletes does not. */
+  private static boolean observes(OperationKind kind) {
+    return switch (kind) {
+      case READ, RMW, INSERT -> true;
+      case WRITE, DELETE -> false;
+    };
+  }
+
+  /** Too few regions for copies. */
+  private @Nullable Conflict copies() {
+    boolean keepsAll = ClassRequirements.isZero(ClassRequirements.rpo(data).region());
+    int regions = environment.regions().size();
+    if (keepsAll && allowedRegions.size() < 2) {
+      return conflict(
+          List.of(REGION_RPO, data.residency() == null ? "regions" : "residency.mustStayIn"),
+          "a write that must survive the loss of its region needs a copy in another one before it"
+              + " is acknowledged",
+          "copies may only be in " + String.join(", ", allowedRegions),
+          List.of(
+              count("regions that may hold copies", allowedRegions.size(), Basis.MEASURED_INPUT),
+              count("needed", 2, Basis.THEOREM)));
+    }
+    Double pause = ClassRequirements.rto(data).region();
+    if (keepsAll && pause != null && pause < FailureCost.PEOPLE_SECONDS && regions < 3) {
+      return conflict(
+          List.of(REGION_RPO, "durability.rtoSeconds.region", "regions"),
+          "with two regions, neither can distinguish the loss of the other from a partition, so"
+              + " neither may continue alone (Gilbert and Lynch, SIGACT News 2002)",
+          ("to survive the loss of either region without losing writes, a third region must break"
+                  + " the tie, or an operator, who takes %s s")
+              .formatted(Formatting.plain(FailureCost.PEOPLE_SECONDS)),
+          List.of(
+              count("regions", regions, Basis.MEASURED_INPUT), count("needed", 3, Basis.THEOREM)));
+    }
+    return null;
+  }
+
+  /** A write's answer comes too early for a copy in a second region. */
+  private @Nullable Conflict distantCopy() {
+    Double bound = ClassRequirements.writeNanos(data);
+    if (bound == null || !ClassRequirements.isZero(ClassRequirements.rpo(data).region())) {
+      return null;
+    }
+    String worst = "";
+    double most = bound;
+    for (DataClass.Operation op : data.ops()) {
+      for (String client : op.kind().writes() ? ClassRequirements.callers(op) : List.<String>of()) {
+        double least = minimumDelays.secondCopyNanos(client, allowedRegions);
+        if (least > most) {
+          most = least;
+          worst = client;
+        }
+      }
+    }
+    if (worst.isEmpty()) {
+      return null;
+    }
+    return conflict(
+        List.of(WRITE, REGION_RPO),
+        "a write that must survive the loss of its region is in two regions before it is"
+            + " acknowledged, which takes a round trip between them",
+        "no protocol can acknowledge a write to clients in %s sooner".formatted(worst),
+        List.of(
+            millis(WRITE, bound, Basis.MEASURED_INPUT),
+            millis("shortest round trip to a second region", most, Basis.THEOREM)));
+  }
+
+  /**
+   * A write and a read that must see it both end before a message can get from one to the other.
+   */
+  private @Nullable Conflict visibility() {
+    Double write = ClassRequirements.writeNanos(data);
+    Demanded demand =
+        demands.stream()
+            .filter(each -> each.strictness() == Strictness.LINEARIZABLE)
+            .findFirst()
+            .orElse(null);
+    if (write == null || demand == null) {
+      return null;
+    }
+    Pair worst = null;
+    double most = 0;
+    for (Pair pair : pairs()) {
+      Double seen = pair.reads() ? ClassRequirements.readNanos(data) : write;
+      double over = seen == null ? 0 : minimumDelays.nanos(pair.from(), pair.to()) - write - seen;
+      if (over > most) {
+        most = over;
+        worst = pair;
+      }
+    }
+    if (worst == null) {
+      return null;
+    }
+    Double read = worst.reads() ? ClassRequirements.readNanos(data) : write;
+    double both = write + (read == null ? 0 : read);
+    return conflict(
+        worst.reads() ? List.of(demand.key(), READ, WRITE) : List.of(demand.key(), WRITE),
+        "an operation that starts after a write was acknowledged must see it, so the two together"
+            + " take at least one message delay (Lipton and Sandberg 1988; Attiya and Welch, ACM"
+            + " TOCS 1994)",
+        ("%s in %s and then %s in %s: 98 of 100 such pairs would end before a message about the"
+                + " first can arrive")
+            .formatted(worst.update(), worst.from(), worst.observation(), worst.to()),
+        List.of(
+            millis("allowed for both", both, Basis.MEASURED_INPUT),
+            millis(
+                "shortest delay from %s to %s".formatted(worst.from(), worst.to()),
+                minimumDelays.nanos(worst.from(), worst.to()),
+                Basis.THEOREM)));
+  }
+
+  private Conflict conflict(
+      List<String> keys, String theorem, String explanation, List<NamedQuantity> numbers) {
+    return new Conflict(Subject.DATA_CLASS, data.id(), keys, theorem, explanation, numbers);
+  }
+
+  private static NamedQuantity millis(String name, double nanos, Basis basis) {
+    return new NamedQuantity(name, Formatting.millis(nanos), "ms", basis);
+  }
+
+  private static NamedQuantity count(String name, int regions, Basis basis) {
+    return new NamedQuantity(name, regions, "regions", basis);
+  }
+}

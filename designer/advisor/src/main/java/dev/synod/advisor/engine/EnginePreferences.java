@@ -1,0 +1,95 @@
+package dev.synod.advisor.engine;
+
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.Engines;
+import dev.synod.design.requirements.Requirements.Platform;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which engines the requirements name, allow and exclude.
+ *
+ * @param have the configurations of the engines that the team runs
+ * @param avoid those of the engines that it does not want
+ * @param platform null if the requirements give none
+ */
+public record EnginePreferences(
+    List<EngineConfiguration> have, List<EngineConfiguration> avoid, @Nullable Platform platform) {
+
+  public EnginePreferences {
+    have = List.copyOf(have);
+    avoid = List.copyOf(avoid);
+  }
+
+  public static EnginePreferences of(Requirements requirements) {
+    Engines engines = requirements.engines();
+    return new EnginePreferences(
+        named(engines == null ? List.of() : engines.have()),
+        named(engines == null ? List.of() : engines.avoid()),
+        requirements.platform());
+  }
+
+  private static List<EngineConfiguration> named(List<String> names) {
+    return names.stream().flatMap(name -> EngineCatalogue.named(name).stream()).toList();
+  }
+
+  /** Whether the team runs an engine already. */
+  public boolean runs(EngineConfiguration engine) {
+    return have.contains(engine);
+  }
+
+  /** How an engine relates to those that the team runs. */
+  public Familiarity familiarity(EngineConfiguration engine) {
+    if (have.isEmpty()) {
+      return Familiarity.UNKNOWN;
+    }
+    if (runs(engine)) {
+      return Familiarity.RUNS;
+    }
+    return have.stream().anyMatch(own -> engine.is(own.compatibleEngine()))
+        ? Familiarity.COMPATIBLE
+        : Familiarity.FOREIGN;
+  }
+
+  /** Whether only managed services may be chosen. */
+  public boolean isForServices() {
+    return platform == Platform.MANAGED;
+  }
+
+  /** Which key of the requirements excludes an engine; null if none does. */
+  public @Nullable String excluded(EngineConfiguration engine) {
+    if (avoids(engine)) {
+      return "engines.avoid excludes it";
+    }
+    Platform excluding = engine.isSelfHosted() ? Platform.MANAGED : Platform.MACHINES;
+    return platform == excluding
+        ? "platform: %s excludes it".formatted(RecordCodec.word(excluding))
+        : null;
+  }
+
+  /** Avoiding an engine also avoids the services that run it, unless the team uses them. */
+  private boolean avoids(EngineConfiguration engine) {
+    return avoid.contains(engine)
+        || (!runs(engine)
+            && engine.compatible() != null
+            && avoid.stream().anyMatch(other -> engine.is(other.engine())));
+  }
+
+  /**
+   * Whether the requirements name an engine, or it is a service and they allow all services or name
+   * the engine that it runs.
+   */
+  public boolean isWanted(EngineConfiguration engine) {
+    Familiarity familiarity = familiarity(engine);
+    boolean allowed =
+        platform == null ? familiarity == Familiarity.COMPATIBLE : platform != Platform.MACHINES;
+    return familiarity == Familiarity.RUNS || (allowed && !engine.isSelfHosted());
+  }
+
+  /** Whether a design may propose an engine at all. */
+  public boolean isOffered(EngineConfiguration engine) {
+    return excluded(engine) == null
+        && (isWanted(engine) || (engine.isSelfHosted() && engine.onlyIfRun() == null));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.synod.advisor.engine;
+
+/** How an engine relates to those that a team runs. */
+public enum Familiarity {
+  /** The requirements name no engines of the team. */
+  UNKNOWN(0),
+  RUNS(0),
+  /** A service with the clients and statements of an engine that the team runs, or the reverse. */
+  COMPATIBLE(1),
+  FOREIGN(2);
+
+  private final int distance;
+
+  Familiarity(int distance) {
+    this.distance = distance;
+  }
+
+  /** How much changes for the team, by which designs are compared first. */
+  public int distance() {
+    return distance;
+  }
+}

@@ -1,0 +1,326 @@
+package dev.synod.advisor.infrastructure;
+
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EngineWork;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.service.InstanceClass;
+import dev.synod.design.architecture.Deployment.Machines;
+import dev.synod.design.clouds.Cloud;
+import dev.synod.design.clouds.CloudRegion;
+import dev.synod.design.clouds.Clouds;
+import dev.synod.design.clouds.MachineType;
+import dev.synod.design.document.Suggestions;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.NodeOverride;
+import dev.synod.design.requirements.Requirements.NodeType;
+import dev.synod.design.requirements.Requirements.Nodes;
+import dev.synod.design.requirements.Requirements.Prices;
+import dev.synod.design.requirements.Requirements.Region;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machines on which each engine can run, and their prices: those of the cloud, or the one that
+ * the requirements describe. Not thread-safe.
+ */
+public final class MachineOffers {
+
+  /** Of a machine without data, relative to a described one with data. */
+  private static final double SMALL_SHARE = 0.25;
+
+  private static final double SMALL_MEMORY_GB = 4;
+
+  /** For each processor. */
+  private static final double USUAL_MEMORY_GB = 4;
+
+  private final @Nullable Nodes nodes;
+  private final Prices prices;
+
+  /** How the given price of a machine compares with the list. */
+  private final double factor;
+
+  private final Map<Offer, List<Machine>> offers = new HashMap<>();
+
+  /** By identity, since a type has many properties to compare. */
+  private final IdentityHashMap<MachineType, Map<String, Double>> hourly = new IdentityHashMap<>();
+
+  /** The same for one machine at each place of a placement. */
+  private final IdentityHashMap<Placement, IdentityHashMap<MachineType, Double>> groups =
+      new IdentityHashMap<>();
+
+  /** For processes without data, by region. */
+  private final Map<String, MachineType> small = new HashMap<>();
+
+  /** Own types, with their prices in US dollars an hour. */
+  private final Map<MachineType, Double> own = new LinkedHashMap<>();
+
+  private record Offer(
+      @Nullable Cloud cloud, EngineConfiguration engine, List<NodeOverride> overrides) {}
+
+  public MachineOffers(Requirements requirements) {
+    this.nodes = requirements.nodes();
+    this.prices = Objects.requireNonNull(requirements.prices(), "the reader fills prices in");
+    double listed =
+        Clouds.prices(requirements.regions().stream().map(Region::id).toList()).nodeHour();
+    this.factor = prices.nodeHour() / listed;
+    if (nodes != null) {
+      nodes.types().stream().filter(MachineOffers::isOwn).forEach(this::own);
+    }
+  }
+
+  public Prices prices() {
+    return prices;
+  }
+
+  /** Whether the requirements say what a machine does, so that there is one type. */
+  public boolean isDescribed() {
+    return nodes != null && isDescribed(nodes);
+  }
+
+  private static boolean isDescribed(Nodes nodes) {
+    return nodes.readsPerSecond() != null
+        || nodes.writesPerSecond() != null
+        || nodes.storageGb() != null;
+  }
+
+  /**
+   * The machines for an engine, in no order; one of no importance for a managed service.
+   *
+   * @param region where it has its leader
+   * @param classes the classes of data on them
+   */
+  public List<Machine> of(EngineConfiguration engine, String region, List<String> classes) {
+    List<NodeOverride> overrides =
+        nodes == null
+            ? List.of()
+            : nodes.overrides().stream()
+                .filter(each -> each.dataClass() == null || classes.contains(each.dataClass()))
+                .filter(each ->
+                    each.engine() == null || EngineCatalogue.named(each.engine()).contains(engine))
+                .toList();
+    return offers.computeIfAbsent(new Offer(cloud(region), engine, overrides), this::overridden);
+  }
+
+  private List<Machine> overridden(Offer offer) {
+    List<Machine> machines = offered(offer.cloud(), offer.engine());
+    for (NodeOverride override : offer.overrides()) {
+      machines =
+          machines.stream()
+              .filter(machine -> takes(override, machine))
+              .map(machine -> machine.with(override))
+              .toList();
+    }
+    return machines;
+  }
+
+  /** A type that is given for all engines is none of the instances of managed databases. */
+  private static boolean takes(NodeOverride override, Machine machine) {
+    MachineType type = machine.type();
+    return override.type() == null
+        || machine.isOf(override.type())
+        || (override.engine() == null && type != null && InstanceClass.of(type) != null);
+  }
+
+  /** An error message for a type that is missing or that nobody knows; null if there is none. */
+  public static @Nullable String unknownType(Requirements requirements) {
+    Nodes nodes = requirements.nodes();
+    if (nodes == null) {
+      return null;
+    }
+    if (nodes.types().size() != 1
+        && !isDescribed(nodes)
+        && nodes.overrides().stream().anyMatch(MachineOffers::isOfAnyType)) {
+      return "nodes.overrides: found a measured speed without the type of machine, expected both,"
+          + " such as {engine: PostgreSQL, type: m6i.xlarge, writesPerSecond: 900}";
+    }
+    Set<String> known = new LinkedHashSet<>();
+    nodes.types().stream().filter(MachineOffers::isOwn).forEach(type -> known.add(type.name()));
+    for (Region region : requirements.regions()) {
+      Clouds.machines(cloud(region.id())).forEach(type -> known.add(type.name()));
+    }
+    InstanceClass.all().forEach(each -> known.add(each.type().name()));
+    return Stream.concat(
+            nodes.types().stream().map(NodeType::name),
+            nodes.overrides().stream().map(NodeOverride::type).filter(Objects::nonNull))
+        .filter(name -> !known.contains(name))
+        .findFirst()
+        .map(name ->
+            "nodes: found the type \"%s\", expected %s, or one of nodes.types with its processors"
+                .formatted(name, Suggestions.suggest(name, List.copyOf(known))))
+        .orElse(null);
+  }
+
+  private static boolean isOfAnyType(NodeOverride override) {
+    return override.type() == null
+        && (override.readsPerSecond() != null || override.writesPerSecond() != null);
+  }
+
+  /** Whether the requirements describe the type, and do not only name it. */
+  private static boolean isOwn(NodeType type) {
+    return type.processors() != null;
+  }
+
+  private void own(NodeType type) {
+    double processors = Objects.requireNonNull(type.processors());
+    double memory = type.memoryGb() == null ? USUAL_MEMORY_GB * processors : type.memoryGb();
+    MachineType usual = Clouds.machines(null).getFirst();
+    MachineType described =
+        new MachineType(
+            null,
+            usual.family(),
+            MachineType.Kind.GENERAL,
+            type.name(),
+            processors,
+            memory,
+            type.diskGb() == null ? 0 : type.diskGb(),
+            usual.gigabits(),
+            processors / usual.processors() * usual.units(),
+            null,
+            null);
+    Double dollars = type.dollarsPerHour();
+    own.put(described, dollars == null ? Clouds.hourlyPrice(described, "") : dollars);
+  }
+
+  /** Those of the cloud, unless the requirements list some. */
+  private List<MachineType> types(@Nullable Cloud cloud) {
+    if (nodes == null || nodes.types().isEmpty()) {
+      return Clouds.machines(cloud);
+    }
+    List<MachineType> types = new ArrayList<>(own.keySet());
+    Clouds.machines(cloud).stream()
+        .filter(type -> nodes.types().stream().anyMatch(each -> each.name().equals(type.name())))
+        .forEach(types::add);
+    return types;
+  }
+
+  private List<Machine> offered(@Nullable Cloud cloud, EngineConfiguration engine) {
+    EngineWork work = EngineWork.of(engine);
+    List<InstanceClass> classes = InstanceClass.of(engine);
+    if (work == null || (isDescribed() && classes.isEmpty())) {
+      return List.of(described(engine));
+    }
+    Double given = nodes == null ? null : nodes.maxUtilisation();
+    double most = given == null ? Machine.USUAL_UTILISATION : given;
+    List<Machine> machines = new ArrayList<>();
+    List<MachineType> types =
+        classes.isEmpty() ? types(cloud) : classes.stream().map(InstanceClass::type).toList();
+    for (MachineType type : types) {
+      Machine machine = Machine.of(type, engine, work, most);
+      if (machine != null) {
+        machines.add(machine);
+      }
+    }
+    return machines;
+  }
+
+  private Machine described(EngineConfiguration engine) {
+    double stored = or(nodes == null ? null : nodes.storageGb(), Machine.STORAGE_GB);
+    return new Machine(
+        null,
+        or(nodes == null ? null : nodes.readsPerSecond(), Machine.READS_PER_SECOND),
+        or(nodes == null ? null : nodes.writesPerSecond(), Machine.WRITES_PER_SECOND),
+        Double.POSITIVE_INFINITY,
+        engine.mostGb() == null ? stored : Math.min(stored, engine.mostGb()),
+        or(nodes == null ? null : nodes.maxUtilisation(), Machine.MAX_UTILISATION),
+        false,
+        Machine.Measured.NOTHING);
+  }
+
+  private static double or(@Nullable Double given, double usual) {
+    return given == null ? usual : given;
+  }
+
+  private static @Nullable Cloud cloud(String region) {
+    return Clouds.region(region).map(CloudRegion::cloud).orElse(null);
+  }
+
+  /** The price of a machine in a region, in US dollars an hour. */
+  public double hourly(Machine machine, String region) {
+    MachineType type = machine.type();
+    return type == null ? prices.nodeHour() : hourly(type, region);
+  }
+
+  /** The price of one machine at each place of a placement, in US dollars an hour. */
+  public double hourly(Machine machine, Placement placement) {
+    MachineType type = machine.type();
+    if (type == null) {
+      return placement.size() * prices.nodeHour();
+    }
+    return groups
+        .computeIfAbsent(placement, key -> new IdentityHashMap<>())
+        .computeIfAbsent(
+            type,
+            key -> placement.all().stream().mapToDouble(at -> hourly(type, at.region())).sum());
+  }
+
+  private double hourly(MachineType type, String region) {
+    Double given = own.get(type);
+    return given == null ? listed(type, region) : given;
+  }
+
+  private double listed(MachineType type, String region) {
+    return hourly
+        .computeIfAbsent(type, key -> new HashMap<>())
+        .computeIfAbsent(region, key -> price(type, region));
+  }
+
+  private double price(MachineType type, String region) {
+    InstanceClass instance = InstanceClass.of(type);
+    return instance == null
+        ? factor * Clouds.hourlyPrice(in(region, type), region)
+        : instance.hourly(region);
+  }
+
+  /** The price of a machine without data. */
+  public double hourlyForSmallRole(String region) {
+    return isDescribed() ? SMALL_SHARE * prices.nodeHour() : hourly(small(region), region);
+  }
+
+  /** The cheapest type on which a process without data runs well. */
+  private MachineType small(String region) {
+    return small.computeIfAbsent(
+        region,
+        key ->
+            Stream.of(types(cloud(region)), Clouds.machines(cloud(region)))
+                .flatMap(types ->
+                    types.stream()
+                        .filter(type -> type.memoryGb() >= SMALL_MEMORY_GB)
+                        .min(Comparator.comparingDouble(type -> hourly(type, region)))
+                        .stream())
+                .findFirst()
+                .orElseThrow());
+  }
+
+  /** The name of the type for some machines of a deployment. */
+  public String name(Machine machine, Machines some) {
+    MachineType type = Objects.requireNonNull(machine.type(), "the requirements describe it");
+    return some.role().keepsData() ? in(some.region(), type).name() : small(some.region()).name();
+  }
+
+  /** The type itself, or the cheapest of another cloud that has as much of everything. */
+  static MachineType in(String region, MachineType type) {
+    Cloud cloud = cloud(region);
+    if (cloud == type.cloud() || type.cloud() == null) {
+      return type;
+    }
+    List<MachineType> others = Clouds.machines(cloud);
+    return others.stream()
+        .filter(other ->
+            other.processors() >= type.processors()
+                && other.memoryGb() >= type.memoryGb()
+                && other.diskGb() >= type.diskGb())
+        .min(Comparator.comparingDouble(other -> Clouds.hourlyPrice(other, region)))
+        .orElse(others.getLast());
+  }
+}

@@ -1,0 +1,324 @@
+package dev.synod.advisor.needs;
+
+import dev.synod.advisor.invariants.InvariantAnalysis;
+import dev.synod.advisor.invariants.Verdict;
+import dev.synod.advisor.needs.OperationNeed.Freshness;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.core.guarantee.Consistency;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.ConsistencyChoice;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Invariant;
+import dev.synod.design.requirements.DataClass.InvariantType;
+import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.DataClass.PartitionAvailability;
+import dev.synod.design.requirements.DataClass.Semantics;
+import dev.synod.design.requirements.DataClass.Staleness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consistency that a class of data needs: per operation, and whether all writes must be
+ * ordered.
+ *
+ * @param ordered whether all changes need one order, so that copies cannot accept them without
+ *     coordination
+ * @param shared whether each region has its own share of a quantity (escrow)
+ * @param demands the reasons in the requirements
+ * @param analyses the analysis of each invariant, in their order
+ * @param choice the strongest consistency model that an operation needs, with reasons
+ */
+public record ClassNeeds(
+    DataClass data,
+    List<OperationNeed> operations,
+    boolean ordered,
+    boolean shared,
+    List<Demanded> demands,
+    List<InvariantAnalysis> analyses,
+    ConsistencyChoice choice) {
+
+  /** In the name of a class. */
+  private static final Pattern CACHES =
+      Pattern.compile("(?i)session|cache|timeline|presence|counter|rate-?limit");
+
+  public ClassNeeds {
+    operations = List.copyOf(operations);
+    demands = List.copyOf(demands);
+    analyses = List.copyOf(analyses);
+  }
+
+  /** A key of the requirements, and how strictly it demands that operations agree. */
+  public record Demanded(String key, Strictness strictness) {}
+
+  /** How strictly a requirement demands that operations agree. */
+  public enum Strictness {
+    /** Linearizability itself. */
+    LINEARIZABLE,
+    /** Coordination is necessary. */
+    COORDINATION,
+    /** Coordination is necessary, unless each region gets its own share or range. */
+    PERHAPS
+  }
+
+  /**
+   * Whether only bounds of quantities need an order of changes, so that each region can have a
+   * share (O'Neil, The escrow transactional method, ACM TODS 1986).
+   */
+  public boolean isDivisible() {
+    boolean latest =
+        operations.stream()
+            .anyMatch(need -> !need.writes() && need.freshness() == Freshness.LATEST);
+    return ordered
+        && !latest
+        && !data.invariants().isEmpty()
+        && demands.stream().allMatch(demand -> demand.strictness() == Strictness.PERHAPS)
+        && data.invariants().stream()
+            .allMatch(each ->
+                each.type() == InvariantType.LOWER_BOUND
+                    || each.type() == InvariantType.UPPER_BOUND);
+  }
+
+  /** Whether a copy that may lack acknowledged writes answers some operation. */
+  public boolean mayLag(ReadPolicy readPolicy) {
+    return operations.stream().anyMatch(need -> need.mayLag(readPolicy));
+  }
+
+  /** Whether writes may be acknowledged before they are on a disk. */
+  public boolean mayLoseASecond() {
+    return data.mayLoseASecond();
+  }
+
+  /** Whether it is of the kind that people keep in memory: sessions, caches, rankings, counters. */
+  public boolean isCache() {
+    return mayLoseASecond()
+        && (data.isShortLived()
+            || data.ops().stream().anyMatch(Operation::isTop)
+            || CACHES.matcher(data.id()).find());
+  }
+
+  /** The same, with a share for each region. */
+  public ClassNeeds inShares() {
+    List<String> reasons = new ArrayList<>();
+    for (Invariant invariant : data.invariants()) {
+      reasons.add(
+          "%s (%s) holds while each region takes only from its own share"
+              .formatted(invariant.id(), Formatting.shortened(invariant.expr())));
+    }
+    ConsistencyChoice alone =
+        new ConsistencyChoice(Consistency.EVENTUAL, reasons, choice.witness(), choice.basis());
+    return new ClassNeeds(data, operations, false, true, demands, analyses, alone);
+  }
+
+  public static ClassNeeds of(DataClass data) {
+    return new Derivation(data).needs();
+  }
+
+  /** Collects demands and reasons on the way. */
+  private static final class Derivation {
+
+    private final DataClass data;
+    private final List<Demanded> demands = new ArrayList<>();
+    private final List<String> reasons = new ArrayList<>();
+    private final List<InvariantAnalysis> analyses;
+    private @Nullable String witness;
+    private Basis basis = Basis.MEASURED_INPUT;
+
+    Derivation(DataClass data) {
+      this.data = data;
+      this.analyses =
+          data.invariants().stream()
+              .map(each -> InvariantAnalysis.of(each, data.ops(), data.conflict()))
+              .toList();
+    }
+
+    ClassNeeds needs() {
+      if (data.consistency() != null && isStrong(data.consistency())) {
+        demand("consistency: " + data.consistency().id());
+      }
+      List<OperationNeed> operations = data.ops().stream().map(this::need).toList();
+      boolean latest =
+          operations.stream()
+              .anyMatch(need -> !need.writes() && need.freshness() == Freshness.LATEST);
+      invariants();
+      conflicts();
+      boolean ordered = latest || !demands.isEmpty();
+      Consistency model =
+          ordered
+              ? Consistency.LINEARIZABLE
+              : operations.stream()
+                  .flatMap(need -> need.session().stream())
+                  .findFirst()
+                  .orElse(Consistency.EVENTUAL);
+      operations.stream()
+          .filter(need -> !need.writes())
+          .map(need -> need.operation().id() + ": " + need.reason())
+          .forEach(reasons::add);
+      if (reasons.isEmpty()) {
+        reasons.add(
+            "the requirements mention neither stale reads nor conflicts, so all writes are"
+                + " ordered");
+      }
+      return new ClassNeeds(
+          data,
+          operations,
+          ordered,
+          false,
+          demands,
+          analyses,
+          new ConsistencyChoice(model, reasons, witness, basis));
+    }
+
+    // ---- each operation
+
+    private OperationNeed need(Operation operation) {
+      Staleness staleness =
+          operation.staleness() == null && operation.consistency() == null
+              ? data.staleness()
+              : operation.staleness();
+      Consistency stated =
+          operation.consistency() == null && operation.staleness() == null
+              ? data.consistency()
+              : operation.consistency();
+      List<Consistency> session = new ArrayList<>(operation.session());
+      if (stated == Consistency.READ_YOUR_WRITES || stated == Consistency.MONOTONIC_READS) {
+        session.add(stated);
+      }
+      if (operation.kind().writes()) {
+        if (stated != null && isStrong(stated)) {
+          demand("consistency: " + stated.id());
+        }
+        return of(operation, Freshness.LATEST, List.of(), null, "it writes");
+      }
+      if (stated != null && isStrong(stated)) {
+        demand("consistency: " + stated.id());
+        return latest(
+            operation,
+            "the requirements ask for "
+                + stated.id()
+                + (stated == Consistency.LINEARIZABLE ? "" : ", which linearizability implies"));
+      }
+      if (staleness != null && staleness.maxMs() == 0) {
+        demand("staleness.maxMs: 0");
+        return latest(operation, "staleness.maxMs: 0 requires every acknowledged write");
+      }
+      if (!session.isEmpty()) {
+        String models = String.join(", ", session.stream().map(Consistency::id).toList());
+        return of(operation, Freshness.SESSION, session, staleness, "its sessions need " + models);
+      }
+      if (staleness != null) {
+        String age = Formatting.plain(staleness.maxMs());
+        return of(
+            operation, Freshness.ANY, List.of(), staleness, "values may be " + age + " ms old");
+      }
+      return stated == Consistency.EVENTUAL || ClassRequirements.reconciles(data)
+          ? of(
+              operation,
+              Freshness.ANY,
+              List.of(),
+              null,
+              "the requirements set no limit on staleness")
+          : latest(operation, "the requirements do not allow stale values");
+    }
+
+    /** Whether a model needs coordination between copies, at least in existing engines. */
+    private static boolean isStrong(Consistency model) {
+      return model == Consistency.LINEARIZABLE
+          || model == Consistency.SEQUENTIAL
+          || model == Consistency.CAUSAL;
+    }
+
+    private OperationNeed latest(Operation operation, String reason) {
+      return of(operation, Freshness.LATEST, List.of(), null, reason);
+    }
+
+    private OperationNeed of(
+        Operation operation,
+        Freshness freshness,
+        List<Consistency> session,
+        @Nullable Staleness staleness,
+        String reason) {
+      Double own = operation.p99Ms() == null ? null : (Double) (operation.p99Ms() * 1e6);
+      Double bound =
+          operation.kind().writes()
+              ? ClassRequirements.writeNanos(data)
+              : ClassRequirements.readNanos(data);
+      PartitionAvailability asked =
+          operation.partitionAvailability() != null
+              ? operation.partitionAvailability()
+              : data.slo() == null ? null : data.slo().partitionAvailability();
+      return new OperationNeed(
+          operation,
+          freshness,
+          session,
+          staleness,
+          own != null ? own : bound != null ? bound : Double.POSITIVE_INFINITY,
+          asked == null ? PartitionAvailability.NONE : asked,
+          reason);
+    }
+
+    private void demand(String key) {
+      Demanded demanded = new Demanded(key, Strictness.LINEARIZABLE);
+      if (!demands.contains(demanded)) {
+        demands.add(demanded);
+      }
+    }
+
+    // ---- all changes together
+
+    private void invariants() {
+      for (int i = 0; i < analyses.size(); i++) {
+        Invariant invariant = data.invariants().get(i);
+        switch (analyses.get(i).verdict()) {
+          case Verdict.NotConfluent broken -> {
+            reasons.add(
+                ("%s (%s) can break when copies are written without coordination,"
+                        + " so %s must be ordered")
+                    .formatted(
+                        invariant.id(),
+                        Formatting.shortened(invariant.expr()),
+                        String.join(" and ", invariant.ops())));
+            demands.add(new Demanded("invariants." + invariant.id(), strictness(invariant.type())));
+            witness = witness == null ? analyses.get(i).finding() : witness;
+            basis = Basis.COMPUTED;
+          }
+          case Verdict.Undecided open -> {
+            reasons.add(
+                "%s may break when copies are written without coordination: %s"
+                    .formatted(invariant.id(), open.reason()));
+            demands.add(new Demanded("invariants." + invariant.id(), Strictness.PERHAPS));
+            basis = Basis.HEURISTIC;
+          }
+          case Verdict.Confluent confluent -> {}
+        }
+      }
+    }
+
+    /** Changes need one order if the requirements do not say how conflicts are resolved. */
+    private void conflicts() {
+      long writers =
+          data.ops().stream()
+              .filter(op -> op.kind().writes())
+              .flatMap(op -> ClassRequirements.callers(op).stream())
+              .distinct()
+              .count();
+      boolean depends = ClassRequirements.hasConditionalWrites(data);
+      Semantics semantics = data.conflict() == null ? null : data.conflict().semantics();
+      if (semantics == Semantics.REJECT && demands.isEmpty()) {
+        demands.add(new Demanded("conflict.semantics: reject", Strictness.PERHAPS));
+        reasons.add("one of two concurrent writes is refused (conflict.semantics: reject)");
+      } else if (semantics == null && (writers > 1 || depends) && demands.isEmpty()) {
+        demands.add(new Demanded("conflict.semantics", Strictness.PERHAPS));
+        reasons.add(
+            "the requirements do not say how concurrent writes are resolved, so all writes are"
+                + " ordered");
+      }
+    }
+
+    private static Strictness strictness(InvariantType type) {
+      return type == InvariantType.SEQUENCE ? Strictness.COORDINATION : Strictness.PERHAPS;
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package dev.synod.advisor.needs;
+
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Invariant;
+import dev.synod.design.requirements.DataClass.LatencyObjective;
+import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.DataClass.OperationKind;
+import dev.synod.design.requirements.DataClass.PerDomain;
+import dev.synod.design.requirements.DataClass.Semantics;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.Region;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the requirements of a class of data, with defaults for missing keys. */
+public final class ClassRequirements {
+
+  private static final PerDomain NOTHING = new PerDomain(null, null);
+
+  /** As {@code unique(users.name)}. */
+  private static final Pattern UNIQUE =
+      Pattern.compile("\\s*unique\\s*\\(\\s*[^.]+\\.([^)]+)\\)\\s*");
+
+  private ClassRequirements() {}
+
+  /** The regions where clients call an operation. */
+  public static List<String> callers(Operation op) {
+    return op.rate().entrySet().stream()
+        .filter(rate -> rate.getValue() > 0)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Whether a class is called at all. */
+  public static boolean isCalled(DataClass data) {
+    return data.ops().stream().anyMatch(op -> !callers(op).isEmpty());
+  }
+
+  public static @Nullable Double readNanos(DataClass data) {
+    return data.slo() == null ? null : nanos(data.slo().read());
+  }
+
+  public static @Nullable Double writeNanos(DataClass data) {
+    return data.slo() == null ? null : nanos(data.slo().write());
+  }
+
+  private static @Nullable Double nanos(@Nullable LatencyObjective objective) {
+    return objective == null ? null : (Double) (objective.p99Ms() * 1e6);
+  }
+
+  /** The required number of tolerated node failures; null if not given. */
+  public static @Nullable Integer nodeFailures(DataClass data) {
+    return data.durability() == null ? null : data.durability().nodeFailures();
+  }
+
+  /** How many machines may lie. */
+  public static int byzantine(DataClass data) {
+    Integer asked = data.durability() == null ? null : data.durability().byzantine();
+    return asked == null ? 0 : asked;
+  }
+
+  public static PerDomain rpo(DataClass data) {
+    PerDomain rpo = data.durability() == null ? null : data.durability().rpoSeconds();
+    return rpo == null ? NOTHING : rpo;
+  }
+
+  public static PerDomain rto(DataClass data) {
+    PerDomain rto = data.durability() == null ? null : data.durability().rtoSeconds();
+    return rto == null ? NOTHING : rto;
+  }
+
+  /** The shortest permitted outage after a failure; infinite if not given. */
+  public static double shortestPause(DataClass data) {
+    PerDomain rto = rto(data);
+    Double zone = rto.zone();
+    Double region = rto.region();
+    return Math.min(
+        zone == null ? Double.POSITIVE_INFINITY : zone,
+        region == null ? Double.POSITIVE_INFINITY : region);
+  }
+
+  public static boolean isZero(@Nullable Double seconds) {
+    return seconds != null && seconds == 0;
+  }
+
+  /** The regions that may hold copies. */
+  public static List<String> regions(DataClass data, Requirements requirements) {
+    return requirements.regions().stream()
+        .filter(region ->
+            data.residency() == null
+                || region.residency().stream().anyMatch(data.residency().mustStayIn()::contains))
+        .map(Region::id)
+        .toList();
+  }
+
+  /** The size of one copy in gigabytes; 0 if not given. */
+  public static double storageGb(DataClass data) {
+    Double stored = data.storageGb();
+    return stored == null ? 0 : stored;
+  }
+
+  /** Whether an invariant is not about columns beside the key, as far as one can read it. */
+  public static boolean isOfKey(Invariant invariant, DataClass data) {
+    Matcher unique = UNIQUE.matcher(invariant.expr());
+    String key = data.key() == null ? "id" : data.key();
+    return !unique.matches() || unique.group(1).replace(" ", "").equals(key.replace(" ", ""));
+  }
+
+  /** Whether the requirements say how concurrent writes are combined. */
+  public static boolean reconciles(DataClass data) {
+    return data.conflict() != null && data.conflict().semantics() != Semantics.REJECT;
+  }
+
+  /** Whether some write depends on the current value. */
+  public static boolean hasConditionalWrites(DataClass data) {
+    return data.ops().stream()
+        .anyMatch(op -> op.kind() == OperationKind.RMW || op.kind() == OperationKind.INSERT);
+  }
+}

@@ -1,0 +1,89 @@
+package dev.synod.advisor.needs;
+
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.PlacementLatency;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.core.guarantee.Consistency;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.OperationDesign.AnsweredBy;
+import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.DataClass.PartitionAvailability;
+import dev.synod.design.requirements.DataClass.Staleness;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consistency and latency that one operation needs.
+ *
+ * @param session the session guarantees; empty for operations that see the latest value
+ * @param staleness the maximum age of the values that are read; null if not given
+ * @param p99Nanos the maximum latency at the 99th percentile; infinite if not given
+ * @param reason the reason in the requirements
+ */
+public record OperationNeed(
+    Operation operation,
+    Freshness freshness,
+    List<Consistency> session,
+    @Nullable Staleness staleness,
+    double p99Nanos,
+    PartitionAvailability partition,
+    String reason) {
+
+  /** The required freshness of a read. */
+  public enum Freshness {
+    /** Every acknowledged write: linearizable. Operations that change data are of this kind. */
+    LATEST,
+    /** At least the values that its session has written and read. */
+    SESSION,
+    /** Any value, possibly old. */
+    ANY
+  }
+
+  public OperationNeed {
+    session = List.copyOf(session);
+  }
+
+  public boolean writes() {
+    return operation.kind().writes();
+  }
+
+  /** Whether a copy may answer that lacks acknowledged writes. */
+  public boolean mayBeOld() {
+    return !writes() && freshness == Freshness.ANY;
+  }
+
+  public Access access() {
+    return writes() ? Access.WRITE : Access.READ;
+  }
+
+  /** The regions where clients call it. */
+  public List<String> callers() {
+    return ClassRequirements.callers(operation);
+  }
+
+  /** Which copy answers it. */
+  public AnsweredBy answeredBy(ReadPolicy readPolicy) {
+    return switch (readPolicy) {
+      case ReadPolicy.FromQuorum quorums -> AnsweredBy.REGION_QUORUM;
+      case ReadPolicy.FromLeader latest -> AnsweredBy.LEADER;
+      case ReadPolicy.FromNearest nearest ->
+          mayBeOld() ? AnsweredBy.NEAREST_COPY : AnsweredBy.LEADER;
+    };
+  }
+
+  /** Whether the copy that answers may lack acknowledged writes. */
+  public boolean mayLag(ReadPolicy readPolicy) {
+    return !writes() && answeredBy(readPolicy) != AnsweredBy.LEADER;
+  }
+
+  /** The latency for clients of a region at the 99th percentile, without load, in nanoseconds. */
+  public double latency(
+      PlacementLatency latencies, Placement placement, ReadPolicy readPolicy, String region) {
+    if (writes()) {
+      return latencies.write(placement, readPolicy, region);
+    }
+    return mayLag(readPolicy)
+        ? latencies.nearRead(placement, readPolicy, region)
+        : latencies.latestRead(placement, region);
+  }
+}

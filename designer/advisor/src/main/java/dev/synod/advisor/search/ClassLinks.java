@@ -1,0 +1,60 @@
+package dev.synod.advisor.search;
+
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Classes of data that one database keeps consistent at no cost: by a transaction, or by a foreign
+ * key.
+ *
+ * @param groups the classes of each transaction and each foreign key, a bit each
+ */
+record ClassLinks(List<Long> groups) {
+
+  /** As {@code orders.customer in customers.id}. */
+  private static final Pattern REFERENCE = Pattern.compile("\\sin\\s+([^.\\s]+)\\.");
+
+  /** Those among some classes. */
+  static ClassLinks of(Requirements requirements, List<ClassNeeds> classes) {
+    List<List<String>> groups = new ArrayList<>();
+    for (Transaction transaction : requirements.transactions()) {
+      if (transaction.atomicity() == Transaction.Atomicity.REQUIRED) {
+        groups.add(transaction.steps().stream().map(Transaction.Step::dataClass).toList());
+      }
+    }
+    for (ClassNeeds needs : classes) {
+      for (DataClass.Invariant invariant : needs.data().invariants()) {
+        Matcher reference = REFERENCE.matcher(invariant.expr());
+        if (invariant.type() == DataClass.InvariantType.FOREIGN_KEY && reference.find()) {
+          groups.add(List.of(needs.data().id(), reference.group(1)));
+        }
+      }
+    }
+    List<String> names = classes.stream().map(needs -> needs.data().id()).toList();
+    return new ClassLinks(groups.stream().map(group -> bits(group, names)).toList());
+  }
+
+  private static long bits(List<String> group, List<String> names) {
+    long bits = 0;
+    for (String name : group) {
+      bits |= names.contains(name) ? 1L << names.indexOf(name) : 0;
+    }
+    return bits;
+  }
+
+  /** Whether a deployment with these classes, a bit each, has only a part of some group. */
+  boolean areCutBy(long held) {
+    for (long group : groups) {
+      if ((group & held) != 0 && (group & ~held) != 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

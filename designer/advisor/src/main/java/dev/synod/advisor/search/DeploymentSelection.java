@@ -1,0 +1,279 @@
+package dev.synod.advisor.search;
+
+import dev.synod.advisor.candidate.AccessFit;
+import dev.synod.advisor.candidate.Candidate;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.candidate.ReplicaLoad;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.Familiarity;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.service.ManagedServices;
+import dev.synod.advisor.sizing.Demand;
+import dev.synod.advisor.sizing.MachineCosts;
+import dev.synod.advisor.sizing.ServiceUse;
+import dev.synod.advisor.sizing.Sized;
+import dev.synod.design.architecture.FileCheck.CheckedBy;
+import dev.synod.design.requirements.DataClass;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the deployments that hold all classes of data: a placement and an engine each, shared by
+ * the classes whose requirements stay met there.
+ *
+ * <p>By dynamic programming over sets of classes: the best way to hold a set is a deployment for
+ * some of it, and the best way to hold the rest. Up to {@link #MOST_FOR_ALL_SETS} classes all
+ * subsets are tried; with more, a deployment takes all that it can hold, or one.
+ */
+final class DeploymentSelection {
+
+  /** The work of operating an engine, in US dollars a month for each kind of component. */
+  static final double PART_DOLLARS = 1_000;
+
+  /** Learning an engine that nobody in the team knows, in US dollars a month. */
+  static final double LEARNING_DOLLARS = 6_000;
+
+  /** A licence whose price is not public, as a share of the cloud's price. */
+  static final double LICENCE_SHARE = 0.25;
+
+  /** The work for one more cluster of any engine, in US dollars a month. */
+  static final double CLUSTER_DOLLARS = 300;
+
+  /** A millisecond between a leader and the nearest clients of a class, in US dollars a month. */
+  static final double DISTANCE_DOLLARS = 250;
+
+  /** The work for a cluster that shares transactions or foreign keys with another one. */
+  static final double LINK_DOLLARS = 2_000;
+
+  private static final int MOST_FOR_ALL_SETS = 5;
+
+  private final Infrastructure infrastructure;
+  private final Comparator<Score> order;
+  private final List<ClassNeeds> classes;
+  private final ClassLinks links;
+
+  /** The classes that are caches, a bit each. */
+  private final long caches;
+
+  private final List<Candidate> candidates;
+  private final Map<Long, Solution> known = new HashMap<>();
+
+  private DeploymentSelection(
+      Infrastructure infrastructure,
+      Comparator<Score> order,
+      List<ClassNeeds> classes,
+      ClassLinks links,
+      List<Candidate> candidates) {
+    this.infrastructure = infrastructure;
+    this.order = order;
+    this.classes = classes;
+    this.links = links;
+    this.caches =
+        IntStream.range(0, classes.size())
+            .filter(index -> classes.get(index).isCache())
+            .mapToLong(index -> 1L << index)
+            .sum();
+    this.candidates = candidates;
+  }
+
+  private record Solution(
+      @Nullable SelectedDeployment first, @Nullable Solution rest, Score score) {}
+
+  /** The best deployments for all classes; null if some class fits into none. */
+  static @Nullable List<SelectedDeployment> best(
+      Infrastructure infrastructure,
+      Comparator<Score> order,
+      List<ClassNeeds> classes,
+      ClassLinks links,
+      List<Candidate> candidates) {
+    DeploymentSelection selection =
+        new DeploymentSelection(infrastructure, order, classes, links, candidates);
+    Solution solution = selection.solve(classes.size() == 64 ? -1L : (1L << classes.size()) - 1);
+    if (solution == null) {
+      return null;
+    }
+    List<SelectedDeployment> selected = new ArrayList<>();
+    for (Solution at = solution; at != null && at.first() != null; at = at.rest()) {
+      selected.add(at.first());
+    }
+    return selected;
+  }
+
+  /** Whether some candidate has machines for one class. */
+  static boolean isPossible(
+      Infrastructure infrastructure, ClassNeeds needs, Stream<Candidate> candidates) {
+    return candidates.anyMatch(candidate ->
+        Sized.of(infrastructure, candidate, demand(candidate, List.of(needs), List.of(0))) != null);
+  }
+
+  private @Nullable Solution solve(long set) {
+    if (set == 0) {
+      return new Solution(null, null, Score.NOTHING);
+    }
+    if (known.containsKey(set)) {
+      return known.get(set);
+    }
+    Solution best = null;
+    long lowest = Long.lowestOneBit(set);
+    for (Candidate candidate : candidates) {
+      long can = candidate.holds() & set;
+      if ((can & lowest) == 0) {
+        continue;
+      }
+      for (long some : subsets(can, lowest)) {
+        best = better(best, candidate, some, set);
+      }
+    }
+    known.put(set, best);
+    return best;
+  }
+
+  /** Sets of classes that have the lowest one among them. */
+  private List<Long> subsets(long can, long lowest) {
+    if (classes.size() > MOST_FOR_ALL_SETS) {
+      return can == lowest ? List.of(can) : List.of(can, lowest);
+    }
+    List<Long> subsets = new ArrayList<>();
+    long others = can & ~lowest;
+    for (long some = others; ; some = (some - 1) & others) {
+      subsets.add(some | lowest);
+      if (some == 0) {
+        return subsets;
+      }
+    }
+  }
+
+  private @Nullable Solution better(
+      @Nullable Solution best, Candidate candidate, long some, long set) {
+    if (best != null && order.compare(bestCase(candidate, some, set), best.score()) >= 0) {
+      return best;
+    }
+    SelectedDeployment selected = selected(candidate, some);
+    if (selected == null || (best != null && order.compare(selected.score(), best.score()) >= 0)) {
+      return best;
+    }
+    Solution rest = solve(set & ~some);
+    if (rest == null) {
+      return best;
+    }
+    Score score = selected.score().plus(rest.score());
+    return best == null || order.compare(score, best.score()) < 0
+        ? new Solution(selected, rest, score)
+        : best;
+  }
+
+  /**
+   * The score if machines cost nothing, with that of the other classes if it is known. Most
+   * candidates lose even so, and need no machines chosen.
+   */
+  private Score bestCase(Candidate candidate, long some, long set) {
+    double traffic = ManagedServices.of(candidate.engine()) == null ? traffic(candidate, some) : 0;
+    Score score = score(candidate, some, traffic);
+    Solution rest = known.get(set & ~some);
+    return rest == null ? score : score.plus(rest.score());
+  }
+
+  private static double traffic(Candidate candidate, long some) {
+    double dollars = 0;
+    for (long left = some; left != 0; left &= left - 1) {
+      dollars += candidate.option(Long.numberOfTrailingZeros(left)).dollars();
+    }
+    return dollars;
+  }
+
+  private @Nullable SelectedDeployment selected(Candidate candidate, long some) {
+    List<Integer> indexes = BitSet.valueOf(new long[] {some}).stream().boxed().toList();
+    Demand demand = demand(candidate, classes, indexes);
+    Sized sized = Sized.of(infrastructure, candidate, demand);
+    if (sized == null) {
+      return null;
+    }
+    ServiceUse use = ServiceUse.of(candidate, indexes, classes, infrastructure, sized);
+    double bill =
+        use == null
+            ? traffic(candidate, some) + sized.dollars() + MachineCosts.backup(demand.storageGb())
+            : use.dollars();
+    return new SelectedDeployment(
+        candidate,
+        indexes,
+        demand,
+        sized.size(),
+        sized.machine(),
+        use,
+        bill,
+        score(candidate, some, bill));
+  }
+
+  private static Demand demand(
+      Candidate candidate, List<ClassNeeds> classes, List<Integer> indexes) {
+    List<String> names = new ArrayList<>();
+    List<ReplicaLoad> loads = new ArrayList<>();
+    double stored = 0;
+    double slower = 0;
+    boolean undivided = false;
+    for (int index : indexes) {
+      DataClass data = classes.get(index).data();
+      names.add(data.id());
+      loads.add(candidate.option(index).load());
+      stored += ClassRequirements.storageGb(data);
+      slower = Math.max(slower, candidate.option(index).slower());
+      undivided |= AccessFit.needsOneShard(candidate.engine(), data);
+    }
+    return new Demand(names, ReplicaLoad.sum(loads), stored, slower, undivided);
+  }
+
+  private Score score(Candidate candidate, long some, double bill) {
+    double distance = 0;
+    double margin = Double.POSITIVE_INFINITY;
+    double nanos = 0;
+    for (long left = some; left != 0; left &= left - 1) {
+      PlacementOption option = candidate.option(Long.numberOfTrailingZeros(left));
+      distance += option.distanceMs();
+      margin = Math.min(margin, option.margin());
+      nanos += option.nanos();
+    }
+    double work =
+        CLUSTER_DOLLARS
+            + (links.areCutBy(some) ? LINK_DOLLARS : 0)
+            + operatingDollars(candidate, some, bill);
+    return new Score(
+        candidate.familiarity().distance() * Long.bitCount(some),
+        margin,
+        bill,
+        bill + DISTANCE_DOLLARS * distance + work,
+        complexity(candidate),
+        candidate.engine().files().checkedBy() == CheckedBy.REHEARSAL ? 0 : 1,
+        nanos);
+  }
+
+  /** The monthly cost of learning, operating and licensing an engine that is new to the team. */
+  private double operatingDollars(Candidate candidate, long some, double bill) {
+    boolean cache = (some & ~caches) == 0 && candidate.engine().cache();
+    if (cache || candidate.familiarity() == Familiarity.RUNS) {
+      return 0;
+    }
+    EngineConfiguration engine = candidate.engine();
+    double unknown = engine.usage() == null ? 1 : 1 - engine.usage().known();
+    return PART_DOLLARS * engine.machinery().size()
+        + LEARNING_DOLLARS * unknown
+        + (engine.extraCost() == null ? 0 : LICENCE_SHARE * bill);
+  }
+
+  private static double complexity(Candidate candidate) {
+    // Where any copy proposes, each statement has a condition, and clients repeat what lost a race.
+    int conditions = candidate.engine().hasManyProposers() ? 2 : 0;
+    boolean runs = candidate.familiarity() == Familiarity.RUNS;
+    return 1_000.0 * (runs ? 0 : candidate.engine().machinery().size())
+        + 100 * (candidate.placement().kind().complexity() + conditions)
+        + candidate.placement().size();
+  }
+}

@@ -1,0 +1,356 @@
+package dev.synod.advisor.search;
+
+import dev.synod.advisor.candidate.Candidate;
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.Constraint;
+import dev.synod.advisor.candidate.Constraints;
+import dev.synod.advisor.candidate.EngineFit;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.candidate.ServiceFit;
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EnginePreferences;
+import dev.synod.advisor.engine.Familiarity;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.PlacementCandidates;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.Requirements.Goal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tests every placement for every class of data, and selects the deployments for all of them. */
+public final class PlacementSearch {
+
+  private final Requirements requirements;
+  private final EnginePreferences preferences;
+  private final Infrastructure infrastructure;
+  private final List<Goal> goals;
+  private final Comparator<Score> order;
+  private final int usualFailures;
+  private final List<Placement> placements;
+  private final Map<EngineConfiguration, BitSet> supported = new LinkedHashMap<>();
+  private final List<ClassOptions> dataClasses = new ArrayList<>();
+
+  public PlacementSearch(
+      Requirements requirements,
+      Infrastructure infrastructure,
+      List<Goal> goals,
+      Comparator<Score> order,
+      int usualFailures,
+      List<ClassNeeds> classes,
+      Progress progress) {
+    this.requirements = requirements;
+    this.preferences = EnginePreferences.of(requirements);
+    this.infrastructure = infrastructure;
+    this.goals = goals;
+    this.order = order;
+    this.usualFailures = usualFailures;
+    this.placements = placements(classes);
+    EngineCatalogue.all().stream()
+        .filter(engine -> preferences.excluded(engine) == null)
+        .forEach(this::support);
+    for (ClassNeeds needs : classes) {
+      progress.progressed("placing " + needs.data().id(), dataClasses.size(), classes.size());
+      dataClasses.add(dataClass(needs));
+    }
+  }
+
+  private void support(EngineConfiguration engine) {
+    BitSet some = new BitSet();
+    for (int index = 0; index < placements.size(); index++) {
+      some.set(index, EngineFit.lacks(engine, placements.get(index)) == null);
+    }
+    supported.put(engine, some);
+  }
+
+  public Infrastructure infrastructure() {
+    return infrastructure;
+  }
+
+  public EnginePreferences preferences() {
+    return preferences;
+  }
+
+  public List<ClassOptions> dataClasses() {
+    return dataClasses;
+  }
+
+  public List<Placement> placements() {
+    return placements;
+  }
+
+  private List<Placement> placements(List<ClassNeeds> classes) {
+    Set<String> clients = new LinkedHashSet<>();
+    int failures = 2;
+    int byzantineNodes = 0;
+    for (ClassNeeds needs : classes) {
+      needs.data().ops().forEach(op -> clients.addAll(ClassRequirements.callers(op)));
+      Integer asked = ClassRequirements.nodeFailures(needs.data());
+      failures = Math.max(failures, asked == null ? 0 : asked);
+      byzantineNodes = Math.max(byzantineNodes, ClassRequirements.byzantine(needs.data()));
+    }
+    // Includes regions that are forbidden for some class, so that a conflict can name the
+    // requirement.
+    Set<List<String>> allowedRegions = new LinkedHashSet<>(List.of(infrastructure.regions()));
+    classes.forEach(
+        needs -> allowedRegions.add(ClassRequirements.regions(needs.data(), requirements)));
+    Set<Placement> all = new LinkedHashSet<>();
+    for (List<String> some : allowedRegions) {
+      if (!some.isEmpty()) {
+        all.addAll(
+            PlacementCandidates.of(
+                infrastructure.environment(),
+                some,
+                List.copyOf(clients),
+                failures,
+                byzantineNodes));
+      }
+    }
+    if (classes.stream().anyMatch(ClassNeeds::mayLoseASecond)) {
+      all.addAll(EngineFit.acknowledgingInMemory(all));
+    }
+    return List.copyOf(all);
+  }
+
+  /**
+   * One node may fail by default, unless the requirements differ, or no placement tolerates it
+   * within the budget. This default is never part of a conflict.
+   */
+  private ClassOptions dataClass(ClassNeeds needs) {
+    Integer asked = ClassRequirements.nodeFailures(needs.data());
+    ClassOptions dataClass = dataClass(needs, asked == null ? usualFailures : asked);
+    if (dataClass.options().isEmpty()) {
+      ClassOptions weaker = withoutFailures(dataClass);
+      dataClass = weaker.options().isEmpty() ? dataClass : weaker;
+    }
+    if (dataClass.options().isEmpty() && needs.isDivisible()) {
+      ClassOptions shares = dataClass(needs.inShares(), asked == null ? usualFailures : asked);
+      dataClass = shares.options().isEmpty() ? dataClass : shares;
+    }
+    return dataClass;
+  }
+
+  /**
+   * The class without the default of one node failure; unchanged if the requirements ask for it.
+   */
+  public ClassOptions withoutFailures(ClassOptions dataClass) {
+    boolean assumed = ClassRequirements.nodeFailures(dataClass.needs().data()) == null;
+    return assumed && dataClass.nodeFailures() > 0 ? dataClass(dataClass.needs(), 0) : dataClass;
+  }
+
+  private ClassOptions dataClass(ClassNeeds needs, int nodeFailures) {
+    List<String> allowedRegions = ClassRequirements.regions(needs.data(), requirements);
+    return dataClass(
+        needs, Constraints.of(needs, infrastructure, allowedRegions, nodeFailures), nodeFailures);
+  }
+
+  /** The class with other bounds. */
+  public ClassOptions accepting(ClassOptions dataClass, List<Constraint> constraints) {
+    return dataClass(dataClass.needs(), constraints, dataClass.nodeFailures());
+  }
+
+  private ClassOptions dataClass(ClassNeeds needs, List<Constraint> constraints, int nodeFailures) {
+    BitSet possible = new BitSet();
+    BitSet inTime = new BitSet();
+    BitSet fresh = new BitSet();
+    supported.forEach((engine, some) -> {
+      if (lacks(engine, needs) == null) {
+        possible.or(some);
+        if (isInTime(engine, needs)) {
+          inTime.or(some);
+          fresh.or(EngineFit.lacksFreshCopies(engine, needs) == null ? some : new BitSet());
+        }
+      }
+    });
+    IntPredicate allowed = index -> needs.mayLoseASecond() || !placements.get(index).inMemory();
+    Map<Integer, PlacementOption> options = new TreeMap<>();
+    for (int index : inTime.stream().filter(allowed).toArray()) {
+      PlacementOption option =
+          PlacementOption.of(needs, constraints, placements.get(index), infrastructure);
+      if (option != null && !fresh.get(index)) {
+        option = option.ledReads(needs, constraints, infrastructure);
+      }
+      if (option != null) {
+        options.put(index, option);
+      }
+    }
+    List<Integer> indexes = possible.stream().filter(allowed).boxed().toList();
+    return new ClassOptions(needs, constraints, indexes, options, nodeFailures);
+  }
+
+  /** The engine and machines of a class alone on a placement; null if none can hold it there. */
+  public @Nullable SelectedDeployment alone(
+      ClassOptions dataClass, int placement, ReadPolicy readPolicy) {
+    PlacementOption option =
+        PlacementOption.measured(
+            dataClass.needs(), placements.get(placement), readPolicy, infrastructure);
+    List<SelectedDeployment> alone =
+        best(
+            List.of(
+                new ClassOptions(
+                    dataClass.needs(),
+                    List.of(),
+                    List.of(placement),
+                    Map.of(placement, option),
+                    dataClass.nodeFailures())));
+    return alone == null ? null : alone.getFirst();
+  }
+
+  /** Whether some placement, engine and number of machines can hold a class. */
+  public boolean isPossible(ClassOptions dataClass) {
+    return DeploymentSelection.isPossible(
+        infrastructure, dataClass.needs(), candidates(List.of(dataClass), engine -> true));
+  }
+
+  /** The deployments for some classes; null if there are none that hold them all. */
+  public @Nullable List<SelectedDeployment> best(List<ClassOptions> some) {
+    return best(some, engine -> true);
+  }
+
+  /** The deployments on one engine alone; null if it cannot hold all of some classes. */
+  public @Nullable List<SelectedDeployment> on(String name, List<ClassOptions> some) {
+    return best(some, engine -> engine.engine().equals(name));
+  }
+
+  private @Nullable List<SelectedDeployment> best(
+      List<ClassOptions> some, Predicate<EngineConfiguration> engines) {
+    List<ClassNeeds> classes = some.stream().map(ClassOptions::needs).toList();
+    return DeploymentSelection.best(
+        infrastructure,
+        order,
+        classes,
+        ClassLinks.of(requirements, classes),
+        candidates(some, engines).toList());
+  }
+
+  /** The placements that an engine supports. */
+  public List<Placement> placements(EngineConfiguration engine) {
+    return supported.getOrDefault(engine, new BitSet()).stream().mapToObj(placements::get).toList();
+  }
+
+  public List<Goal> goals() {
+    return goals;
+  }
+
+  public Comparator<Score> order() {
+    return order;
+  }
+
+  public int usualFailures() {
+    return usualFailures;
+  }
+
+  /** They are made one by one, for callers that need only the first that fits. */
+  private Stream<Candidate> candidates(
+      List<ClassOptions> some, Predicate<EngineConfiguration> engines) {
+    return supported.keySet().stream().filter(engines).flatMap(engine -> candidates(some, engine));
+  }
+
+  private Stream<Candidate> candidates(List<ClassOptions> some, EngineConfiguration engine) {
+    Familiarity familiarity = preferences.familiarity(engine);
+    BitSet eligible = new BitSet();
+    BitSet fresh = new BitSet();
+    for (int index = 0; index < some.size(); index++) {
+      ClassNeeds needs = some.get(index).needs();
+      eligible.set(index, lacks(engine, needs) == null && isInTime(engine, needs));
+      fresh.set(index, EngineFit.lacksFreshCopies(engine, needs) == null);
+    }
+    int[] indexes = eligible.stream().toArray();
+    return supported.getOrDefault(engine, new BitSet()).stream()
+        .mapToObj(placement -> {
+          @Nullable PlacementOption[] options = new PlacementOption[some.size()];
+          long holds = 0;
+          for (int index : indexes) {
+            options[index] = option(some.get(index), placement, fresh.get(index));
+            holds |= options[index] == null ? 0 : 1L << index;
+          }
+          return new Candidate(
+              placements.get(placement), engine, familiarity, Arrays.asList(options), holds);
+        })
+        .filter(candidate -> candidate.holds() != 0);
+  }
+
+  /** How a class is held by an engine; null if it cannot be. */
+  private @Nullable PlacementOption option(ClassOptions dataClass, int placement, boolean fresh) {
+    PlacementOption option = dataClass.options().get(placement);
+    return option == null || fresh
+        ? option
+        : option.ledReads(dataClass.needs(), dataClass.constraints(), infrastructure);
+  }
+
+  /** The machine that does most writes with an engine that can hold the class. */
+  public Machine strongest(ClassNeeds needs) {
+    return supported.keySet().stream()
+        .filter(engine -> lacks(engine, needs) == null)
+        .flatMap(engine ->
+            infrastructure
+                .machines()
+                .of(engine, infrastructure.regions().getFirst(), List.of(needs.data().id()))
+                .stream())
+        .max(Comparator.comparingDouble(Machine::writesPerSecond))
+        .orElseThrow();
+  }
+
+  /**
+   * The engines that fit a class and support a placement, also if their failover takes too long.
+   */
+  public List<EngineConfiguration> engines(ClassNeeds needs, int placement) {
+    return supported.entrySet().stream()
+        .filter(entry -> entry.getValue().get(placement))
+        .map(Map.Entry::getKey)
+        .filter(engine -> lacks(engine, needs) == null)
+        .toList();
+  }
+
+  /**
+   * What providers refuse of the placements that their engines could have, and why the engines for
+   * machines that lie are not offered.
+   */
+  public List<String> refusals(ClassNeeds needs) {
+    Set<String> refusals = new LinkedHashSet<>();
+    if (ClassRequirements.byzantine(needs.data()) > 0) {
+      EngineCatalogue.all().stream()
+          .filter(engine -> engine.replication() == EngineConfiguration.Replication.BYZANTINE)
+          .filter(engine ->
+              engine.onlyIfRun() != null
+                  && !preferences.runs(engine)
+                  && preferences.excluded(engine) == null)
+          .map(engine -> engine.engine() + ": " + engine.onlyIfRun())
+          .forEach(refusals::add);
+    }
+    supported.keySet().stream()
+        .filter(engine -> lacks(engine, needs) == null)
+        .filter(engine -> preferences.runs(engine) || !placements(engine).isEmpty())
+        .map(engine -> ServiceFit.refusal(engine, placements))
+        .filter(Objects::nonNull)
+        .forEach(refusals::add);
+    return List.copyOf(refusals);
+  }
+
+  private static boolean isInTime(EngineConfiguration engine, ClassNeeds needs) {
+    return EngineFit.lacksSpeed(engine, needs.data()) == null;
+  }
+
+  /** The reason why an engine does not fit a class of data; null if it fits. */
+  public @Nullable String lacks(EngineConfiguration engine, ClassNeeds needs) {
+    return EngineFit.lacks(engine, needs, preferences.isWanted(engine));
+  }
+}

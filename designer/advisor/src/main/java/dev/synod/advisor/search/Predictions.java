@@ -1,0 +1,349 @@
+package dev.synod.advisor.search;
+
+import dev.synod.advisor.candidate.ReplicaLoad;
+import dev.synod.advisor.engine.Ordering;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.latency.CallRates;
+import dev.synod.advisor.latency.Distribution;
+import dev.synod.advisor.latency.SchemeLatency;
+import dev.synod.advisor.load.Zipf;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.advisor.replication.Availability;
+import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.sizing.ClusterSize;
+import dev.synod.advisor.staleness.UnreplicatedWrites;
+import dev.synod.advisor.staleness.Visibility;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.Environment;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Predicted;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.requirements.DataClass;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Predicts latency, staleness and availability of a class of data under its load. */
+public final class Predictions {
+
+  private static final int CURVE_POINTS = 48;
+
+  /** The curve of staleness ends where this share of reads sees a write. */
+  private static final double CURVE_END = 0.9999;
+
+  private final Infrastructure infrastructure;
+  private final ClassNeeds needs;
+  private final Placement placement;
+  private final ReadPolicy readPolicy;
+  private final CallRates demand;
+  private final SchemeLatency latency;
+  private final SchemeLatency nearLatency;
+  private final Configuration leading;
+  private final Configuration near;
+  private final SelectedDeployment selected;
+  private final Ordering ordering;
+
+  /** The calls are spread over groups of machines, and over those of a group that lead. */
+  public Predictions(
+      Infrastructure infrastructure,
+      ClassNeeds needs,
+      ReadPolicy readPolicy,
+      SelectedDeployment selected) {
+    this.selected = selected;
+    this.ordering = Ordering.of(selected.engine());
+    this.infrastructure = infrastructure;
+    this.needs = needs;
+    this.placement = selected.placement();
+    this.readPolicy = readPolicy;
+    Environment given = infrastructure.environment(placement);
+    Environment.Service service = selected.machine().service();
+    Environment environment = service == null ? given : given.with(service);
+    ClusterSize size = selected.size();
+    int parts = size.groups() * size.leaders();
+    this.demand = demand(need -> 1.0 / parts);
+    this.latency =
+        new SchemeLatency(environment, demand(need -> need.mayLag(readPolicy) ? 0 : 1.0 / parts));
+    this.nearLatency =
+        new SchemeLatency(
+            environment, demand(need -> need.writes() ? 1.0 / parts : nearShare() / size.groups()));
+    boolean leases = infrastructure.environment().clockDriftPpm() != null;
+    Configuration read = placement.configuration(readPolicy, leases);
+    this.leading =
+        !placement.isLed()
+            ? read
+            : switch (ordering) {
+              case LED -> placement.configuration(new ReadPolicy.FromLeader(), leases);
+              case LED_WITH_READS -> placement.ordering();
+              case PROPOSED -> placement.proposing();
+            };
+    boolean proposed = ordering == Ordering.PROPOSED;
+    this.near = proposed && readPolicy instanceof ReadPolicy.FromLeader ? leading : read;
+  }
+
+  /** The part of a region's reads that one of its copies answers: each zone asks its own. */
+  private double nearShare() {
+    int copies = Math.max(1, placement.copiesIn(placement.home()));
+    int asked = readPolicy instanceof ReadPolicy.FromQuorum quorums ? quorums.read() : 1;
+    return (double) asked / copies;
+  }
+
+  /** Calls a second by region, each operation with a weight. */
+  private CallRates demand(ToDoubleFunction<OperationNeed> weight) {
+    Map<String, CallRates.Rates> rates = new LinkedHashMap<>();
+    for (String region : infrastructure.regions()) {
+      double reads = 0;
+      double writes = 0;
+      for (OperationNeed need : needs.operations()) {
+        double rate =
+            need.operation().rate().getOrDefault(region, 0.0) * weight.applyAsDouble(need);
+        reads += need.writes() ? 0 : rate;
+        writes += need.writes() ? rate : 0;
+      }
+      if (reads + writes > 0) {
+        rates.put(region, new CallRates.Rates(reads, writes));
+      }
+    }
+    return new CallRates(rates);
+  }
+
+  public SchemeLatency latencies() {
+    return placement.isLed() ? latency : nearLatency;
+  }
+
+  public CallRates demand() {
+    return demand;
+  }
+
+  /** The scheme with the reads that may be old. */
+  public Configuration near() {
+    return near;
+  }
+
+  public Predicted all() {
+    return new Predicted(latency(), staleness(), losses(), availability(), capacity(), null);
+  }
+
+  // ---- latency
+
+  /** The 99th percentile of an operation for the region that waits longest, in nanoseconds. */
+  public double slowest(OperationNeed need) {
+    return need.callers().stream()
+        .mapToDouble(region -> span(need, region).quantile(0.99))
+        .max()
+        .orElse(0);
+  }
+
+  /** The operation that waits longer than its callers may; null if none does. */
+  public @Nullable OperationNeed tooSlow() {
+    for (OperationNeed need : needs.operations()) {
+      if (need.p99Nanos() < Double.POSITIVE_INFINITY && slowest(need) > need.p99Nanos()) {
+        return need;
+      }
+    }
+    return null;
+  }
+
+  private Distribution span(OperationNeed need, String region) {
+    Access access = need.access();
+    return need.mayLag(readPolicy) || !placement.isLed()
+        ? nearLatency.of(near, access, region)
+        : latency.of(leading, access, region);
+  }
+
+  /** A row for all operations of a kind, or one for each where they are answered in two ways. */
+  private List<Predicted.Latency> latency() {
+    List<Predicted.Latency> list = new ArrayList<>();
+    List<OperationNeed> reads = needs.operations().stream().filter(need -> !need.writes()).toList();
+    boolean alike = reads.stream().map(need -> need.mayLag(readPolicy)).distinct().count() <= 1;
+    for (CallRates.Calls calls : demand.calls()) {
+      boolean write = calls.access() == Access.WRITE;
+      List<OperationNeed> some =
+          needs.operations().stream()
+              .filter(need -> need.writes() == write)
+              .filter(need -> need.operation().rate().getOrDefault(calls.region(), 0.0) > 0)
+              .toList();
+      if (write || alike) {
+        list.add(row(calls.region(), calls.access(), null, span(some.getFirst(), calls.region())));
+      } else {
+        some.forEach(need ->
+            list.add(
+                row(
+                    calls.region(),
+                    calls.access(),
+                    need.operation().id(),
+                    span(need, calls.region()))));
+      }
+    }
+    return list;
+  }
+
+  private static Predicted.Latency row(
+      String region, Access access, @Nullable String operation, Distribution span) {
+    return new Predicted.Latency(
+        region,
+        access,
+        operation,
+        Formatting.millis(span.quantile(0.5)),
+        Formatting.millis(span.quantile(0.9)),
+        Formatting.millis(span.quantile(0.99)),
+        Formatting.millis(span.quantile(0.999)),
+        Predicted.Latency.CURVE.stream()
+            .map(probability -> Formatting.millis(span.quantile(probability)))
+            .toList(),
+        Basis.COMPUTED);
+  }
+
+  // ---- staleness
+
+  private List<Predicted.Staleness> staleness() {
+    List<Predicted.Staleness> list = new ArrayList<>();
+    boolean lags = needs.mayLag(readPolicy);
+    if (!lags || demand.writes() == 0) {
+      return list;
+    }
+    for (OperationNeed need : needs.operations()) {
+      for (String region : need.callers()) {
+        boolean known = list.stream().anyMatch(each -> each.region().equals(region));
+        if (!known && need.mayLag(readPolicy)) {
+          Visibility visibility =
+              infrastructure.staleness(placement).visibility(near, demand, region);
+          if (visibility.timeFor(CURVE_END) > 0) {
+            list.add(staleness(region, visibility));
+          }
+        }
+      }
+    }
+    return list;
+  }
+
+  private Predicted.Staleness staleness(String region, Visibility visibility) {
+    double oldest = selected.engine().oldestMs() * 1e6;
+    double end = Math.max(1.25 * oldest, visibility.timeFor(CURVE_END));
+    double[] shares = visibility.curve(end, CURVE_POINTS);
+    List<Predicted.Visible> curve = new ArrayList<>();
+    for (int point = 0; point < CURVE_POINTS; point++) {
+      curve.add(
+          new Predicted.Visible(
+              Formatting.millis(end * point / (CURVE_POINTS - 1)),
+              end * point / (CURVE_POINTS - 1) < oldest
+                  ? 0
+                  : Formatting.rounded(shares[point], 6)));
+    }
+    return new Predicted.Staleness(
+        region,
+        oldest > 0 ? 0 : Formatting.rounded(visibility.probabilityAt(0), 6),
+        Formatting.millis(Math.max(oldest, visibility.timeFor(0.99))),
+        Formatting.millis(Math.max(oldest, visibility.timeFor(0.999))),
+        curve,
+        Basis.COMPUTED);
+  }
+
+  // ---- losses
+
+  /** The leader's zone, where no write waits for another, and each region that leads. */
+  private List<Predicted.Loss> losses() {
+    List<Predicted.Loss> losses = new ArrayList<>();
+    if (placement.kind().votes()) {
+      return losses;
+    }
+    Place first = placement.copies().getFirst();
+    if (placement.isLed() && placement.writeQuorum() == 1) {
+      loss(first.toString(), first::equals).ifPresent(losses::add);
+    }
+    placement.copies().stream()
+        .map(Place::region)
+        .distinct()
+        .limit(placement.isLed() ? 1 : Long.MAX_VALUE)
+        .forEach(
+            region -> loss(region, place -> place.region().equals(region)).ifPresent(losses::add));
+    return losses;
+  }
+
+  private Optional<Predicted.Loss> loss(String name, Predicate<Place> lost) {
+    Configuration copies =
+        placement.isLed() ? new Configuration(near.scheme(), placement.all()) : near;
+    CallRates all = demand(need -> 1);
+    if (all.writes() == 0 || copies.replicas().stream().allMatch(lost)) {
+      return Optional.empty();
+    }
+    UnreplicatedWrites unprotected =
+        infrastructure.staleness(placement).unprotected(copies, all, lost);
+    return unprotected.meanNanos() < 1
+        ? Optional.empty()
+        : Optional.of(
+            new Predicted.Loss(
+                name,
+                Formatting.rounded(all.writes() * unprotected.meanNanos() / 1e9, 3),
+                Formatting.millis(unprotected.ageNanos()),
+                Basis.COMPUTED));
+  }
+
+  // ---- availability
+
+  private List<Predicted.Availability> availability() {
+    List<Predicted.Availability> list = new ArrayList<>();
+    for (CallRates.Calls calls : demand.calls()) {
+      boolean write = calls.access() == Access.WRITE;
+      Availability least = Availability.ALWAYS;
+      for (OperationNeed need : needs.operations()) {
+        if (need.writes() == write
+            && need.operation().rate().getOrDefault(calls.region(), 0.0) > 0) {
+          Availability here =
+              infrastructure.availability(placement, readPolicy, need, calls.region());
+          least = here.down() > least.down() ? here : least;
+        }
+      }
+      list.add(
+          new Predicted.Availability(
+              calls.region(),
+              calls.access(),
+              Formatting.rounded(least.up(), 12),
+              Formatting.rounded(least.downtimeSecondsAYear(), 3),
+              Basis.COMPUTED));
+    }
+    return list;
+  }
+
+  // ---- load
+
+  private Predicted.@Nullable Capacity capacity() {
+    ClusterSize size = selected.size();
+    double busiest =
+        ReplicaLoad.of(needs, placement, readPolicy, infrastructure)
+                .on(selected.machine(), ordering)
+                .first(size.leaders())
+            / size.groups();
+    return busiest == 0
+        ? null
+        : new Predicted.Capacity(
+            placement.copies().getFirst().toString(),
+            Formatting.rounded(busiest, 4),
+            Formatting.rounded(1 / busiest, 2),
+            hottestKey(),
+            Basis.COMPUTED);
+  }
+
+  private @Nullable Quantity hottestKey() {
+    double most = 0;
+    for (DataClass.Operation operation : needs.data().ops()) {
+      DataClass.KeySkew skew = operation.keySkew();
+      if (skew != null) {
+        double rate = operation.rate().values().stream().mapToDouble(Double::doubleValue).sum();
+        most += rate * new Zipf((long) skew.keys(), skew.zipf()).share(1);
+      }
+    }
+    return most == 0
+        ? null
+        : new Quantity(Formatting.rounded(most, 2), "per second", Basis.COMPUTED);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.synod.advisor.search;
+
+import dev.synod.design.requirements.Requirements.Goal;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The score of a design, or of a part of it, by which designs are compared.
+ *
+ * @param foreign how far the engines of the classes are from those that the team runs, added up
+ * @param margin the smallest margin to a latency bound, relative to the bound; infinite without
+ *     bounds
+ * @param bill the cloud's monthly price in US dollars
+ * @param dollars the price including the work of operating the engines
+ * @param complexity the number of kinds of components, then of ways to fail over, then of copies
+ * @param unrehearsed the number of deployments whose files were never rehearsed
+ * @param nanos the sum of the latencies of all clients
+ */
+public record Score(
+    int foreign,
+    double margin,
+    double bill,
+    double dollars,
+    double complexity,
+    int unrehearsed,
+    double nanos) {
+
+  /** Margins count as equal within classes of this width, as a share of the bound. */
+  static final double MARGIN_CLASS = 0.05;
+
+  /** The goals where the requirements name none. */
+  public static final List<Goal> USUAL_ORDER =
+      List.of(Goal.COST_PER_MONTH, Goal.COMPLEXITY, Goal.SLO_MARGIN);
+
+  public static final Score NOTHING = new Score(0, Double.POSITIVE_INFINITY, 0, 0, 0, 0, 0);
+
+  public Score plus(Score other) {
+    return new Score(
+        foreign + other.foreign,
+        Math.min(margin, other.margin),
+        bill + other.bill,
+        dollars + other.dollars,
+        complexity + other.complexity,
+        unrehearsed + other.unrehearsed,
+        nanos + other.nanos);
+  }
+
+  /** The lowest price first, without the work of operation. */
+  public static Comparator<Score> cheapest() {
+    return Comparator.comparingDouble((Score score) -> Math.rint(score.bill))
+        .thenComparing(order(List.of()));
+  }
+
+  /** The best first. */
+  public static Comparator<Score> order(List<Goal> goals) {
+    Comparator<Score> order = Comparator.comparingInt(Score::foreign);
+    for (Goal goal : goals) {
+      order = order.thenComparingDouble(score -> score.worse(goal));
+    }
+    return order
+        .thenComparingDouble(score -> Math.rint(score.dollars))
+        .thenComparingDouble(score -> score.complexity)
+        .thenComparingInt(score -> score.unrehearsed)
+        .thenComparingDouble(score -> Math.rint(score.nanos / 1e4));
+  }
+
+  /** The more, the worse. */
+  public double worse(Goal goal) {
+    return switch (goal) {
+      case SLO_MARGIN -> -Math.floor(margin / MARGIN_CLASS);
+      case COST_PER_MONTH -> Math.rint(dollars);
+      case COMPLEXITY -> complexity;
+    };
+  }
+}

@@ -1,0 +1,42 @@
+package dev.synod.advisor.search;
+
+import dev.synod.advisor.candidate.Candidate;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.sizing.ClusterSize;
+import dev.synod.advisor.sizing.Demand;
+import dev.synod.advisor.sizing.ServiceUse;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A deployment for some classes.
+ *
+ * @param machine of those that keep data
+ * @param use what it takes of a managed service; null if a team runs the engine itself
+ * @param bill the cloud's monthly price in US dollars
+ */
+public record SelectedDeployment(
+    Candidate candidate,
+    List<Integer> classes,
+    Demand demand,
+    ClusterSize size,
+    Machine machine,
+    @Nullable ServiceUse use,
+    double bill,
+    Score score) {
+
+  public PlacementOption option(int index) {
+    return candidate.option(index);
+  }
+
+  public EngineConfiguration engine() {
+    return candidate.engine();
+  }
+
+  public Placement placement() {
+    return candidate.placement();
+  }
+}

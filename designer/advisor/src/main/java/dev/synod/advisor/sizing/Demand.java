@@ -1,0 +1,20 @@
+package dev.synod.advisor.sizing;
+
+import dev.synod.advisor.candidate.ReplicaLoad;
+import java.util.List;
+
+/**
+ * What classes of data ask of their deployment.
+ *
+ * @param names of the classes
+ * @param slower the writes a second of machines that are too slow
+ * @param undivided whether the data cannot be partitioned
+ */
+public record Demand(
+    List<String> names, ReplicaLoad load, double storageGb, double slower, boolean undivided) {
+
+  /** After growth. */
+  public Demand times(double factor) {
+    return new Demand(names, load.times(factor), factor * storageGb, slower, undivided);
+  }
+}

@@ -1,0 +1,270 @@
+package dev.synod.advisor.sizing;
+
+import dev.synod.advisor.candidate.Candidate;
+import dev.synod.advisor.candidate.MonthlyTraffic;
+import dev.synod.advisor.candidate.ServiceFit;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.advisor.service.InstanceClass;
+import dev.synod.advisor.service.ManagedService;
+import dev.synod.advisor.service.ManagedService.Capacity;
+import dev.synod.advisor.service.ManagedService.Instances;
+import dev.synod.advisor.service.ManagedService.Price;
+import dev.synod.advisor.service.ManagedService.Sharing;
+import dev.synod.advisor.service.ManagedService.Volume;
+import dev.synod.advisor.service.ManagedServices;
+import dev.synod.advisor.service.RegionRule.Layout;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Deployment.Charge;
+import dev.synod.design.architecture.Deployment.Service;
+import dev.synod.design.architecture.Deployment.Throughput;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.OperationDesign.AnsweredBy;
+import dev.synod.design.requirements.DataClass.InvariantType;
+import dev.synod.design.requirements.Requirements.Prices;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What classes of data take of a managed service, and what that costs in a month.
+ *
+ * @param trafficDollars the price of traffic between regions; that within one is the provider's
+ * @param savedByProvisioning how much less requests cost if their capacity is ordered ahead
+ */
+public record ServiceUse(Service service, double trafficDollars, double savedByProvisioning) {
+
+  private static final double MONTH_SECONDS = 730 * 3_600.0;
+
+  /** Invariants for which a change needs a further item in its transaction. */
+  private static final Set<InvariantType> TOGETHER =
+      Set.of(
+          InvariantType.UNIQUE,
+          InvariantType.FOREIGN_KEY,
+          InvariantType.SEQUENCE,
+          InvariantType.SUM);
+
+  /** The load of a class in units a second. */
+  private record Load(
+      String dataClass, Map<String, Double> reads, double writes, double gigabytes) {
+
+    /** In the region that reads most; each region has all writes. */
+    double busiest() {
+      return mostReads() + writes;
+    }
+
+    double mostReads() {
+      return reads.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
+    }
+
+    double allReads() {
+      return reads.values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+  }
+
+  /**
+   * Null for an engine that a team runs itself.
+   *
+   * @param indexes of the classes among the candidate's options
+   * @param sized its instances, if the provider charges for them
+   */
+  public static @Nullable ServiceUse of(
+      Candidate candidate,
+      List<Integer> indexes,
+      List<ClassNeeds> classes,
+      Infrastructure infrastructure,
+      Sized sized) {
+    ManagedService service = ManagedServices.of(candidate.engine());
+    if (service == null) {
+      return null;
+    }
+    Placement placement = candidate.placement();
+    Prices usual = infrastructure.machines().prices();
+    Prices between =
+        new Prices(usual.nodeHour(), usual.storageGbMonth(), usual.betweenRegionsGb(), 0);
+    List<Load> loads = new ArrayList<>();
+    double traffic = 0;
+    for (int index : indexes) {
+      ClassNeeds needs = classes.get(index);
+      ReadPolicy readPolicy = candidate.option(index).readPolicy();
+      loads.add(load(service, needs, placement, readPolicy, infrastructure));
+      traffic += MonthlyTraffic.cost(needs, placement, readPolicy, infrastructure, between);
+    }
+    List<Throughput> throughput = throughput(service, loads);
+    long regions = placement.all().stream().map(Place::region).distinct().count();
+    Layout layout =
+        service.layout(candidate.engine().id(), placement.copies(), placement.followers());
+    Order order = Order.of(service, loads, throughput, regions);
+    Stream<Charge> listed =
+        service.prices().stream().map(order::charge).filter(charge -> charge.amount() > 0);
+    Instances instances = service.instances();
+    List<Charge> charges =
+        instances == null
+            ? listed.toList()
+            : Stream.concat(Stream.of(hours(instances, sized, placement)), listed)
+                .map(charge -> in(placement.home(), instances, charge))
+                .toList();
+    return new ServiceUse(
+        new Service(
+            layout == null ? null : layout.name(),
+            layout == null ? List.of() : layout.added(placement.followers()),
+            order.volumeGb(),
+            throughput,
+            charges),
+        traffic,
+        service.prices().stream().mapToDouble(order::savedByProvisioning).sum());
+  }
+
+  private static Charge hours(Instances origin, Sized sized, Placement placement) {
+    InstanceClass instance =
+        Objects.requireNonNull(
+            InstanceClass.of(Objects.requireNonNull(sized.machine().type(), "it has instances")));
+    return new Charge(
+        "hours of " + instance.type().name(),
+        sized.count(placement) * MachineCosts.HOURS,
+        instance.hourly(),
+        origin.origin());
+  }
+
+  /** The price in a region that is not the one of the list. */
+  private static Charge in(String region, Instances origin, Charge charge) {
+    double factor = Formatting.rounded(origin.factor(region), 3);
+    return factor == 1
+        ? charge
+        : new Charge(
+            charge.unit(),
+            charge.amount(),
+            Formatting.rounded(factor * charge.dollars(), 4),
+            "%s; in %s %s times that, as for other machines"
+                .formatted(charge.source(), region, Formatting.plain(factor)));
+  }
+
+  /** US dollars a month. */
+  public double dollars() {
+    return trafficDollars
+        + service.charges().stream()
+            .mapToDouble(charge -> charge.amount() * charge.dollars())
+            .sum();
+  }
+
+  private static Load load(
+      ManagedService service,
+      ClassNeeds needs,
+      Placement placement,
+      ReadPolicy readPolicy,
+      Infrastructure infrastructure) {
+    Map<String, Double> reads = new HashMap<>();
+    double writes = 0;
+    for (OperationNeed need : needs.operations()) {
+      AnsweredBy by = need.answeredBy(readPolicy);
+      double units = ServiceFit.units(service, need, by == AnsweredBy.NEAREST_COPY);
+      for (Map.Entry<String, Double> rate : need.operation().rate().entrySet()) {
+        if (need.writes()) {
+          boolean joint =
+              needs.data().invariants().stream()
+                  .filter(each ->
+                      each.type() != InvariantType.UNIQUE
+                          || !ClassRequirements.isOfKey(each, needs.data()))
+                  .anyMatch(each ->
+                      TOGETHER.contains(each.type()) && each.ops().contains(need.operation().id()));
+          writes += rate.getValue() * units * (joint ? 2 * service.transactions() : 1);
+        } else {
+          String region =
+              by == AnsweredBy.LEADER
+                  ? placement.home()
+                  : infrastructure.latencies().nearest(placement, rate.getKey()).place().region();
+          reads.merge(region, rate.getValue() * units, Double::sum);
+        }
+      }
+    }
+    return new Load(needs.data().id(), reads, writes, ClassRequirements.storageGb(needs.data()));
+  }
+
+  private static List<Throughput> throughput(ManagedService service, List<Load> loads) {
+    Capacity capacity = service.capacity();
+    if (capacity != null && capacity.of() == Sharing.DEPLOYMENT) {
+      double all = loads.stream().mapToDouble(Load::busiest).sum();
+      return List.of(
+          new Throughput(
+              null,
+              rounded(loads.stream().mapToDouble(Load::mostReads).sum()),
+              rounded(loads.stream().mapToDouble(Load::writes).sum()),
+              capacity.order(all)));
+    }
+    return loads.stream()
+        .map(load ->
+            new Throughput(
+                load.dataClass(),
+                rounded(load.mostReads()),
+                rounded(load.writes()),
+                capacity == null ? null : (Integer) capacity.order(load.busiest())))
+        .toList();
+  }
+
+  /**
+   * What is charged beside instances.
+   *
+   * @param regions how many the price is for
+   * @param units that are ordered in advance, in each
+   * @param volumeGb the size of the volume; null if storage grows by itself
+   */
+  private record Order(
+      List<Load> loads, long regions, double units, double gigabytes, @Nullable Integer volumeGb) {
+
+    /**
+     * @param regions how many have the data; where a deployment shares its units, the price is for
+     *     all of them
+     */
+    static Order of(
+        ManagedService service, List<Load> loads, List<Throughput> throughput, long regions) {
+      boolean whole = service.capacity() != null && service.capacity().of() == Sharing.DEPLOYMENT;
+      double gigabytes = loads.stream().mapToDouble(Load::gigabytes).sum();
+      double units =
+          throughput.stream()
+              .map(Throughput::ordered)
+              .mapToDouble(ordered -> ordered == null ? 0 : ordered)
+              .sum();
+      Volume volume = service.volume();
+      return new Order(
+          loads,
+          whole ? 1 : regions,
+          units,
+          gigabytes,
+          volume == null ? null : (Integer) volume.order(gigabytes, units));
+    }
+
+    double savedByProvisioning(Price price) {
+      Double hourly = price.provisioned();
+      return hourly == null
+          ? 0
+          : charge(price).amount() * (price.dollars() - price.per() * hourly / 3_600);
+    }
+
+    Charge charge(Price price) {
+      double amount =
+          switch (price.what()) {
+            case READS -> MONTH_SECONDS * loads.stream().mapToDouble(Load::allReads).sum();
+            case WRITES -> MONTH_SECONDS * regions * loads.stream().mapToDouble(Load::writes).sum();
+            case CAPACITY -> regions * units;
+            case STORAGE -> regions * gigabytes;
+            case VOLUME -> volumeGb == null ? 0 : volumeGb;
+          };
+      double charged = Math.max(0, amount - (price.free() == null ? 0 : price.free()));
+      return new Charge(
+          price.unit(), rounded(charged / price.per()), price.dollars(), price.origin());
+    }
+  }
+
+  private static double rounded(double value) {
+    return Formatting.rounded(value, 3);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.synod.advisor.sizing;
+
+import dev.synod.advisor.candidate.Candidate;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.service.ManagedService;
+import dev.synod.advisor.service.ManagedServices;
+import dev.synod.design.clouds.MachineType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machines for a load.
+ *
+ * @param machine their type
+ * @param dollars the monthly price of them and their volumes
+ */
+public record Sized(ClusterSize size, Machine machine, double dollars) {
+
+  /** The work for each machine in a month, so that few large ones are preferred to many small. */
+  private static final double CARE_DOLLARS = 20;
+
+  /** The cheapest machines; null if no number of any type is enough. */
+  public static @Nullable Sized of(
+      Infrastructure infrastructure, Candidate candidate, Demand demand) {
+    double storageGb = demand.storageGb();
+    Placement placement = candidate.placement();
+    EngineConfiguration engine = candidate.engine();
+    int zones = infrastructure.environment().places(placement.home()).size();
+    int mostReaders = mostReaders(engine);
+    double others = MachineCosts.withoutData(infrastructure, candidate);
+    Sized best = null;
+    double least = Double.POSITIVE_INFINITY;
+    for (Machine type : infrastructure.machines().of(engine, placement.home(), demand.names())) {
+      double oneGroup = MachineCosts.HOURS * infrastructure.machines().hourly(type, placement);
+      if (type.writesPerSecond() <= demand.slower() || others + oneGroup >= least) {
+        continue;
+      }
+      Machine machine = type.holding(storageGb);
+      ClusterSize size =
+          ClusterSize.of(placement, demand.load(), storageGb, machine, engine, zones);
+      if (size != null
+          && size.readers() <= mostReaders
+          && (size.groups() == 1 || !demand.undivided())
+          && !needsSeveralSmall(machine, size)) {
+        MachineCosts costs = new MachineCosts(infrastructure, candidate, size, machine);
+        double dollars = others + costs.withData(storageGb);
+        double withCare = dollars + CARE_DOLLARS * count(placement, size);
+        best = withCare < least ? new Sized(size, machine, dollars) : best;
+        least = Math.min(least, withCare);
+      }
+    }
+    return best;
+  }
+
+  /** Machines that share their processors are for loads that one of them carries. */
+  private static boolean needsSeveralSmall(Machine machine, ClusterSize size) {
+    MachineType type = machine.type();
+    boolean several = size.groups() * size.utilisation() > machine.maxUtilisation();
+    return type != null && type.kind() == MachineType.Kind.SMALL && (several || size.readers() > 0);
+  }
+
+  private static int mostReaders(EngineConfiguration engine) {
+    ManagedService service = ManagedServices.of(engine);
+    return service == null || service.instances() == null
+        ? Integer.MAX_VALUE
+        : service.instances().mostReaders();
+  }
+
+  /** How many machines there are. */
+  int count(Placement placement) {
+    return count(placement, size);
+  }
+
+  private static int count(Placement placement, ClusterSize size) {
+    return placement.size() * size.groups() + size.readers();
+  }
+
+  /** As in 3 m6i.large. */
+  public String words(Placement placement) {
+    int count = count(placement, size);
+    String type = machine.type() == null ? "machines" : machine.type().name();
+    return count + " " + type;
+  }
+}

@@ -1,0 +1,142 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.MonthlyTraffic;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.advisor.sizing.MachineCosts;
+import dev.synod.advisor.sizing.ServiceUse;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Deployment.Machines;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.architecture.Totals;
+import dev.synod.design.architecture.Totals.Commitment;
+import dev.synod.design.architecture.Totals.Cost;
+import dev.synod.design.architecture.Totals.Item;
+import dev.synod.design.clouds.MachineType;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up what the deployments of a design cost in a month, by region and by kind of thing. */
+final class Bill {
+
+  private final Infrastructure infrastructure;
+  private final List<ClassOptions> dataClasses;
+  private final Map<Item, Double> items = new EnumMap<>(Item.class);
+  private final Map<String, Double> cost = new TreeMap<>();
+  private final Map<String, Double> traffic = new TreeMap<>();
+  private final Map<String, Integer> machines = new TreeMap<>();
+
+  /** What commitments for one year and for three save; null if some price is unknown. */
+  private @Nullable Double savedInOne = 0.0;
+
+  private @Nullable Double savedInThree = 0.0;
+
+  Bill(Infrastructure infrastructure, List<ClassOptions> dataClasses) {
+    this.infrastructure = infrastructure;
+    this.dataClasses = dataClasses;
+  }
+
+  void add(SelectedDeployment selected, Deployment deployment) {
+    for (int index : selected.classes()) {
+      MonthlyTraffic sent =
+          MonthlyTraffic.of(
+              dataClasses.get(index).needs(),
+              selected.placement(),
+              selected.option(index).readPolicy(),
+              infrastructure);
+      for (String region : infrastructure.regions()) {
+        traffic.merge(region, sent.leaving(region), Double::sum);
+        if (selected.use() == null) {
+          charge(Item.TRAFFIC, region, sent.cost(region, infrastructure.machines().prices()));
+        }
+      }
+    }
+    if (selected.use() == null) {
+      ofMachines(selected, deployment);
+    } else {
+      ofService(selected, selected.use());
+    }
+  }
+
+  private void ofMachines(SelectedDeployment selected, Deployment deployment) {
+    double stored = selected.demand().storageGb();
+    for (Machines some : deployment.machines()) {
+      machines.merge(some.region(), some.count(), Integer::sum);
+    }
+    MachineCosts costs =
+        new MachineCosts(infrastructure, selected.candidate(), selected.size(), selected.machine());
+    costs.volumes(stored).forEach((region, dollars) -> charge(Item.STORAGE, region, dollars));
+    charge(Item.BACKUP, selected.placement().home(), MachineCosts.backup(stored));
+    MachineType type = selected.machine().type();
+    costs
+        .machines()
+        .forEach((region, dollars) -> {
+          charge(Item.MACHINES, region, dollars);
+          savedInOne = save(savedInOne, dollars, type == null ? null : type.oneYear());
+          savedInThree = save(savedInThree, dollars, type == null ? null : type.threeYears());
+        });
+  }
+
+  private static @Nullable Double save(
+      @Nullable Double saved, double dollars, @Nullable Double share) {
+    return saved == null || share == null ? null : (Double) (saved + dollars * (1 - share));
+  }
+
+  /** A service costs the same in each of its regions, more or less. */
+  private void ofService(SelectedDeployment selected, ServiceUse use) {
+    List<String> regions =
+        selected.placement().all().stream().map(Place::region).distinct().toList();
+    regions.forEach(region -> {
+      charge(Item.TRAFFIC, region, use.trafficDollars() / regions.size());
+      charge(Item.SERVICES, region, (use.dollars() - use.trafficDollars()) / regions.size());
+    });
+  }
+
+  private void charge(Item item, String region, double dollars) {
+    if (dollars > 0) {
+      items.merge(item, dollars, Double::sum);
+      cost.merge(region, dollars, Double::sum);
+    }
+  }
+
+  Totals totals(List<Totals.Growth> growth) {
+    double all = cost.values().stream().mapToDouble(Double::doubleValue).sum();
+    List<Commitment> committed = new ArrayList<>();
+    if (savedInOne != null && savedInOne > 0) {
+      committed.add(new Commitment(1, Formatting.rounded(all - savedInOne, 2)));
+    }
+    if (savedInThree != null && savedInThree > 0) {
+      committed.add(new Commitment(3, Formatting.rounded(all - savedInThree, 2)));
+    }
+    return new Totals(
+        machines.values().stream().mapToInt(Integer::intValue).sum(),
+        Formatting.dollars(all),
+        items.entrySet().stream()
+            .map(item -> new Cost(item.getKey(), Formatting.rounded(item.getValue(), 2)))
+            .toList(),
+        committed,
+        growth,
+        gigabytes(traffic.values().stream().mapToDouble(Double::doubleValue).sum()),
+        infrastructure.regions().stream().map(this::region).toList());
+  }
+
+  private Totals.Region region(String region) {
+    return new Totals.Region(
+        region,
+        machines.getOrDefault(region, 0),
+        Formatting.dollars(cost.getOrDefault(region, 0.0)),
+        gigabytes(traffic.getOrDefault(region, 0.0)));
+  }
+
+  private static Quantity gigabytes(double amount) {
+    return new Quantity(Formatting.rounded(amount, 2), "GB", Basis.COMPUTED);
+  }
+}

@@ -1,0 +1,368 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.candidate.ReplicaLoad;
+import dev.synod.advisor.candidate.ServiceFit;
+import dev.synod.advisor.choice.DesignChoice;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.Ordering;
+import dev.synod.advisor.infrastructure.ElectionTimeouts;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.invariants.InvariantAnalysis;
+import dev.synod.advisor.invariants.Verdict;
+import dev.synod.advisor.load.CallPolicies;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.needs.OperationNeed;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.advisor.search.Predictions;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.advisor.sizing.ClusterSize;
+import dev.synod.core.guarantee.Consistency;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.CallPolicy;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.ClassDesign.Candidates;
+import dev.synod.design.architecture.ClassDesign.Confluence;
+import dev.synod.design.architecture.ClassDesign.Invariant;
+import dev.synod.design.architecture.ClassDesign.Load;
+import dev.synod.design.architecture.ClassDesign.Promotion;
+import dev.synod.design.architecture.ClassDesign.Replica;
+import dev.synod.design.architecture.ClassDesign.ReplicaRole;
+import dev.synod.design.architecture.ClassDesign.Replication;
+import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Objectives;
+import dev.synod.design.architecture.OperationDesign;
+import dev.synod.design.architecture.OperationDesign.AnsweredBy;
+import dev.synod.design.architecture.Partitioning;
+import dev.synod.design.architecture.Partitioning.PartitionScheme;
+import dev.synod.design.architecture.Predicted;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Operation;
+import dev.synod.design.requirements.Requirements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the design of one class of data. */
+final class ClassDesignWriter {
+
+  private final Requirements requirements;
+  private final DesignChoice choice;
+  private final Infrastructure infrastructure;
+  private final List<Placement> placements;
+
+  ClassDesignWriter(Requirements requirements, DesignChoice choice) {
+    this.requirements = requirements;
+    this.choice = choice;
+    this.infrastructure = choice.search().infrastructure();
+    this.placements = choice.search().placements();
+  }
+
+  /** The design of the class with this index in the choice. */
+  ClassDesign of(int index) {
+    SelectedDeployment selected = choice.holding(index);
+    return of(
+        choice.dataClasses().get(index),
+        selected.option(index),
+        selected,
+        choice.predictions().get(index));
+  }
+
+  private ClassDesign of(
+      ClassOptions dataClass,
+      PlacementOption option,
+      SelectedDeployment selected,
+      Predictions predictions) {
+    EngineConfiguration engine = selected.engine();
+    ClassNeeds needs = dataClass.needs();
+    Placement placement = option.placement();
+    ReadPolicy readPolicy = option.readPolicy();
+    PlacementGuarantees outcomes =
+        new PlacementGuarantees(needs, placement, readPolicy, infrastructure);
+    Predicted predicted = predictions.all();
+    ClassDesign.Pacelc pacelc = outcomes.pacelc(predictions);
+    List<ClassDesign.Rejected> rejected = RejectedPlacements.of(dataClass, placements, option);
+    Function<List<CallPolicy>, ClassDesign> with =
+        calls ->
+            new ClassDesign(
+                needs.data().id(),
+                workload(needs.data()),
+                invariants(needs.data(), needs.analyses()),
+                needs.choice(),
+                replication(needs, placement, readPolicy, engine),
+                placement.kind().votes() && !engine.hasManyProposers()
+                    ? ElectionTimeouts.of(placement, infrastructure)
+                    : null,
+                predicted,
+                outcomes.claims(),
+                outcomes.survives(engine),
+                outcomes.partitions(),
+                outcomes.failover(engine),
+                pacelc,
+                new Candidates(
+                    "one server; a primary with standbys; three or more voters; one to three copies"
+                        + " in each of several regions; each with the leader in every allowed"
+                        + " region",
+                    placements.size(),
+                    dataClass.options().size(),
+                    criterion()),
+                rejected,
+                operations(needs, placement, readPolicy, engine),
+                partitioning(needs, placement, selected, option),
+                calls,
+                objectives(needs));
+    // Call policies depend on the predictions.
+    return with.apply(CallPolicies.of(with.apply(List.of()), needs.data(), requirements));
+  }
+
+  private static @Nullable Objectives objectives(ClassNeeds needs) {
+    Double read = null;
+    Double write = null;
+    Double staleness = null;
+    for (OperationNeed need : needs.operations()) {
+      if (need.writes()) {
+        write = least(write, need.p99Nanos() / 1e6);
+      } else {
+        read = least(read, need.p99Nanos() / 1e6);
+        staleness =
+            need.staleness() == null ? staleness : least(staleness, need.staleness().maxMs());
+      }
+    }
+    Double availability = needs.data().slo() == null ? null : needs.data().slo().availability();
+    return read == null && write == null && availability == null && staleness == null
+        ? null
+        : new Objectives(read, write, availability, staleness);
+  }
+
+  private static @Nullable Double least(@Nullable Double one, double other) {
+    return Double.isInfinite(other) || (one != null && one <= other) ? one : (Double) other;
+  }
+
+  // ---- workload and invariants
+
+  private static List<Load> workload(DataClass data) {
+    List<Load> workload = new ArrayList<>();
+    for (Operation op : data.ops()) {
+      workload.add(
+          new Load(
+              op.id(),
+              op.kind().writes() ? Access.WRITE : Access.READ,
+              RecordCodec.word(op.kind()),
+              op.rate(),
+              op.keySkew() == null ? 0 : op.keySkew().zipf(),
+              op.keySkew() == null ? null : op.keySkew().keys(),
+              Basis.MEASURED_INPUT));
+    }
+    return workload;
+  }
+
+  /**
+   * The invariants with the results of their analysis.
+   *
+   * @param analyses the results, in the order of the invariants
+   */
+  private static List<Invariant> invariants(DataClass data, List<InvariantAnalysis> analyses) {
+    List<Invariant> invariants = new ArrayList<>();
+    for (int i = 0; i < analyses.size(); i++) {
+      invariants.add(invariant(data.invariants().get(i), analyses.get(i)));
+    }
+    return invariants;
+  }
+
+  private static Invariant invariant(DataClass.Invariant invariant, InvariantAnalysis analysis) {
+    return new Invariant(
+        invariant.id(),
+        invariant.expr(),
+        RecordCodec.word(invariant.type()),
+        invariant.ops(),
+        confluence(analysis.verdict()),
+        analysis.finding());
+  }
+
+  private static Confluence confluence(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Confluent confluent -> Confluence.CONFLUENT;
+      case Verdict.NotConfluent broken -> Confluence.NOT_CONFLUENT;
+      case Verdict.Undecided undecided -> Confluence.UNDECIDED;
+    };
+  }
+
+  // ---- copies
+
+  private static Replication replication(
+      ClassNeeds needs, Placement placement, ReadPolicy readPolicy, EngineConfiguration engine) {
+    List<Replica> replicas = new ArrayList<>();
+    for (Place place : placement.copies()) {
+      replicas.add(new Replica(replicas.size(), place.region(), place.zone()));
+    }
+    boolean read = needs.mayLag(readPolicy);
+    for (Place place : placement.followers()) {
+      replicas.add(
+          new Replica(
+              replicas.size(),
+              place.region(),
+              place.zone(),
+              read ? ReplicaRole.READER : ReplicaRole.STANDBY));
+    }
+    if (engine.hasManyProposers()) {
+      int quorum = placement.writeQuorum();
+      return new Replication(
+          Scheme.LEADERLESS_CONSENSUS, replicas, null, quorum, quorum, null, null, Basis.COMPUTED);
+    }
+    boolean elects = placement.kind().votes();
+    return new Replication(
+        scheme(placement, read),
+        replicas,
+        placement.isLed() ? 0 : null,
+        readPolicy instanceof ReadPolicy.FromQuorum quorums
+            ? quorums.read()
+            : latestRead(placement),
+        readPolicy instanceof ReadPolicy.FromQuorum quorums
+            ? quorums.write()
+            : placement.writeQuorum(),
+        elects ? placement.writeQuorum() : null,
+        switch (placement.promotion()) {
+          case NONE -> null;
+          case MANUAL -> Promotion.MANUAL;
+          case AUTOMATIC -> Promotion.AUTOMATIC;
+        },
+        Basis.COMPUTED);
+  }
+
+  /** How many copies a read from the leader waits for: where some lie, all operations are alike. */
+  private static int latestRead(Placement placement) {
+    return placement.kind() == Placement.Kind.BYZANTINE ? placement.writeQuorum() : 1;
+  }
+
+  private static Scheme scheme(Placement placement, boolean readsLag) {
+    return switch (placement.kind()) {
+      case SINGLE_SERVER -> Scheme.SINGLE_SERVER;
+      case PRIMARY_STANDBY -> Scheme.PRIMARY_STANDBY;
+      case CONSENSUS -> readsLag ? Scheme.FOLLOWER_READS : Scheme.SINGLE_LEADER;
+      case REGIONS -> Scheme.MULTI_LEADER;
+      case BYZANTINE -> Scheme.BYZANTINE;
+    };
+  }
+
+  // ---- operations
+
+  private static List<OperationDesign> operations(
+      ClassNeeds needs, Placement placement, ReadPolicy readPolicy, EngineConfiguration engine) {
+    List<OperationDesign> operations = new ArrayList<>();
+    for (OperationNeed need : needs.operations()) {
+      AnsweredBy by = need.answeredBy(readPolicy);
+      boolean proposed = engine.hasManyProposers() && by == AnsweredBy.LEADER;
+      int copies =
+          switch (readPolicy) {
+            case ReadPolicy.FromQuorum quorums -> need.writes() ? quorums.write() : quorums.read();
+            case ReadPolicy.FromLeader latest ->
+                need.writes() ? placement.writeQuorum() : latestRead(placement);
+            case ReadPolicy.FromNearest nearest -> need.writes() ? placement.writeQuorum() : 1;
+          };
+      operations.add(
+          new OperationDesign(
+              need.operation().id(),
+              model(need, by),
+              proposed ? AnsweredBy.QUORUM : by,
+              proposed ? placement.writeQuorum() : copies,
+              need.reason()));
+    }
+    return operations;
+  }
+
+  private static Consistency model(OperationNeed need, AnsweredBy by) {
+    return by == AnsweredBy.LEADER
+        ? Consistency.LINEARIZABLE
+        : need.session().isEmpty() ? Consistency.EVENTUAL : need.session().getFirst();
+  }
+
+  // ---- partitions
+
+  private @Nullable Partitioning partitioning(
+      ClassNeeds needs, Placement placement, SelectedDeployment selected, PlacementOption option) {
+    EngineConfiguration engine = selected.engine();
+    ClusterSize size = selected.size();
+    Machine machine = selected.machine();
+    if (size.groups() == 1) {
+      return null;
+    }
+    DataClass data = needs.data();
+    boolean ranges =
+        (data.rangeScans() && engine.rangeScans())
+            || !engine.partitioning().contains(EngineConfiguration.Partitioning.HASH);
+    ReplicaLoad.Shares load = option.load().on(machine, Ordering.of(engine));
+    double busiest = load.first(1);
+    double hot = busiest == 0 ? 0 : load.hottest() / busiest;
+    double perKey =
+        (data.ops().stream().anyMatch(op -> op.kind().writes())
+                ? machine.writesPerSecond()
+                : machine.readsPerSecond())
+            * machine.maxUtilisation();
+    Double served = ServiceFit.writesOfAKey(engine, needs);
+    return new Partitioning(
+        ranges ? PartitionScheme.RANGE : PartitionScheme.HASH,
+        partitionKey(data, ranges),
+        size.groups() * size.leaders(),
+        size.groups(),
+        Formatting.rounded(Math.min(1, hot + (1 - hot) / size.groups()), 6),
+        new Quantity(
+            Formatting.rounded(served == null ? perKey : served, 0), "per second", Basis.COMPUTED),
+        hotKeyHelp(needs, placement),
+        reason(data, busiest, machine),
+        Basis.COMPUTED);
+  }
+
+  /** Rows are divided by all parts of their key in order, or by the hash of its first part. */
+  private static String partitionKey(DataClass data, boolean ranges) {
+    String key = data.key();
+    if (key == null) {
+      return "the key of " + data.id();
+    }
+    int comma = key.indexOf(',');
+    return ranges || comma < 0 ? key : key.substring(0, comma).strip();
+  }
+
+  private static String reason(DataClass data, double busiest, Machine machine) {
+    if (busiest > machine.maxUtilisation()) {
+      return "one group of machines would have a utilisation of %s %%, and the limit is %s %%"
+          .formatted(
+              Formatting.plain(Formatting.rounded(100 * busiest, 0)),
+              Formatting.plain(Formatting.rounded(100 * machine.maxUtilisation(), 0)));
+    }
+    return ClassRequirements.storageGb(data) > machine.storageGb()
+        ? "a copy takes %s GB; a machine holds %s"
+            .formatted(
+                Formatting.plain(ClassRequirements.storageGb(data)),
+                Formatting.plain(machine.storageGb()))
+        : "all classes on these machines together are too much for one group";
+  }
+
+  private static List<String> hotKeyHelp(ClassNeeds needs, Placement placement) {
+    List<String> help = new ArrayList<>();
+    help.add("for writes: split the value over several keys, and add them up when it is read");
+    if (needs.operations().stream().anyMatch(OperationNeed::mayBeOld)) {
+      help.add("for reads that may be stale: add copies, or a cache with that time to live");
+    } else if (placement.isLed()) {
+      help.add("for reads: allow stale ones where possible, so that any copy can answer");
+    }
+    return help;
+  }
+
+  /** The goals in words. */
+  private String criterion() {
+    return "all requirements met, then "
+        + choice.search().goals().stream().map(RecordCodec::word).collect(Collectors.joining(", "))
+        + " of all classes together, then the lower latency";
+  }
+}

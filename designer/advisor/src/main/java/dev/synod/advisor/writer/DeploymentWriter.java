@@ -1,0 +1,217 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.choice.DesignChoice;
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EngineConfiguration.Flush;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.infrastructure.MachineOffers;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.search.PlacementSearch;
+import dev.synod.advisor.search.Progress;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.advisor.transaction.TransactionSupport;
+import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Deployment.Machines;
+import dev.synod.design.architecture.Deployment.Promise;
+import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.design.architecture.Environment;
+import dev.synod.design.architecture.Formatting;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the deployments of the design: engines, machines, costs and traffic. */
+final class DeploymentWriter {
+
+  /** Of all names in a design. */
+  private static final int LONGEST_NAME = 64;
+
+  private final Infrastructure infrastructure;
+  private final PlacementSearch search;
+  private final List<ClassOptions> dataClasses;
+  private final List<SelectedDeployment> selected;
+
+  DeploymentWriter(DesignChoice choice) {
+    this.search = choice.search();
+    this.infrastructure = search.infrastructure();
+    this.dataClasses = choice.dataClasses();
+    this.selected = choice.selected();
+  }
+
+  List<Deployment> all(Progress progress) {
+    List<Deployment> deployments = new ArrayList<>();
+    for (SelectedDeployment each : selected) {
+      progress.progressed("comparing engines", deployments.size(), selected.size());
+      EngineConfiguration engine = each.engine();
+      deployments.add(
+          new Deployment(
+              name(each),
+              engine.engine(),
+              engine.version(),
+              engine.configuration(),
+              engine.files(),
+              dataClasses(each).stream().map(dataClass -> dataClass.needs().data().id()).toList(),
+              machines(each),
+              each.use() == null ? null : each.use().service(),
+              hasMachines(each) ? Formatting.rounded(each.size().utilisation(), 4) : null,
+              hasMachines(each) ? speed(each.machine()) : null,
+              flushSeconds(flush(each)),
+              Formatting.dollars(each.bill()),
+              promises(engine),
+              gaps(engine, flush(each)),
+              new OtherEngines(search, each, dataClasses(each)).all()));
+    }
+    return deployments;
+  }
+
+  /** The engine; where several deployments have the same, with the first class that it holds. */
+  private String name(SelectedDeployment each) {
+    String engine = each.engine().id();
+    long alike = selected.stream().filter(one -> one.engine().id().equals(engine)).count();
+    String named = engine + "." + dataClasses(each).getFirst().needs().data().id();
+    if (alike == 1) {
+      return engine;
+    }
+    return named.length() <= LONGEST_NAME ? named : engine + "." + (selected.indexOf(each) + 1);
+  }
+
+  private List<ClassOptions> dataClasses(SelectedDeployment each) {
+    return each.classes().stream().map(dataClasses::get).toList();
+  }
+
+  // ---- machines
+
+  /** Whether someone pays for machines, the team or as instances of a service. */
+  private static boolean hasMachines(SelectedDeployment each) {
+    return each.use() == null || each.machine().type() != null;
+  }
+
+  private static Deployment.@Nullable Speed speed(Machine machine) {
+    Environment.Service service = machine.service();
+    return service == null
+        ? null
+        : new Deployment.Speed(service.readMicros(), service.writeMicros(), service.basis());
+  }
+
+  /** With their types, except for those of a provider or of the requirements. */
+  private List<Machines> machines(SelectedDeployment each) {
+    MachineOffers offers = infrastructure.machines();
+    return each.machine().type() == null
+        ? places(each)
+        : places(each).stream().map(some -> some.of(offers.name(each.machine(), some))).toList();
+  }
+
+  private List<Machines> places(SelectedDeployment each) {
+    Placement placement = each.placement();
+    List<Place> home = infrastructure.environment().places(placement.home());
+    // How many machines a provider has is its own affair.
+    int groups = hasMachines(each) ? each.size().groups() : 1;
+    List<Machines> machines = new ArrayList<>();
+    if (each.engine().leadersVote()) {
+      // Over all zones, although a partition may have copies in fewer.
+      spread(machines, home, Role.VOTER, groups * placement.copies().size());
+    } else {
+      for (Place place : placement.copies()) {
+        boolean leads =
+            placement.isLed()
+                && !each.engine().hasManyProposers()
+                && place.equals(placement.copies().getFirst());
+        Role role = leads && groups == 1 ? Role.PRIMARY : Role.VOTER;
+        machines.add(new Machines(place.region(), place.zone(), role, groups));
+      }
+    }
+    boolean reads = each.classes().stream().anyMatch(index -> isReadNearby(each, index));
+    for (Place place : placement.followers()) {
+      Role role = reads ? Role.READER : Role.STANDBY;
+      machines.add(new Machines(place.region(), place.zone(), role, groups));
+    }
+    if (hasMachines(each)) {
+      spread(machines, home, Role.READER, each.size().readers());
+    }
+    for (EngineConfiguration.Part part : each.engine().machinery()) {
+      if (part.role() != null) {
+        for (Place place : placement.separateCoordinators(infrastructure.environment())) {
+          machines.add(new Machines(place.region(), place.zone(), part.role(), 1));
+        }
+      }
+    }
+    return machines;
+  }
+
+  private boolean isReadNearby(SelectedDeployment each, int index) {
+    return dataClasses.get(index).needs().mayLag(each.option(index).readPolicy());
+  }
+
+  /** So many machines, evenly over these zones. */
+  private static void spread(List<Machines> machines, List<Place> zones, Role role, int count) {
+    for (int zone = 0; zone < zones.size(); zone++) {
+      int here = (count + zones.size() - 1 - zone) / zones.size();
+      if (here > 0) {
+        Place place = zones.get(zone);
+        machines.add(new Machines(place.region(), place.zone(), role, here));
+      }
+    }
+  }
+
+  // ---- guarantees
+
+  private static List<Promise> promises(EngineConfiguration engine) {
+    return engine.promises().stream()
+        .map(promise ->
+            new Promise(
+                promise.when() == null
+                    ? promise.guarantee()
+                    : promise.guarantee() + " (" + promise.when() + ")",
+                source(promise.source()),
+                promise.version()))
+        .toList();
+  }
+
+  private static List<Promise> gaps(EngineConfiguration engine, @Nullable Flush flush) {
+    List<Promise> gaps = new ArrayList<>();
+    if (flush != null) {
+      gaps.add(
+          new Promise(
+              ("With %s, as in this design, a machine that loses power may lose the writes that it"
+                      + " acknowledged in the last %s.")
+                  .formatted(flush.setting(), Formatting.span(flush.seconds())),
+              source(flush.source()),
+              engine.version()));
+    }
+    engine
+        .gaps()
+        .forEach(gap -> gaps.add(new Promise(gap.gap(), source(gap.source()), gap.version())));
+    return gaps;
+  }
+
+  private static @Nullable Double flushSeconds(@Nullable Flush flush) {
+    return flush == null ? null : (Double) flush.seconds();
+  }
+
+  /** The setting with which its writes do not wait for disks; null if they do. */
+  private static @Nullable Flush flush(SelectedDeployment each) {
+    return each.placement().inMemory() ? each.engine().flush() : null;
+  }
+
+  private static String source(EngineConfiguration.Source source) {
+    return source.title() + ", " + source.address();
+  }
+
+  /** The transaction support of a deployment's engine. */
+  TransactionSupport ability(Deployment deployment) {
+    EngineConfiguration engine =
+        EngineCatalogue.all().stream()
+            .filter(each -> each.engine().equals(deployment.engine()))
+            .filter(each -> each.configuration().equals(deployment.configuration()))
+            .findFirst()
+            .orElseThrow();
+    return new TransactionSupport(
+        TransactionSupport.Scope.valueOf(engine.transactions().scope().name()),
+        engine.transactions().isolation(),
+        engine.transactions().prepared());
+  }
+}

@@ -1,0 +1,72 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.advisor.sizing.Sized;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Totals.Growth;
+import dev.synod.design.requirements.Requirements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds when the machines of a deployment reach their limit as load and data grow, and what
+ * follows.
+ */
+final class GrowthSteps {
+
+  private static final double MONTHS_PER_YEAR = 12;
+  private static final int MOST = 3;
+
+  private final Infrastructure infrastructure;
+  private final Requirements.Growth growth;
+
+  GrowthSteps(Infrastructure infrastructure, Requirements.Growth growth) {
+    this.infrastructure = infrastructure;
+    this.growth = growth;
+  }
+
+  /**
+   * The first steps within the time to plan for; none for a service without instances, which grows
+   * by itself.
+   */
+  List<Growth> of(SelectedDeployment selected, String name) {
+    List<Growth> steps = new ArrayList<>();
+    if (selected.use() != null && selected.machine().type() == null) {
+      return steps;
+    }
+    Placement placement = selected.placement();
+    String now = Objects.requireNonNull(sized(selected, 1), "it was chosen").words(placement);
+    for (int month = 1; month <= growth.months() && steps.size() < MOST; month++) {
+      double times = Math.pow(growth.yearly(), month / MONTHS_PER_YEAR);
+      Sized sized = sized(selected, times);
+      if (sized == null) {
+        steps.add(step(name, month, times, beyond(selected)));
+        return steps;
+      }
+      String next = sized.words(placement);
+      if (!next.equals(now)) {
+        steps.add(step(name, month, times, "%s instead of %s".formatted(next, now)));
+        now = next;
+      }
+    }
+    return steps;
+  }
+
+  private static Growth step(String name, int month, double times, String what) {
+    return new Growth(name, month, Formatting.rounded(times, 2), what);
+  }
+
+  private static String beyond(SelectedDeployment selected) {
+    return "the largest machine is not enough for %s: divide the data over several, or change the"
+            .formatted(selected.engine().engine())
+        + " engine";
+  }
+
+  private @Nullable Sized sized(SelectedDeployment selected, double times) {
+    return Sized.of(infrastructure, selected.candidate(), selected.demand().times(times));
+  }
+}

@@ -1,0 +1,255 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.Constraint;
+import dev.synod.advisor.candidate.EngineFit;
+import dev.synod.advisor.engine.EngineCatalogue;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.engine.EngineConfiguration.Promotion;
+import dev.synod.advisor.engine.EngineConfiguration.Usage;
+import dev.synod.advisor.engine.EnginePreferences;
+import dev.synod.advisor.infrastructure.Machine;
+import dev.synod.advisor.needs.ClassRequirements;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.advisor.search.PlacementSearch;
+import dev.synod.advisor.search.SelectedDeployment;
+import dev.synod.design.architecture.Deployment.RunnerUp;
+import dev.synod.design.architecture.Formatting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What other engines would cost that can hold the same classes, and what the others lack: first
+ * those that the team runs, then the most usual ones.
+ */
+final class OtherEngines {
+
+  private static final int MOST = 8;
+
+  private static final String BY_HAND =
+      ". Synod has no files for its automatic failover; to keep it, allow 30 minutes for people to"
+          + " promote a replica";
+
+  private final PlacementSearch search;
+  private final EnginePreferences preferences;
+  private final SelectedDeployment chosen;
+  private final List<ClassOptions> dataClasses;
+
+  /**
+   * @param dataClasses those that the chosen deployment holds
+   */
+  OtherEngines(PlacementSearch search, SelectedDeployment chosen, List<ClassOptions> dataClasses) {
+    this.search = search;
+    this.preferences = search.preferences();
+    this.chosen = chosen;
+    this.dataClasses = dataClasses;
+  }
+
+  List<RunnerUp> all() {
+    return configurations()
+        .filter(engine -> !engine.engine().equals(chosen.engine().engine()))
+        .sorted(
+            Comparator.comparing((EngineConfiguration engine) -> !preferences.runs(engine))
+                .thenComparing(OtherEngines::percent, Comparator.reverseOrder()))
+        .map(EngineConfiguration::engine)
+        .distinct()
+        .limit(MOST)
+        .map(this::runnerUp)
+        .toList();
+  }
+
+  /** Those that a team would be offered in its regions, or excludes itself. */
+  private Stream<EngineConfiguration> configurations() {
+    return EngineCatalogue.all().stream()
+        .filter(engine ->
+            preferences.isWanted(engine)
+                || (!preferences.isForServices()
+                    && engine.onlyIfRun() == null
+                    && engine.isSelfHosted()))
+        .filter(engine ->
+            engine.isSelfHosted()
+                || preferences.runs(engine)
+                || !search.placements(engine).isEmpty());
+  }
+
+  private static double percent(EngineConfiguration engine) {
+    Usage usage = engine.usage();
+    return usage == null ? 0 : usage.percent();
+  }
+
+  private RunnerUp runnerUp(String name) {
+    List<EngineConfiguration> configurations =
+        configurations().filter(each -> each.engine().equals(name)).toList();
+    String excluded = preferences.excluded(configurations.getFirst());
+    if (excluded != null) {
+      return lacks(configurations.getFirst(), excluded);
+    }
+    List<SelectedDeployment> others = search.on(name, dataClasses);
+    if (others != null) {
+      EngineConfiguration engine = others.getFirst().engine();
+      return lacks(engine, wouldWork(engine, others));
+    }
+    List<EngineConfiguration> fitting =
+        configurations.stream().filter(engine -> unfit(engine) == null).toList();
+    if (!fitting.isEmpty()) {
+      return unplaced(fitting);
+    }
+    EngineConfiguration nearest = nearest(configurations);
+    return lacks(nearest, Objects.requireNonNull(unfit(nearest)));
+  }
+
+  /** The configuration that runs in these regions and fits most classes. */
+  private EngineConfiguration nearest(List<EngineConfiguration> configurations) {
+    return configurations.reversed().stream()
+        .max(
+            Comparator.comparing((EngineConfiguration engine) -> !placements(engine).isEmpty())
+                .thenComparingLong(engine ->
+                    dataClasses.stream()
+                        .filter(each -> search.lacks(engine, each.needs()) == null)
+                        .count()))
+        .orElseThrow();
+  }
+
+  private static RunnerUp lacks(EngineConfiguration engine, String lacks) {
+    return new RunnerUp(engine.engine(), engine.configuration(), lacks);
+  }
+
+  // ---- engines that would do
+
+  private String wouldWork(EngineConfiguration engine, List<SelectedDeployment> others) {
+    List<String> words = new ArrayList<>();
+    long price = Math.round(others.stream().mapToDouble(SelectedDeployment::bill).sum());
+    words.add(
+        price == Math.round(chosen.bill())
+            ? "it would also work, for the same price"
+            : String.format(
+                Locale.ROOT,
+                "it would also work, for %,d US dollars a month instead of %,.0f",
+                price,
+                chosen.bill()));
+    EngineConfiguration taken = chosen.engine();
+    if (preferences.runs(taken) && !preferences.runs(engine)) {
+      words.add("the team does not run it");
+    } else if (percent(engine) < percent(taken)) {
+      words.add(
+          "%s %% of developers know it, and %s %% know %s"
+              .formatted(
+                  Formatting.plain(percent(engine)),
+                  Formatting.plain(percent(taken)),
+                  taken.engine()));
+    }
+    EngineConfiguration.Licence licence = engine.licence();
+    if (engine.extraCost() != null && licence != null && licence.condition() != null) {
+      words.add(licence.condition());
+    }
+    return String.join("; ", words);
+  }
+
+  // ---- engines that would not
+
+  /** The reason why it does not fit one of the classes, wherever its copies are. */
+  private @Nullable String unfit(EngineConfiguration engine) {
+    for (ClassOptions dataClass : dataClasses) {
+      String lacks = search.lacks(engine, dataClass.needs());
+      lacks = lacks == null ? EngineFit.lacksSpeed(engine, dataClass.needs().data()) : lacks;
+      if (lacks != null) {
+        return dataClass.needs().data().id() + ": " + lacks;
+      }
+    }
+    return null;
+  }
+
+  /** The reason why none of the placements can be taken that some configurations support. */
+  private RunnerUp unplaced(List<EngineConfiguration> configurations) {
+    EngineConfiguration nearest = configurations.getLast();
+    for (ClassOptions dataClass : dataClasses) {
+      List<String> least = null;
+      for (EngineConfiguration engine : configurations) {
+        for (Placement placement : placements(engine)) {
+          for (ReadPolicy readPolicy : ReadPolicy.of(placement)) {
+            int most = least == null ? Integer.MAX_VALUE : least.size();
+            List<String> broken = broken(dataClass.constraints(), placement, readPolicy, most);
+            if (least == null || broken.size() < most) {
+              least = broken;
+              nearest = engine;
+            }
+          }
+        }
+      }
+      if (least == null || !least.isEmpty()) {
+        return lacks(
+            nearest,
+            "%s: no layout of it keeps %s%s"
+                .formatted(
+                    dataClass.needs().data().id(),
+                    least == null ? "copies in these regions" : String.join(" and ", least),
+                    least != null && isPromotedTooLate(configurations, least) ? BY_HAND : ""));
+      }
+    }
+    return lacks(
+        nearest,
+        nearest.partitioning().isEmpty() ? tooMuch(nearest) : "it would be too slow at this load");
+  }
+
+  private static boolean isPromotedTooLate(
+      List<EngineConfiguration> configurations, List<String> broken) {
+    return broken.stream().anyMatch(key -> key.startsWith("durability.rtoSeconds"))
+        && configurations.stream().anyMatch(each -> each.promotion() == Promotion.MANUAL)
+        && configurations.stream().noneMatch(each -> each.promotion() == Promotion.AUTOMATIC);
+  }
+
+  /** Those that are led from the region of the chosen one, as others take too long to test. */
+  private List<Placement> placements(EngineConfiguration engine) {
+    String home = chosen.placement().home();
+    return search.placements(engine).stream()
+        .filter(placement -> placement.home().equals(home))
+        .toList();
+  }
+
+  /** What exceeds one server, and that the application can divide it. */
+  private String tooMuch(EngineConfiguration engine) {
+    double storedGb =
+        dataClasses.stream()
+            .map(dataClass -> dataClass.needs().data())
+            .mapToDouble(ClassRequirements::storageGb)
+            .sum();
+    double mostGb =
+        search.infrastructure().machines().of(engine, chosen.placement().home(), List.of()).stream()
+            .mapToDouble(Machine::storageGb)
+            .max()
+            .orElse(0);
+    String exceeds =
+        storedGb > mostGb
+            ? String.format(
+                Locale.ROOT, "%,.0f GB are more than the %,.0f GB of one server", storedGb, mostGb)
+            : "one server does not answer so many requests in time";
+    String key = dataClasses.getFirst().needs().data().key();
+    return exceeds
+        + (key == null
+            ? ", and it does not partition data"
+            : ", and it does not partition data. The application can: give the largest values of"
+                + " "
+                + key.replaceFirst(",.*", "").strip()
+                + " servers of their own");
+  }
+
+  /** The constraints that a placement breaks, or the first {@code most} of them. */
+  private static List<String> broken(
+      List<Constraint> constraints, Placement placement, ReadPolicy readPolicy, int most) {
+    List<String> broken = new ArrayList<>();
+    for (Constraint constraint : constraints) {
+      if (broken.size() < most
+          && !broken.contains(constraint.key())
+          && !constraint.holds(placement, readPolicy)) {
+        broken.add(constraint.key());
+      }
+    }
+    return broken;
+  }
+}

@@ -1,0 +1,195 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.RegionPartitions;
+import dev.synod.advisor.engine.EngineConfiguration;
+import dev.synod.advisor.infrastructure.Infrastructure;
+import dev.synod.advisor.needs.ClassNeeds;
+import dev.synod.advisor.placement.FailureCost;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.Pacelc;
+import dev.synod.advisor.replication.Scheme;
+import dev.synod.advisor.search.Predictions;
+import dev.synod.core.guarantee.Consistency;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.design.architecture.ClassDesign.FailureDomain;
+import dev.synod.design.architecture.ClassDesign.PartitionOutcome;
+import dev.synod.design.architecture.ClassDesign.Sides;
+import dev.synod.design.architecture.ClassDesign.Survival;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Quantity;
+import dev.synod.design.requirements.DataClass.Conflict;
+import dev.synod.design.requirements.DataClass.Semantics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The guarantees of a class of data in its placement: consistency, survived failures, partitions
+ * and PACELC.
+ */
+record PlacementGuarantees(
+    ClassNeeds needs, Placement placement, ReadPolicy readPolicy, Infrastructure infrastructure) {
+
+  /** The models that all operations keep to together. */
+  List<Consistency> claims() {
+    boolean lags = needs.mayLag(readPolicy);
+    if (!(readPolicy instanceof ReadPolicy.FromQuorum quorums)) {
+      return lags
+          ? List.of(Consistency.MONOTONIC_WRITES, Consistency.EVENTUAL)
+          : List.of(Consistency.LINEARIZABLE);
+    }
+    Conflict conflict = needs.data().conflict();
+    boolean merges =
+        conflict != null && conflict.semantics() == Semantics.MERGE && conflict.crdt() != null;
+    List<Consistency> claims = new ArrayList<>();
+    if (quorums.read() + quorums.write() > placement.copiesIn(placement.home())) {
+      claims.add(Consistency.READ_YOUR_WRITES);
+      claims.add(Consistency.MONOTONIC_READS);
+    }
+    claims.add(merges ? Consistency.STRONG_EVENTUAL : Consistency.EVENTUAL);
+    return claims;
+  }
+
+  /** The failures that lose no acknowledged writes, and after which another copy can take over. */
+  List<Survival> survives(EngineConfiguration engine) {
+    List<Survival> survivals = new ArrayList<>();
+    for (FailureDomain domain : FailureDomain.values()) {
+      int count = 0;
+      while (count < placement.copies().size() && isSurvived(domain, count + 1)) {
+        count++;
+      }
+      if (count > 0) {
+        double pause = pauseSeconds(loss(domain, 1), engine);
+        survivals.add(new Survival(domain, count, Basis.THEOREM, Formatting.rounded(pause, 3)));
+      }
+    }
+    return survivals;
+  }
+
+  private boolean isSurvived(FailureDomain domain, int count) {
+    FailureCost loss = loss(domain, count);
+    return loss.lostWorkSeconds() == 0 && loss.pauseSeconds() <= FailureCost.PEOPLE_SECONDS;
+  }
+
+  private FailureCost loss(FailureDomain domain, int count) {
+    return infrastructure.failureCost(placement, readPolicy, domain, count);
+  }
+
+  /** The pause of operations after the loss of the leader; null without a leader. */
+  @Nullable Quantity failover(EngineConfiguration engine) {
+    if (!placement.isLed() || engine.hasManyProposers()) {
+      return null;
+    }
+    double seconds = pauseSeconds(loss(FailureDomain.NODE, 1), engine);
+    return new Quantity(Formatting.rounded(1_000 * seconds, 0), "ms", Basis.HEURISTIC);
+  }
+
+  private double pauseSeconds(FailureCost loss, EngineConfiguration engine) {
+    if (engine.hasManyProposers() && loss.pauseSeconds() <= FailureCost.AGENT_SECONDS) {
+      return 0;
+    }
+    EngineConfiguration.Failover usual = placement.isLed() ? engine.failover() : null;
+    boolean isAutomatic = loss.pauseSeconds() <= FailureCost.AGENT_SECONDS;
+    return usual != null && isAutomatic ? usual.seconds() : loss.pauseSeconds();
+  }
+
+  // ---- partitions
+
+  /** The effects of a partition between each region and the others. */
+  List<PartitionOutcome> partitions() {
+    List<String> regions = infrastructure.regions();
+    List<PartitionOutcome> outcomes = new ArrayList<>();
+    if (regions.size() > 1) {
+      RegionPartitions partitions = new RegionPartitions(placement, readPolicy);
+      for (String isolated : regions) {
+        outcomes.add(
+            new PartitionOutcome(
+                isolated,
+                sides(partitions, regions, false, isolated),
+                sides(partitions, regions, true, isolated),
+                consequence(),
+                Basis.THEOREM));
+      }
+    }
+    return outcomes;
+  }
+
+  private boolean completes(
+      RegionPartitions partitions, boolean writes, String isolated, boolean inside) {
+    return needs.operations().stream()
+        .filter(need -> need.writes() == writes)
+        .allMatch(need -> partitions.completes(need, isolated, inside));
+  }
+
+  private Sides sides(
+      RegionPartitions partitions, List<String> regions, boolean writes, String isolated) {
+    boolean inside = completes(partitions, writes, isolated, true);
+    boolean outside = completes(partitions, writes, isolated, false);
+    Predicate<String> completes = region -> region.equals(isolated) ? inside : outside;
+    return new Sides(
+        regions.stream().filter(completes).toList(),
+        regions.stream().filter(completes.negate()).toList());
+  }
+
+  private String consequence() {
+    if (placement.isLed()) {
+      return placement.kind().votes()
+          ? "no acknowledged write is lost: at most one side accepts writes"
+          : "no acknowledged write is lost unless a standby is promoted; a promotion loses the"
+              + " writes that had not reached it";
+    }
+    Conflict conflict = needs.data().conflict();
+    Semantics semantics = conflict == null ? Semantics.LWW : conflict.semantics();
+    return switch (semantics) {
+      case MERGE -> "the writes of both sides are merged";
+      case APP_RESOLVE -> "where both sides wrote, the application receives both values";
+      case LWW, REJECT ->
+          "where both sides wrote the same value, the later write wins and the other is lost,"
+              + " although it was acknowledged";
+    };
+  }
+
+  // ---- PACELC
+
+  /** The PACELC classification, with the greatest latency cost of consistency for any region. */
+  ClassDesign.Pacelc pacelc(Predictions predictions) {
+    Pacelc derived = Pacelc.of(predictions.near());
+    return new ClassDesign.Pacelc(
+        derived.classification(),
+        derived.reasons(),
+        cost(predictions, Access.READ),
+        cost(predictions, Access.WRITE));
+  }
+
+  private static @Nullable Quantity cost(Predictions predictions, Access access) {
+    // One configuration after the other, since the model caches results for the last one.
+    double[] configured = tails(predictions, predictions.near(), access);
+    double[] nearest =
+        tails(
+            predictions,
+            new Configuration(new Scheme.MultiLeader(), predictions.near().replicas()),
+            access);
+    double most = 0;
+    for (int i = 0; i < configured.length; i++) {
+      most = Math.max(most, configured[i] - nearest[i]);
+    }
+    return configured.length == 0
+        ? null
+        : new Quantity(Formatting.millis(most), "ms", Basis.COMPUTED);
+  }
+
+  /** The 99th percentile for the clients of each region that calls. */
+  private static double[] tails(
+      Predictions predictions, Configuration configuration, Access access) {
+    return predictions.demand().calls().stream()
+        .filter(calls -> calls.access() == access)
+        .mapToDouble(calls ->
+            predictions.latencies().of(configuration, access, calls.region()).quantile(0.99))
+        .toArray();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.synod.advisor.writer;
+
+import dev.synod.advisor.candidate.ClassOptions;
+import dev.synod.advisor.candidate.Constraint;
+import dev.synod.advisor.candidate.PlacementOption;
+import dev.synod.advisor.placement.Placement;
+import dev.synod.advisor.placement.ReadPolicy;
+import dev.synod.design.architecture.Basis;
+import dev.synod.design.architecture.ClassDesign.Rejected;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.Quantity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The placements that were not chosen, and why: for each other kind and each other region of the
+ * leader, the one that breaks the fewest requirements.
+ */
+final class RejectedPlacements {
+
+  private static final int MOST = 8;
+
+  private RejectedPlacements() {}
+
+  /** A placement, and the requirement that it breaks by the largest share. */
+  private record Miss(Placement placement, ReadPolicy readPolicy, int broken, Constraint worst) {}
+
+  static List<Rejected> of(
+      ClassOptions dataClass, List<Placement> placements, PlacementOption chosen) {
+    Map<String, Miss> nearest = new LinkedHashMap<>();
+    Map<String, PlacementOption> fitting = new LinkedHashMap<>();
+    for (int index : dataClass.possible()) {
+      Placement placement = placements.get(index);
+      PlacementOption option = dataClass.options().get(index);
+      String group = placement.kind() + " " + (placement.isLed() ? placement.home() : "");
+      if (placement.equals(chosen.placement())) {
+        continue;
+      }
+      if (option != null) {
+        fitting.merge(group, option, (one, other) -> smaller(one, other) ? one : other);
+        continue;
+      }
+      Miss miss = miss(dataClass, placement);
+      if (miss != null) {
+        nearest.merge(group, miss, (one, other) -> one.broken() <= other.broken() ? one : other);
+      }
+    }
+    List<Rejected> rejected = new ArrayList<>();
+    fitting.values().stream().map(option -> worse(option, chosen)).forEach(rejected::add);
+    nearest.forEach((group, miss) -> {
+      if (!fitting.containsKey(group)) {
+        rejected.add(broken(miss));
+      }
+    });
+    return rejected.size() > MOST ? rejected.subList(0, MOST) : rejected;
+  }
+
+  private static boolean smaller(PlacementOption one, PlacementOption other) {
+    int copies = one.placement().size() - other.placement().size();
+    return copies == 0 ? one.nanos() <= other.nanos() : copies < 0;
+  }
+
+  /** Null for a placement that would keep everything with less load, or with a quicker engine. */
+  private static @Nullable Miss miss(ClassOptions dataClass, Placement placement) {
+    Miss best = null;
+    for (ReadPolicy readPolicy : ReadPolicy.of(placement)) {
+      int broken = 0;
+      Constraint worst = null;
+      double most = -1;
+      for (Constraint constraint : dataClass.constraints()) {
+        double value = constraint.value().of(placement, readPolicy);
+        if (value > constraint.accepted()) {
+          broken++;
+          double share =
+              constraint.isYesOrNo()
+                  ? 1e9
+                  : (value - constraint.bound()) / Math.abs(constraint.bound());
+          worst = share > most ? constraint : worst;
+          most = Math.max(most, share);
+        }
+      }
+      if (worst != null && (best == null || broken < best.broken())) {
+        best = new Miss(placement, readPolicy, broken, worst);
+      }
+    }
+    return best;
+  }
+
+  private static Rejected broken(Miss miss) {
+    Constraint constraint = miss.worst();
+    double value = constraint.value().of(miss.placement(), miss.readPolicy());
+    return constraint.isYesOrNo()
+        ? new Rejected(
+            miss.placement().describe(),
+            constraint.key(),
+            new Quantity(0, "met", Basis.THEOREM),
+            new Quantity(1, "met", Basis.MEASURED_INPUT),
+            new Quantity(1, "met", Basis.THEOREM),
+            constraint.why())
+        : new Rejected(
+            miss.placement().describe(),
+            constraint.key(),
+            figure(constraint.written(value), constraint.unit(), constraint.basis()),
+            figure(constraint.written(constraint.bound()), constraint.unit(), Basis.MEASURED_INPUT),
+            figure(value - constraint.bound(), constraint.unit(), constraint.basis()),
+            constraint.why());
+  }
+
+  /** Both keep everything: the difference that can be put into a number. */
+  private static Rejected worse(PlacementOption option, PlacementOption chosen) {
+    int more = option.placement().size() - chosen.placement().size();
+    double slower = (option.nanos() - chosen.nanos()) / 1e6;
+    if (more > 0 || slower <= 0) {
+      return new Rejected(
+          option.placement().describe(),
+          "objective",
+          new Quantity(option.placement().size(), "copies", Basis.COMPUTED),
+          new Quantity(chosen.placement().size(), "copies", Basis.COMPUTED),
+          new Quantity(more, "copies", Basis.COMPUTED),
+          more > 0
+              ? "it has more copies"
+              : "another placement gives better engines and machines for all classes together");
+    }
+    return new Rejected(
+        option.placement().describe(),
+        "objective",
+        figure(option.nanos() / 1e6, "ms a second", Basis.COMPUTED),
+        figure(chosen.nanos() / 1e6, "ms a second", Basis.COMPUTED),
+        figure(slower, "ms a second", Basis.COMPUTED),
+        "clients wait longer in total: the 99th percentiles of one second's calls, added up");
+  }
+
+  private static Quantity figure(double value, String unit, Basis basis) {
+    return new Quantity(Formatting.rounded(value, 6), unit, basis);
+  }
+}

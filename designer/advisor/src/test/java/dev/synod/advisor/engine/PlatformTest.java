@@ -1,0 +1,79 @@
+package dev.synod.advisor.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.advisor.Examples;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Deployment.RunnerUp;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Who runs the engines of a design: the cloud, or the team. */
+class PlatformTest {
+
+  private static Design design(String keys) throws Exception {
+    return Examples.decide(
+        Examples.read(
+            """
+            system: shop
+            regions: [us-east-1]
+            %s
+            dataClasses:
+              - {id: orders, reads: 100, writes: 20, never: [lost, down]}
+            """
+                .formatted(keys)));
+  }
+
+  @Test
+  void managedIsAServiceOfTheCloudThatNobodyHasToName() throws Exception {
+    Deployment deployment = design("platform: managed").deployments().getFirst();
+
+    assertThat(deployment.service()).isNotNull();
+    assertThat(deployment.runnersUp()).extracting(RunnerUp::engine).doesNotContain("PostgreSQL");
+  }
+
+  @Test
+  void managedSaysWhyAnEngineOfTheTeamIsNotKept() throws Exception {
+    Deployment deployment =
+        design("platform: managed\nengines: {have: [PostgreSQL]}").deployments().getFirst();
+
+    assertThat(deployment.runnersUp())
+        .filteredOn(other -> other.engine().equals("PostgreSQL"))
+        .extracting(RunnerUp::lacks)
+        .containsExactly("platform: managed excludes it");
+  }
+
+  @Test
+  void machinesExcludeAServiceThatTheTeamHas() throws Exception {
+    String have = "engines: {have: [DynamoDB]}";
+
+    assertThat(design(have).deployments().getFirst().service()).isNotNull();
+    assertThat(design("platform: machines\n" + have).deployments().getFirst().service()).isNull();
+  }
+
+  @Test
+  void eitherConsidersServicesThatNobodyHasNamed() throws Exception {
+    assertThat(design("platform: either").deployments().getFirst().service()).isNotNull();
+    assertThat(design("").deployments().getFirst().service()).isNull();
+  }
+
+  @Test
+  void aTeamGetsTheServiceThatRunsItsEngine() throws Exception {
+    for (String platform : List.of("platform: managed\n", "")) {
+      assertThat(design(platform + "engines: {have: [MySQL]}").deployments())
+          .extracting(Deployment::engine)
+          .containsExactly("Amazon Aurora MySQL");
+    }
+  }
+
+  @Test
+  void aConflictNamesThePlatform() throws Exception {
+    Design design = design("platform: managed\nengines: {avoid: [DynamoDB, RDS, Aurora]}");
+
+    assertThat(design.design().status()).isEqualTo(Status.INFEASIBLE);
+    assertThat(design.conflicts().getFirst().explanation())
+        .startsWith("platform: managed allows only services, and none meets");
+  }
+}

@@ -1,0 +1,140 @@
+package dev.synod.advisor.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.synod.advisor.Examples;
+import dev.synod.design.architecture.Deployment;
+import dev.synod.design.architecture.Deployment.Charge;
+import dev.synod.design.architecture.Deployment.Throughput;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Status;
+import org.junit.jupiter.api.Test;
+
+/** Designs on services that a provider runs: what can be bought, and what it costs. */
+class ManagedServiceTest {
+
+  private static final String EVERY_OTHER =
+      """
+      avoid: [PostgreSQL, MariaDB, MySQL, CockroachDB, YugabyteDB, Cassandra, MongoDB, Redis, \
+      etcd, ZooKeeper, BFT-SMaRt]\
+      """;
+
+  /** A strict class of data whose service is all that the team has. */
+  private static Design design(String service, String regions, String rest) throws Exception {
+    return Examples.decide(
+        Examples.read(
+            """
+            system: shop
+            regions: [%s]
+            engines: {have: [%s], %s}
+            dataClasses:
+              - id: customers
+                never: [lost, stale]
+                %s
+            """
+                .formatted(regions, service, EVERY_OTHER, rest)));
+  }
+
+  private static Design surviving(String service, String regions) throws Exception {
+    return design(
+        service,
+        regions,
+        """
+        reads: 50
+            writes: 10
+            durability: {rtoSeconds: {region: 7200}, rpoSeconds: {region: 0}}\
+        """);
+  }
+
+  private static void assertRefused(Design design, String reason) {
+    assertThat(design.design().status()).isEqualTo(Status.INFEASIBLE);
+    assertThat(design.conflicts().getFirst().explanation()).contains(reason);
+  }
+
+  @Test
+  void dynamodbIsStronglyConsistentWithinOneSetOfRegions() throws Exception {
+    assertRefused(
+        surviving("Amazon DynamoDB", "us-east-1, eu-west-1, ap-northeast-1"),
+        "its copies must be in one of these sets of regions: us-east-1, us-east-2, us-west-2;");
+
+    Deployment near =
+        surviving("Amazon DynamoDB", "us-east-1, us-east-2, us-west-2").deployments().getFirst();
+    assertThat(near.id()).isEqualTo("dynamodb-global-strong");
+    assertThat(near.machines()).hasSize(3);
+  }
+
+  @Test
+  void spannerHasTheRegionsThatGoogleOffersTogether() throws Exception {
+    assertRefused(
+        surviving("Google Spanner", "us-central1, europe-west1, asia-northeast1"),
+        "its provider does not offer these regions together");
+
+    Deployment offered =
+        surviving("Google Spanner", "us-east4, us-east1, us-central1").deployments().getFirst();
+    assertThat(offered.service().layout()).isEqualTo("nam3");
+  }
+
+  @Test
+  void cosmosDbIsNotStronglyConsistentAroundTheWorld() throws Exception {
+    assertRefused(
+        surviving("Azure Cosmos DB", "eastus, southeastasia"),
+        "its regions may be at most 8,000 km apart");
+  }
+
+  @Test
+  void aServiceIsOfferedInItsOwnCloud() throws Exception {
+    assertRefused(
+        design("Amazon DynamoDB", "europe-west1", "reads: 1"), "it is in the regions of aws only");
+  }
+
+  @Test
+  void largeValuesAndHotKeysAreRefused() throws Exception {
+    assertRefused(
+        design(
+            "Amazon DynamoDB",
+            "us-east-1",
+            "ops: [{id: save, kind: write, rate: {us-east-1: 1}, sizeBytes: 500000}]"),
+        "its values have at most 400 KB");
+    assertRefused(
+        design(
+            "Amazon DynamoDB",
+            "us-east-1",
+            """
+            ops: [{id: save, kind: write, rate: {us-east-1: 3000}, keySkew: {zipf: 2, keys: 1000}}]\
+            """),
+        "its hottest key needs 1.8 times what one key gets");
+  }
+
+  @Test
+  void requestsAreChargedInsteadOfMachines() throws Exception {
+    Design design =
+        design(
+            "Amazon DynamoDB", "us-east-1", "reads: 90000\n    writes: 40000\n    storageGb: 500");
+    Deployment deployment = design.deployments().getFirst();
+
+    assertThat(deployment.service().throughput())
+        .containsExactly(new Throughput("customers", 90_000, 40_000, null));
+    assertThat(deployment.service().charges())
+        .extracting(Charge::unit, Charge::amount)
+        .startsWith(
+            tuple("million read request units", 236_520.0),
+            tuple("million write request units", 105_120.0));
+    assertThat(deployment.costPerMonth().value()).isBetween(95_000.0, 96_000.0);
+    assertThat(design.totals().machines()).isZero();
+    assertThat(design.totals().costPerMonth()).isEqualTo(deployment.costPerMonth());
+  }
+
+  @Test
+  void throughputIsOrderedForTheLoadWithRoomForPeaks() throws Exception {
+    String load = "reads: 10000\n    writes: 3000";
+    // Strong reads take two units of a kilobyte, and writes about five: 34,850 are 70 % of these.
+    assertThat(ordered(design("Azure Cosmos DB", "eastus", load))).isEqualTo(49_800);
+    // 1,301 processing units are 65 % of these.
+    assertThat(ordered(design("Google Spanner", "us-central1", load))).isEqualTo(2_100);
+  }
+
+  private static int ordered(Design design) {
+    return design.deployments().getFirst().service().throughput().getFirst().ordered();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.synod.advisor.writer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.advisor.Examples;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Totals.Growth;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What follows when load and data grow. */
+class GrowthTest {
+
+  private static Design design(String reads, String writes, String growth) throws Exception {
+    return Examples.decide(
+        Examples.read(
+            """
+            system: growing
+            regions: [us-east-1]
+            engines: {have: [PostgreSQL]}
+            growth: %s
+            dataClasses:
+              - {id: orders, reads: %s, writes: %s, storageGb: 50, never: [lost, down]}
+            """
+                .formatted(growth, reads, writes)));
+  }
+
+  @Test
+  void largerMachinesFollowWhenTheirLimitIsReached() throws Exception {
+    List<Growth> steps = design("2k", "400", "2x a year").totals().growth();
+
+    assertThat(steps).isNotEmpty();
+    assertThat(steps.getFirst().times())
+        .isCloseTo(
+            Math.pow(2, steps.getFirst().months() / 12.0),
+            org.assertj.core.data.Offset.offset(0.01));
+    assertThat(steps.getFirst().step()).contains(" instead of ");
+    assertThat(steps).extracting(Growth::months).isSorted();
+  }
+
+  @Test
+  void theEndOfOneServerIsNamed() throws Exception {
+    List<Growth> steps = design("40k", "20k", "3x a year").totals().growth();
+
+    assertThat(steps.getLast().step()).contains("the largest machine is not enough");
+  }
+
+  @Test
+  void aLoadOnADateIsTheSameAsItsFactorForAYear() throws Exception {
+    List<Growth> yearly = design("2k", "400", "4x a year").totals().growth();
+    String dated = "{times: 4, from: 2027-01-01, until: 2028-01-01}";
+    List<Growth> steps = design("2k", "400", dated).totals().growth();
+
+    assertThat(steps).isNotEmpty();
+    assertThat(steps).extracting(Growth::months).allMatch(months -> months <= 12);
+    assertThat(steps.getFirst().step()).isEqualTo(yearly.getFirst().step());
+  }
+
+  @Test
+  void withoutGrowthNothingFollows() throws Exception {
+    assertThat(design("2k", "400", "1").totals().growth()).isEmpty();
+  }
+}

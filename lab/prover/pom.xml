@@ -69,6 +69,7 @@
         <targetPath>mutants-sources</targetPath>
         <includes>
           <include>**/coordination/*.java</include>
+          <include>**/pattern/**/*.java</include>
         </includes>
       </resource>
     </resources>

@@ -7,7 +7,7 @@ import dev.synod.cli.Main;
 import dev.synod.cli.Synod;
 import dev.synod.cli.mcp.AssistantServer.Listening;
 import dev.synod.cli.terminal.CommandName;
-import dev.synod.prover.coordination.Scenarios;
+import dev.synod.prover.pattern.Scenarios;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;

@@ -114,7 +114,7 @@ public final class SimulatedHost implements Host {
    *
    * @return whether it was committed
    */
-  boolean commit(Runnable work) {
+  public boolean commit(Runnable work) {
     List<Runnable> checks = new ArrayList<>();
     List<Runnable> after = new ArrayList<>();
     transaction =

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The network between simulated processes and servers, with losses, duplicates and delays. */
-final class SimulatedNetwork {
+public final class SimulatedNetwork {
 
   /** How long a client waits for an answer. */
-  static final long TIMEOUT_NANOS = 300_000_000;
+  public static final long TIMEOUT_NANOS = 300_000_000;
 
   private final Scheduler scheduler;
   private final FaultPlan faults;
@@ -63,7 +63,7 @@ final class SimulatedNetwork {
    * @param server processes the request; empty if the server does not answer
    * @return empty if no answer came in time
    */
-  <R> Optional<R> call(SimulatedProcess process, String what, Supplier<Optional<R>> server) {
+  public <R> Optional<R> call(SimulatedProcess process, String what, Supplier<Optional<R>> server) {
     process.enter();
     crashHere(process, PatternFault.CRASH_BEFORE_CALL);
     Exchange<R> exchange = new Exchange<>(process, what, server);
@@ -131,12 +131,12 @@ final class SimulatedNetwork {
   }
 
   /** Sends a one-way message, such as a notification. */
-  void tell(Runnable arrival) {
+  public void tell(Runnable arrival) {
     scheduler.at(scheduler.now() + oneWayNanos(), arrival);
   }
 
   /** Draws whether a random fault occurs now. */
-  boolean occurs(PatternFault kind) {
+  public boolean occurs(PatternFault kind) {
     int perMillion = faults.chanceOf(kind, scheduler.now());
     return perMillion > 0 && random.chance(perMillion);
   }

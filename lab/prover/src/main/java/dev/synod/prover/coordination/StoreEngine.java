@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The simulated store: its entries, its own clock and, in some models, a standby. */
-final class StoreEngine {
+public final class StoreEngine {
 
   private static final String NAME = "store";
   private static final long MICRO = 1_000;
@@ -64,7 +64,7 @@ final class StoreEngine {
    * @param replaced the previous entry; empty if there was none
    * @param revision of the new entry
    */
-  record Put(String who, Optional<Entry> replaced, long revision) {}
+  public record Put(String who, Optional<Entry> replaced, long revision) {}
 
   /** The last writer of a key, and when it wrote. */
   private record Claimed(String who, long atNanos) {}
@@ -89,7 +89,7 @@ final class StoreEngine {
   }
 
   /** The least virtual time that a span of the store's clock takes, since that clock drifts. */
-  static long atLeast(long spanNanos) {
+  public static long atLeast(long spanNanos) {
     return spanNanos - spanNanos / 1_000;
   }
 
@@ -105,7 +105,7 @@ final class StoreEngine {
    *
    * @param forced whether it is durable, with all before it
    */
-  Optional<Result> apply(String who, Operation operation, boolean forced) {
+  public Optional<Result> apply(String who, Operation operation, boolean forced) {
     if (isSilent(forced) || waiting.containsKey(operation.key())) {
       return Optional.empty();
     }
@@ -191,7 +191,7 @@ final class StoreEngine {
   }
 
   /** Reads an entry; empty like {@link #apply}. */
-  Optional<Optional<Entry>> read(String key, boolean forced) {
+  public Optional<Optional<Entry>> read(String key, boolean forced) {
     if (isSilent(forced)) {
       return Optional.empty();
     }
@@ -216,7 +216,7 @@ final class StoreEngine {
   }
 
   /** Sets the listener for writes, which is called after each. */
-  void judgePuts(Consumer<Put> judge) {
+  public void judgePuts(Consumer<Put> judge) {
     puts = judge;
   }
 
@@ -224,7 +224,7 @@ final class StoreEngine {
    * Whether a process has held a key since an instant or longer, perhaps without knowing it. For
    * checks.
    */
-  boolean holds(String key, String who, long sinceNanos) {
+  public boolean holds(String key, String who, long sinceNanos) {
     Stored stored = rows.get(key);
     Claimed claimed = claims.get(key);
     return stored != null
@@ -258,7 +258,7 @@ final class StoreEngine {
   // ---- faults
 
   /** An entry is gone. Only after the faults, when nothing brings it back. */
-  void lose(String key) {
+  public void lose(String key) {
     trace.note(NAME, () -> "loses " + key);
     rows.remove(key);
   }
@@ -319,7 +319,7 @@ final class StoreEngine {
   }
 
   /** Sets the clock back: it stands still until it has caught up. */
-  void setBack(long lengthNanos) {
+  public void setBack(long lengthNanos) {
     clock.jump(scheduler.now(), -lengthNanos);
     trace.fault(PatternFault.STORE_CLOCK_STEP, NAME, () -> "back by " + millis(lengthNanos));
   }

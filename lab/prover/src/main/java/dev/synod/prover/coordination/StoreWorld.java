@@ -18,14 +18,20 @@ import java.util.function.Function;
  * Processes that share a simulated store, and their faults. A crashed process restarts, and runs
  * its workload from the beginning, without any memory.
  */
-final class StoreWorld {
+public final class StoreWorld {
 
   /** Every run ends. */
-  static final Guarantee PROGRESS =
+  public static final Guarantee PROGRESS =
       new Guarantee.Liveness(
           "progress",
           "After the faults have ended, every process completes its work within a bound.",
           "Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, JACM 1988");
+
+  /** The number of processes. */
+  public static final int PROCESSES = 4;
+
+  /** The lease of the patterns, to which the durations of faults are related. */
+  public static final long LEASE_NANOS = 1_000_000_000L;
 
   private static final long MILLI = 1_000_000;
   private static final long MOST_STEPS = 3_000_000;
@@ -53,7 +59,7 @@ final class StoreWorld {
    * @param endNanos when all processes have to be done
    * @param starves whether processes may lack threads, processors, logins and timely answers
    */
-  record Setting(
+  public record Setting(
       long seed,
       StoreModel store,
       int clients,
@@ -63,14 +69,14 @@ final class StoreWorld {
       boolean starves) {
 
     /** A run in which processes lack nothing. */
-    Setting(
+    public Setting(
         long seed, StoreModel store, int clients, long leaseNanos, long healNanos, long endNanos) {
       this(seed, store, clients, leaseNanos, healNanos, endNanos, false);
     }
   }
 
   /** The work of a process. */
-  interface Workload {
+  public interface Workload {
 
     /** Runs in the main thread of a process. Ends some time after the faults. */
     void live(Member member);
@@ -80,7 +86,7 @@ final class StoreWorld {
   }
 
   /** Work after the faults. */
-  interface Script {
+  public interface Script {
     void run() throws InterruptedException;
   }
 
@@ -91,7 +97,7 @@ final class StoreWorld {
    * @param incarnation how often it was started before
    * @param random for the workload; the pattern uses that of its host
    */
-  record Member(
+  public record Member(
       int number,
       int incarnation,
       SimulatedProcess process,
@@ -99,12 +105,12 @@ final class StoreWorld {
       CoordinationStore store,
       Prng random) {
 
-    String name() {
+    public String name() {
       return process.name();
     }
 
     /** Does work that nobody interrupts, in a thread of its own. */
-    void start(String name, Script script) {
+    public void start(String name, Script script) {
       process.start(
           name,
           () -> {
@@ -117,7 +123,7 @@ final class StoreWorld {
     }
 
     /** Sleeps without being interrupted. */
-    void sleep(long nanos) {
+    public void sleep(long nanos) {
       process.signal().awaitUninterruptiblyUntil(process.reading() + nanos);
     }
   }
@@ -127,7 +133,7 @@ final class StoreWorld {
    *
    * @param factory creates the workload of all processes
    */
-  StoreWorld(Setting setting, boolean recording, Function<StoreWorld, Workload> factory) {
+  public StoreWorld(Setting setting, boolean recording, Function<StoreWorld, Workload> factory) {
     this.setting = setting;
     random = new Prng(setting.seed()).split("arena");
     scheduler =
@@ -155,24 +161,24 @@ final class StoreWorld {
     workload = factory.apply(this);
   }
 
-  Trace trace() {
+  public Trace trace() {
     return trace;
   }
 
-  Violations violations() {
+  public Violations violations() {
     return violations;
   }
 
-  SimulatedNetwork network() {
+  public SimulatedNetwork network() {
     return network;
   }
 
-  StoreEngine engine() {
+  public StoreEngine engine() {
     return engine;
   }
 
   /** Leases with the usual options, whose events are in the trace. */
-  Leases leases(Member member) {
+  public Leases leases(Member member) {
     return new Leases(
         member.store(),
         member.host(),
@@ -181,34 +187,34 @@ final class StoreWorld {
   }
 
   /** Whether a request may reach the store after its timeout. */
-  boolean requestsComeLate() {
+  public boolean requestsComeLate() {
     return faults.perMillion().containsKey(PatternFault.LATE_REQUEST)
         || faults.perMillion().containsKey(PatternFault.DUPLICATED_REQUEST);
   }
 
   /** Random numbers for a purpose, the same in each run of a seed. */
-  Prng random(String purpose) {
+  public Prng random(String purpose) {
     return random.split(purpose);
   }
 
   /** The virtual time, which processes cannot read. */
-  long now() {
+  public long now() {
     return scheduler.now();
   }
 
   /** Runs an action outside of all processes. */
-  void at(long instant, Runnable action) {
+  public void at(long instant, Runnable action) {
     scheduler.at(instant, action);
   }
 
   /** Whether faults have ended. */
-  boolean healed() {
+  public boolean healed() {
     return scheduler.now() >= faults.healNanos();
   }
 
   // ---- the run
 
-  PatternRun run() {
+  public PatternRun run() {
     for (int number = 0; number < members.length; number++) {
       boot(number, 0);
     }
@@ -231,7 +237,7 @@ final class StoreWorld {
   }
 
   /** Checks that a run has ended. */
-  static void judgeEnd(Outcome outcome, Violations violations) {
+  public static void judgeEnd(Outcome outcome, Violations violations) {
     String failure =
         switch (outcome) {
           case Outcome.Ended ended -> "";
@@ -307,21 +313,21 @@ final class StoreWorld {
   }
 
   /** Injects faults, from a process without any. */
-  final class ProcessControl {
+  public final class ProcessControl {
     private final SimulatedProcess process;
 
     private ProcessControl(SimulatedProcess process) {
       this.process = process;
     }
 
-    void sleepUntil(long instant) {
+    public void sleepUntil(long instant) {
       while (now() < instant) {
         process.signal().awaitUninterruptiblyUntil(instant);
       }
     }
 
     /** Crashes a process, which restarts later. */
-    void crash(Member member) {
+    public void crash(Member member) {
       StoreWorld.this.crash(member.process(), PatternFault.CRASH);
     }
 

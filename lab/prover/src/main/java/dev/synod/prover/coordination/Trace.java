@@ -26,41 +26,41 @@ public final class Trace {
    * @param clock the virtual time
    * @param recording whether to record events in words
    */
-  Trace(LongSupplier clock, boolean recording) {
+  public Trace(LongSupplier clock, boolean recording) {
     this.clock = clock;
     this.recording = recording;
   }
 
   /** A fault took effect. */
-  void fault(PatternFault kind, String who, Supplier<String> what) {
+  public void fault(PatternFault kind, String who, Supplier<String> what) {
     faults.merge(kind, 1L, Long::sum);
     note(who, () -> PatternRun.FAULT + kind.label() + ": " + what.get());
   }
 
   /** Counts an event for the campaign. */
-  void counted(String name) {
+  public void counted(String name) {
     activity.merge(name, 1L, Long::sum);
   }
 
   /** Records an event. */
-  void note(String who, Supplier<String> what) {
+  public void note(String who, Supplier<String> what) {
     if (recording) {
       lines.add(new Line(clock.getAsLong(), who, what.get()));
     }
   }
 
   /** The faults that took effect, by label. */
-  Map<String, Long> faults() {
+  public Map<String, Long> faults() {
     Map<String, Long> counts = new TreeMap<>();
     faults.forEach((kind, count) -> counts.put(kind.label(), count));
     return counts;
   }
 
-  Map<String, Long> activity() {
+  public Map<String, Long> activity() {
     return Collections.unmodifiableMap(activity);
   }
 
-  List<Line> lines() {
+  public List<Line> lines() {
     return List.copyOf(lines);
   }
 }

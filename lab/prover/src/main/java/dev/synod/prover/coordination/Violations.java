@@ -10,34 +10,34 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** The first violation of each guarantee. */
-final class Violations {
+public final class Violations {
 
   private final LongSupplier clock;
   private final Trace trace;
   private final Map<String, Broken> broken = new TreeMap<>();
   private long operations;
 
-  Violations(LongSupplier clock, Trace trace) {
+  public Violations(LongSupplier clock, Trace trace) {
     this.clock = clock;
     this.trace = trace;
   }
 
   /** Counts an action that is checked. */
-  void judged() {
+  public void judged() {
     operations++;
   }
 
-  void broke(Guarantee guarantee, String who, String explanation) {
+  public void broke(Guarantee guarantee, String who, String explanation) {
     trace.note(who, () -> PatternRun.VIOLATION + guarantee.id() + " is violated: " + explanation);
     broken.putIfAbsent(guarantee.id(), new Broken(guarantee, explanation, clock.getAsLong()));
   }
 
-  long operations() {
+  public long operations() {
     return operations;
   }
 
   /** The violations, by time. */
-  List<Broken> broken() {
+  public List<Broken> broken() {
     List<Broken> all = new ArrayList<>(broken.values());
     all.sort((one, other) -> Long.compare(one.atNanos(), other.atNanos()));
     return all;

@@ -1,6 +1,6 @@
 /**
- * Tests patterns on a simulated coordination store: the processes, the network, the store and the
- * protected resources of one seed.
+ * The simulated world of the patterns: processes, their network and their coordination store, with
+ * the faults of one seed.
  *
  * <h2>The store</h2>
  *

@@ -33,7 +33,14 @@ public final class MutantLibrary {
           "patterns/commit",
           "patterns/call",
           "patterns/limit",
-          "prover/coordination");
+          "prover/coordination",
+          "prover/pattern",
+          "prover/pattern/lock",
+          "prover/pattern/idempotency",
+          "prover/pattern/saga",
+          "prover/pattern/commit",
+          "prover/pattern/call",
+          "prover/pattern/limit");
 
   private MutantLibrary() {}
 
@@ -69,7 +76,7 @@ public final class MutantLibrary {
       String name = folder.substring(folder.indexOf('/') + 1);
       files.forEach((file, text) -> sources.put(name + "/" + file, text));
     }
-    return new MutantCompiler(sources, "dev.synod.prover.coordination.Scenarios", classPath);
+    return new MutantCompiler(sources, "dev.synod.prover.pattern.Scenarios", classPath);
   }
 
   private static Map<String, String> read(String folder, String ending) {

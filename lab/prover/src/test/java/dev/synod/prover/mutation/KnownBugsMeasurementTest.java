@@ -6,7 +6,7 @@ import dev.synod.core.protocol.Family;
 import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternScenarios;
-import dev.synod.prover.coordination.Scenarios;
+import dev.synod.prover.pattern.Scenarios;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.AlternatingScenario;

@@ -3,7 +3,7 @@ package dev.synod.prover.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.Family;
-import dev.synod.prover.coordination.Scenarios;
+import dev.synod.prover.pattern.Scenarios;
 import dev.synod.prover.scenario.Families;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,0 +1,51 @@
+package dev.synod.prover.pattern;
+
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.campaign.PatternScenarios;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.pattern.call.CallScenario;
+import dev.synod.prover.pattern.commit.CommitScenario;
+import dev.synod.prover.pattern.idempotency.IdempotencyScenario;
+import dev.synod.prover.pattern.limit.LimitsScenario;
+import dev.synod.prover.pattern.lock.ElectionScenario;
+import dev.synod.prover.pattern.lock.LockScenario;
+import dev.synod.prover.pattern.lock.SharedLockScenario;
+import dev.synod.prover.pattern.saga.SagaScenario;
+import java.util.Arrays;
+import java.util.List;
+
+/** The scenarios of this package by name. */
+public final class Scenarios implements PatternScenarios {
+
+  /** All of them. */
+  public Scenarios() {}
+
+  @Override
+  public List<String> patterns() {
+    return List.of(
+        "lock", "shared-lock", "election", "idempotency", "saga", "commit", "calls", "limits");
+  }
+
+  @Override
+  public List<String> stores() {
+    return Arrays.stream(StoreModel.values()).map(StoreModel::label).toList();
+  }
+
+  @Override
+  public PatternScenario scenario(String pattern, String store) {
+    StoreModel model = StoreModel.parse(store);
+    return switch (pattern) {
+      case "lock" -> new LockScenario(model);
+      case "shared-lock" -> new SharedLockScenario(model);
+      case "election" -> new ElectionScenario(model);
+      case "idempotency" -> new IdempotencyScenario(model);
+      case "saga" -> new SagaScenario(model);
+      case "commit" -> new CommitScenario(model);
+      case "calls" -> new CallScenario();
+      case "limits" -> new LimitsScenario(model);
+      default ->
+          throw new IllegalArgumentException(
+              "found %s, expected one of %s".formatted(pattern, patterns()));
+    };
+  }
+}

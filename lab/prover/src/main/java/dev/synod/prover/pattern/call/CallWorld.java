@@ -1,0 +1,161 @@
+package dev.synod.prover.pattern.call;
+
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.Trace;
+import dev.synod.prover.coordination.Violations;
+import dev.synod.prover.pattern.call.OverloadedService.Degradation;
+import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.RunLimits;
+import dev.synod.simulator.threads.Scheduler;
+import dev.synod.simulator.threads.SimulatedProcess;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Processes that call a service: first without faults, then with an outage, then without faults
+ * again.
+ */
+final class CallWorld {
+
+  static final int CLIENTS = 2;
+  static final int CALLS_PER_SECOND = 12;
+  static final long SECOND = 1_000_000_000;
+  static final long UNWELL_NANOS = 6 * SECOND;
+
+  /** From here on calls have to be answered again. */
+  static final long CALM_NANOS = 21 * SECOND;
+
+  static final long LAST_CALL_NANOS = 28 * SECOND;
+
+  private static final long UNWELL_FROM_NANOS = 3 * SECOND;
+  private static final long END_NANOS = 60 * SECOND;
+  private static final long MOST_STEPS = 1_000_000;
+  private static final long STEP_NANOS = 5_000;
+  private static final int MOST_DRIFT = 400;
+  private static final String PAUSE = "paused-client";
+
+  private final long seed;
+  private final Scheduler scheduler;
+  private final Prng random;
+  private final Trace trace;
+  private final Violations violations;
+  private final Degradation degradation;
+  private final OverloadedService service;
+  private final Pause pause;
+  private long calmCalls;
+  private long calmAnswers;
+  private long paused;
+
+  /** A client pauses. */
+  private record Pause(int client, long fromNanos, long lengthNanos) {}
+
+  CallWorld(long seed, boolean recording) {
+    this.seed = seed;
+    random = new Prng(seed).split("calls");
+    scheduler = new Scheduler(seed, new RunLimits(END_NANOS, MOST_STEPS, STEP_NANOS));
+    trace = new Trace(scheduler::now, recording);
+    violations = new Violations(scheduler::now, trace);
+    degradation = drawn(random, Degradation.values());
+    service =
+        new OverloadedService(
+            scheduler,
+            random.split("service"),
+            trace,
+            degradation,
+            UNWELL_FROM_NANOS,
+            UNWELL_FROM_NANOS + UNWELL_NANOS);
+    long length = random.chance(500_000) ? random.between(SECOND / 10, SECOND) : 0;
+    pause = new Pause((int) random.between(0, CLIENTS - 1), random.between(0, CALM_NANOS), length);
+  }
+
+  /** One of these, chosen at random. */
+  static <T> T drawn(Prng random, T[] all) {
+    return all[(int) random.between(0, all.length - 1)];
+  }
+
+  PatternRun run() {
+    for (int number = 0; number < CLIENTS; number++) {
+      String name = "client-" + number;
+      Prng own = random.split(name);
+      SimulatedProcess process =
+          scheduler.process(name, own.nextLong(), own.between(-MOST_DRIFT, MOST_DRIFT));
+      process.start("main", () -> new CallClient(this, process, own).live());
+      if (pause.client() == number && pause.lengthNanos() > 0) {
+        scheduler.at(pause.fromNanos(), () -> pause(process));
+      }
+    }
+    StoreWorld.judgeEnd(scheduler.run(), violations);
+    if (calmAnswers < calmCalls * 9 / 10) {
+      violations.broke(
+          CallScenario.STORM_ENDS,
+          "service",
+          "only %d of %d calls were answered after it had recovered"
+              .formatted(calmAnswers, calmCalls));
+    }
+    Map<String, Long> faults = new TreeMap<>();
+    count(faults, degradation.label(), service.affected());
+    count(faults, PAUSE, paused);
+    Map<String, Long> planned = new TreeMap<>();
+    count(planned, degradation.label(), 1);
+    count(planned, PAUSE, pause.lengthNanos() > 0 ? 1 : 0);
+    return new PatternRun(
+        seed,
+        scheduler.traceHash(),
+        scheduler.steps(),
+        violations.operations(),
+        planned,
+        faults,
+        trace.activity(),
+        violations.broken(),
+        trace.lines());
+  }
+
+  private static void count(Map<String, Long> counts, String label, long count) {
+    if (count > 0) {
+      counts.put(label, count);
+    }
+  }
+
+  private void pause(SimulatedProcess process) {
+    paused++;
+    trace.note(
+        process.name(),
+        () -> PatternRun.FAULT + PAUSE + ": " + pause.lengthNanos() / 1_000_000 + " ms");
+    process.pauseUntil(scheduler.now() + pause.lengthNanos());
+  }
+
+  // ---- for clients
+
+  Trace trace() {
+    return trace;
+  }
+
+  Violations violations() {
+    return violations;
+  }
+
+  OverloadedService service() {
+    return service;
+  }
+
+  /** The virtual time, which processes cannot read. */
+  long now() {
+    return scheduler.now();
+  }
+
+  /** How long a process may have been paused since an instant. */
+  long pausedSince(SimulatedProcess process, long instant) {
+    boolean during =
+        process.name().equals("client-" + pause.client())
+            && now() >= pause.fromNanos()
+            && instant <= pause.fromNanos() + pause.lengthNanos();
+    return during ? pause.lengthNanos() : 0;
+  }
+
+  /** A call from the time without faults has ended. */
+  void calm(boolean answered) {
+    calmCalls++;
+    calmAnswers += answered ? 1 : 0;
+  }
+}

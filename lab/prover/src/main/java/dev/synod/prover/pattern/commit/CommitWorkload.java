@@ -1,0 +1,136 @@
+package dev.synod.prover.pattern.commit;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.commit.CommitException;
+import dev.synod.patterns.commit.CommitOptions;
+import dev.synod.patterns.commit.Decision;
+import dev.synod.patterns.commit.Finding;
+import dev.synod.patterns.commit.Participant;
+import dev.synod.patterns.commit.Recovery;
+import dev.synod.patterns.commit.TransactionId;
+import dev.synod.patterns.commit.TwoPhaseCommit;
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.lease.LeaseOptions;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.SimulatedNetwork;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.simulator.random.Prng;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+/** Processes that run transactions. */
+final class CommitWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+
+  /** When no request from the time of the faults is in flight. */
+  private static final long CALM_NANOS =
+      CommitScenario.HEAL_NANOS + 13 * SimulatedNetwork.TIMEOUT_NANOS;
+
+  private static final LeaseOptions PATIENCE =
+      new LeaseOptions(Backoff.USUAL, Duration.ofSeconds(1), 1_000, 3);
+
+  /** Decisions are deleted during the run, but only when no request for them can arrive. */
+  private static final CommitOptions OPTIONS =
+      new CommitOptions(
+          Duration.ofNanos(LEASE_NANOS / 4),
+          Duration.ofHours(1),
+          Duration.ofNanos(5 * LEASE_NANOS));
+
+  private final StoreWorld arena;
+  private final Ledgers ledgers;
+
+  CommitWorkload(StoreWorld arena, long seed) {
+    this.arena = arena;
+    ledgers =
+        new Ledgers(
+            arena::now,
+            arena.violations(),
+            arena.trace(),
+            new Prng(seed).split("ledgers"),
+            CommitScenario.HEAL_NANOS);
+    Prng random = arena.random("stranger");
+    if (random.chance(250_000)) {
+      arena.at(random.between(0, CommitScenario.HEAL_NANOS), ledgers::strangerDies);
+    }
+  }
+
+  @Override
+  public void live(Member member) {
+    Leases leases =
+        new Leases(
+            new MislabeledStore(member.store()),
+            member.host(),
+            event -> arena.trace().note(member.name(), event::toString),
+            PATIENCE);
+    TwoPhaseCommit commit = new TwoPhaseCommit(leases, OPTIONS);
+    List<Participant<String>> all =
+        IntStream.range(0, Ledgers.COUNT).mapToObj(ledger -> participant(ledger, member)).toList();
+    Recovery recovery = commit.recovery(all.toArray(Participant[]::new));
+    Prng random = member.random();
+    while (arena.now() < CALM_NANOS || !ledgers.quiet()) {
+      if (!arena.healed()) {
+        change(member, commit, all);
+      }
+      if (random.chance(300_000) || arena.healed()) {
+        recovery.run().forEach(finding -> found(member, finding));
+      }
+      member.sleep(random.between(0, 200 * MILLI));
+    }
+  }
+
+  private Participant<String> participant(int ledger, Member member) {
+    return new LedgerParticipant(ledger, ledgers, arena.network(), member);
+  }
+
+  private void change(Member member, TwoPhaseCommit commit, List<Participant<String>> all) {
+    arena.trace().counted(PatternFindings.ATTEMPTED);
+    AtomicReference<TransactionId> id = new AtomicReference<>();
+    try {
+      commit.run(transaction -> {
+        id.set(transaction.id());
+        for (Participant<String> one : all) {
+          if (member.random().chance(700_000)) {
+            transaction.join(one);
+          }
+        }
+      });
+      ledgers.told(member.name(), id.get(), Decision.COMMITTED);
+      arena.trace().counted(PatternFindings.DONE);
+    } catch (CommitException failed) {
+      arena.trace().note(member.name(), failed::toString);
+      switch (failed.outcome()) {
+        case ROLLED_BACK -> ledgers.told(member.name(), id.get(), Decision.ROLLED_BACK);
+        case UNDECIDED -> arena.trace().counted("undecided");
+        case HEURISTIC -> broke(member, failed.toString());
+      }
+    } catch (StoreException notBegun) {
+      arena.trace().note(member.name(), notBegun::toString);
+    } catch (OutOfMemoryError noThread) {
+      arena.trace().note(member.name(), noThread::toString);
+    }
+  }
+
+  private void found(Member member, Finding finding) {
+    arena.trace().note(member.name(), finding::toString);
+    if (finding instanceof Finding.Heuristic) {
+      broke(member, finding.toString());
+    }
+  }
+
+  /** No transaction is ended by an operator here. */
+  private void broke(Member member, String explanation) {
+    arena.violations().broke(CommitScenario.ONE_END, member.name(), explanation);
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    // Whatever is in doubt has to end, and that is all.
+  }
+}

@@ -1,0 +1,45 @@
+package dev.synod.prover.pattern.commit;
+
+import dev.synod.patterns.store.Capabilities;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
+import dev.synod.prover.coordination.StoreModel;
+import java.util.Optional;
+
+/**
+ * A store that claims to lose nothing. Shows what happens to a pattern that would refuse the store.
+ */
+record MislabeledStore(CoordinationStore store) implements CoordinationStore {
+
+  @Override
+  public Capabilities capabilities() {
+    return StoreModel.LINEARIZABLE.capabilities();
+  }
+
+  @Override
+  public Result apply(Operation operation) {
+    return store.apply(operation);
+  }
+
+  @Override
+  public Optional<Entry> read(String key) {
+    return store.read(key);
+  }
+
+  @Override
+  public int cleanUp(int limit) {
+    return store.cleanUp(limit);
+  }
+
+  @Override
+  public CoordinationStore unforced() {
+    return new MislabeledStore(store.unforced());
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.synod.prover.pattern.idempotency;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.util.List;
+
+/**
+ * Processes that repeat the same requests. Their effects are at a remote service.
+ *
+ * @param store for the records
+ */
+public record IdempotencyScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee ONE_EFFECT =
+      new Guarantee.Safety(
+          "one-effect",
+          "With KEEP_UNRESOLVED, a request has at most one effect at a service without idempotency"
+              + " keys.",
+          "Ramalingam and Vaswani, Fault Tolerance via Idempotence, POPL 2013");
+
+  static final Guarantee ONE_EFFECT_BY_KEY =
+      new Guarantee.Safety(
+          "one-effect-by-key",
+          "With RUN_AGAIN, a request has at most one effect at a service with idempotency keys.",
+          "Helland, Idempotence Is Not a Medical Condition, ACM Queue 2012");
+
+  static final Guarantee SAME_RESULT =
+      new Guarantee.Safety(
+          "same-result",
+          "Every returned or replayed result is that of the request's last effect.",
+          "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.6");
+
+  static final Guarantee ANSWER_STAYS =
+      new Guarantee.Safety(
+          "answer-stays",
+          "Once a result was returned, each repeated request gets it, as long as it is retained.",
+          "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.6");
+
+  static final Guarantee MISUSE =
+      new Guarantee.Safety(
+          "misuse-is-refused",
+          "A different request with a used key is refused and does not run.",
+          "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.7");
+
+  static final Guarantee RETENTION =
+      new Guarantee.Safety(
+          "retention",
+          "A key is taken in its own scope only, for the retention after its result and no longer.",
+          "IETF draft-ietf-httpapi-idempotency-key-header-07, section 2.3");
+
+  static final int REQUESTS = 30;
+  static final long HEAL_NANOS = 12 * LEASE_NANOS;
+  static final long RETENTION_NANOS = 60 * LEASE_NANOS;
+  private static final long END_NANOS = 60 * LEASE_NANOS + RETENTION_NANOS;
+
+  @Override
+  public String subject() {
+    return "idempotency (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("%d processes repeat %d requests with leases of %d ms, for %d s with faults, then until"
+            + " each process has an answer to each request")
+        .formatted(PROCESSES, REQUESTS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
+  }
+
+  @Override
+  public List<Guarantee> guarantees() {
+    return List.of(
+        ONE_EFFECT,
+        ONE_EFFECT_BY_KEY,
+        SAME_RESULT,
+        ANSWER_STAYS,
+        MISUSE,
+        RETENTION,
+        StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return List.of();
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
+    return new StoreWorld(setting, recording, IdempotencyWorkload::new).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove idempotency --store %s --seed %d".formatted(store.label(), seed);
+  }
+}

@@ -1,0 +1,242 @@
+package dev.synod.prover.pattern.idempotency;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.idempotency.ActionContext;
+import dev.synod.patterns.idempotency.ActionResult;
+import dev.synod.patterns.idempotency.FailureClassifier;
+import dev.synod.patterns.idempotency.Fingerprint;
+import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.idempotency.IdempotencyOptions;
+import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
+import dev.synod.patterns.idempotency.IdempotencyScope;
+import dev.synod.patterns.idempotency.Outcome;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.pattern.idempotency.RemoteService.Kind;
+import dev.synod.simulator.random.Prng;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Processes that repeat requests. */
+final class IdempotencyWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+  private static final int RECENT = 3;
+  private static final IdempotencyScope SCOPE = new IdempotencyScope("tenant", "order");
+  private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
+
+  private final StoreWorld arena;
+  private final RemoteService service;
+
+  /** The results that callers got, by request. */
+  private final Map<String, String> given = new TreeMap<>();
+
+  /** The requests whose outcome stays unknown, since nobody decides. */
+  private final Set<Integer> open = new TreeSet<>();
+
+  IdempotencyWorkload(StoreWorld arena) {
+    this.arena = arena;
+    service = new RemoteService(arena.violations(), arena.trace());
+  }
+
+  /**
+   * The number of a request. The range moves with time, so there are always new and old requests.
+   */
+  private int number(Prng random) {
+    long last = arena.now() * (IdempotencyScenario.REQUESTS - 1) / IdempotencyScenario.HEAL_NANOS;
+    return (int) Math.max(0, last - random.between(0, RECENT));
+  }
+
+  private static Kind kind(int number) {
+    return switch (number % 3) {
+      case 0 -> Kind.PLAIN;
+      case 1 -> Kind.KEYED;
+      default -> Kind.REPLACING;
+    };
+  }
+
+  private static String name(int number) {
+    return "request-" + number;
+  }
+
+  @Override
+  public void live(Member member) {
+    Prng random = member.random();
+    while (!arena.healed()) {
+      int number = number(random);
+      if (random.chance(50_000)) {
+        misuse(member, number);
+      } else {
+        request(member, number);
+      }
+      member.sleep(random.between(0, 300 * MILLI));
+    }
+    for (int number = 0; number < IdempotencyScenario.REQUESTS; number++) {
+      while (!request(member, number)) {
+        member.sleep(random.between(0, 300 * MILLI));
+      }
+    }
+    if (member.number() == 0) {
+      repeatOpenCases(member);
+    } else if (member.number() == 1) {
+      member.start("script", new ScriptedRetention(arena, member)::run);
+    }
+  }
+
+  /** After the retention, nobody has decided about them. */
+  private void repeatOpenCases(Member member) {
+    member.sleep(IdempotencyScenario.RETENTION_NANOS + LEASE_NANOS);
+    idempotency(member, 0).cleanUp(IdempotencyScenario.REQUESTS);
+    for (int number : open) {
+      arena.trace().counted("repeated-open-cases");
+      execute(member, number, name(number));
+    }
+  }
+
+  private Idempotency idempotency(Member member, int number) {
+    Leases leases = arena.leases(member);
+    IdempotencyOptions options =
+        new IdempotencyOptions(
+            LEASE,
+            Duration.ofNanos(IdempotencyScenario.RETENTION_NANOS),
+            member.random().chance(500_000) ? Duration.ZERO : LEASE.multipliedBy(2),
+            kind(number) == Kind.PLAIN ? Recovery.KEEP_UNRESOLVED : Recovery.RUN_AGAIN,
+            1_000);
+    return new Idempotency(leases, options, FailureClassifier.cautious());
+  }
+
+  private Outcome<String> execute(Member member, int number, String body) {
+    try {
+      return idempotency(member, number)
+          .execute(
+              SCOPE,
+              new IdempotencyKey(name(number)),
+              Fingerprint.of(Bytes.utf8(body)),
+              ResultCodec.text(),
+              context -> act(member, number, body, context));
+    } catch (StoreException | OutOfMemoryError failed) { // it may lack a login or a thread
+      return new Outcome.Unavailable<>(failed.toString());
+    } catch (InterruptedException unexpected) {
+      throw new IllegalStateException(unexpected);
+    }
+  }
+
+  /** The action of a request: it takes some time, and has an effect at the service. */
+  private ActionResult<String> act(Member member, int number, String body, ActionContext context)
+      throws InterruptedException {
+    String request = name(number);
+    arena
+        .trace()
+        .note(member.name(), () -> "works on %s, token %d".formatted(request, context.token()));
+    if (!body.equals(request)) {
+      broke(IdempotencyScenario.MISUSE, member, body + " was run with the key of " + request);
+    }
+    Prng random = member.random();
+    if (random.chance(50_000)) {
+      return new ActionResult.Retryable<>("not now");
+    }
+    think(member);
+    String derived = context.downstreamKey("effect").value();
+    String receipt =
+        arena
+            .network()
+            .call(
+                member.process(),
+                "effect of " + request,
+                () -> service.ask(kind(number), request, derived, context.token()))
+            .orElse("");
+    think(member);
+    return receipt.isEmpty()
+        ? new ActionResult.Unknown<>("the service did not answer")
+        : new ActionResult.Definite<>(receipt);
+  }
+
+  /** Mostly short, at times longer than a lease. */
+  private static void think(Member member) throws InterruptedException {
+    Prng random = member.random();
+    long most = random.chance(50_000) ? 2 * LEASE_NANOS : 60 * MILLI;
+    member.process().signal().awaitUntil(member.process().reading() + random.between(0, most));
+  }
+
+  /** Whether the request was answered. */
+  private boolean request(Member member, int number) {
+    String request = name(number);
+    String before = given.getOrDefault(request, "");
+    arena.trace().counted(PatternFindings.ATTEMPTED);
+    Outcome<String> outcome = execute(member, number, request);
+    arena.trace().note(member.name(), () -> request + ": " + outcome);
+    String result =
+        outcome instanceof Outcome.Completed<String>(String value, boolean old) ? value : "";
+    if (!result.isEmpty()) {
+      judgeResult(member, request, result);
+      open.remove(number);
+      arena.trace().counted(PatternFindings.DONE);
+      return true;
+    }
+    boolean unavailable = outcome instanceof Outcome.Unavailable;
+    if (!before.isEmpty() && !unavailable) {
+      broke(
+          IdempotencyScenario.ANSWER_STAYS,
+          member,
+          "%s was answered with %s first, and later with %s".formatted(request, before, outcome));
+    }
+    if (kind(number) == Kind.PLAIN && outcome instanceof Outcome.Unresolved) {
+      open.add(number);
+    }
+    return outcome instanceof Outcome.Mismatched || open.contains(number);
+  }
+
+  private void judgeResult(Member member, String request, String result) {
+    String standing = service.standing(request);
+    if (!result.equals(standing)) {
+      broke(
+          IdempotencyScenario.SAME_RESULT,
+          member,
+          "%s was answered with %s, but its last effect was %s"
+              .formatted(request, result, standing));
+    }
+    String other = given.putIfAbsent(request, result);
+    if (other != null && !other.equals(result)) {
+      broke(
+          IdempotencyScenario.ANSWER_STAYS,
+          member,
+          "%s was answered with %s first, and later with %s".formatted(request, other, result));
+    }
+  }
+
+  /** Another request with the same key. */
+  private void misuse(Member member, int number) {
+    boolean answered = given.containsKey(name(number));
+    if (!answered) {
+      return; // whoever comes first is right
+    }
+    Outcome<String> outcome = execute(member, number, "another request");
+    if (!(outcome instanceof Outcome.Mismatched || outcome instanceof Outcome.Unavailable)) {
+      broke(
+          IdempotencyScenario.MISUSE,
+          member,
+          "a different request with the key of %s was not refused, but got %s"
+              .formatted(name(number), outcome));
+    }
+  }
+
+  private void broke(Guarantee guarantee, Member member, String explanation) {
+    arena.violations().broke(guarantee, member.name(), explanation);
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    // Every request has to be answered to everybody, and that is all.
+  }
+}

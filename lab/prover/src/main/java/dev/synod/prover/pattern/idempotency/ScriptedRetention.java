@@ -1,0 +1,108 @@
+package dev.synod.prover.pattern.idempotency;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.idempotency.ActionResult;
+import dev.synod.patterns.idempotency.FailureClassifier;
+import dev.synod.patterns.idempotency.Fingerprint;
+import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.idempotency.IdempotencyOptions;
+import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
+import dev.synod.patterns.idempotency.IdempotencyScope;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.store.Bytes;
+import dev.synod.prover.coordination.StoreEngine;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Requests after the faults that are repeated until their retention ends. They are in scopes that
+ * differ in one part each, and have the same key.
+ */
+final class ScriptedRetention {
+
+  private static final long RETENTION_NANOS = 6 * LEASE_NANOS;
+
+  /** The store's clock may still stand after a step back. */
+  private static final long LONGEST_NANOS = 3 * RETENTION_NANOS;
+
+  private static final List<IdempotencyScope> SCOPES =
+      List.of(
+          new IdempotencyScope("a", "bc"),
+          new IdempotencyScope("ab", "c"),
+          new IdempotencyScope("a", "c"),
+          new IdempotencyScope("d", "c"));
+
+  private final StoreWorld arena;
+  private final Member member;
+  private final Idempotency idempotency;
+
+  /** When each run of the action ended. */
+  private final List<Long> runs = new ArrayList<>();
+
+  /** When the last run began. */
+  private long begunNanos;
+
+  ScriptedRetention(StoreWorld arena, Member member) {
+    this.arena = arena;
+    this.member = member;
+    IdempotencyOptions options =
+        new IdempotencyOptions(
+            Duration.ofNanos(LEASE_NANOS),
+            Duration.ofNanos(RETENTION_NANOS),
+            Duration.ZERO,
+            member.random().chance(500_000) ? Recovery.KEEP_UNRESOLVED : Recovery.RUN_AGAIN,
+            1_000);
+    idempotency = new Idempotency(arena.leases(member), options, FailureClassifier.cautious());
+  }
+
+  void run() throws InterruptedException {
+    for (IdempotencyScope scope : SCOPES) {
+      request(scope);
+    }
+    if (runs.size() != SCOPES.size()) {
+      broke("requests in %d scopes ran %d times".formatted(SCOPES.size(), runs.size()));
+      return;
+    }
+    long ended = runs.getLast();
+    while (runs.size() == SCOPES.size() && arena.now() - ended < LONGEST_NANOS) {
+      member.sleep(member.random().between(0, LEASE_NANOS));
+      if (member.random().chance(300_000)) {
+        idempotency.cleanUp(IdempotencyScenario.REQUESTS);
+      }
+      request(SCOPES.getLast());
+    }
+    if (runs.size() == SCOPES.size()) {
+      broke("a key was still taken %d ms after its request".formatted(LONGEST_NANOS / 1_000_000));
+    } else if (begunNanos - ended < StoreEngine.atLeast(RETENTION_NANOS)) {
+      broke("a request ran again after %d ms".formatted((begunNanos - ended) / 1_000_000));
+    }
+  }
+
+  private void request(IdempotencyScope scope) throws InterruptedException {
+    idempotency.execute(
+        scope,
+        new IdempotencyKey("script"),
+        Fingerprint.of(Bytes.utf8("script")),
+        ResultCodec.text(),
+        context -> {
+          begunNanos = arena.now();
+          member.sleep(member.random().between(0, 3 * LEASE_NANOS / 2));
+          runs.add(arena.now());
+          return new ActionResult.Definite<>("run " + runs.size());
+        });
+  }
+
+  private void broke(String what) {
+    arena
+        .violations()
+        .broke(
+            IdempotencyScenario.RETENTION,
+            member.name(),
+            "with a retention of %d ms, %s".formatted(RETENTION_NANOS / 1_000_000, what));
+  }
+}

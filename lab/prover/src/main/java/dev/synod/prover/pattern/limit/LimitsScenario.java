@@ -1,0 +1,189 @@
+package dev.synod.prover.pattern.limit;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.limit.AdaptiveLimit;
+import dev.synod.patterns.limit.Criticality;
+import dev.synod.patterns.limit.LimitOptions;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import dev.synod.prover.coordination.Violations;
+import dev.synod.prover.pattern.limit.Overload.Course;
+import dev.synod.prover.pattern.limit.Overload.Phase;
+import dev.synod.prover.pattern.limit.Overload.Score;
+import dev.synod.simulator.random.Prng;
+import java.util.List;
+
+/**
+ * Backpressure. With an even seed: a service under twice its capacity, behind an adaptive limit.
+ * With an odd one: processes that share a rate limit, and send no more than their credits allow.
+ *
+ * @param store of the shared rate limit
+ */
+public record LimitsScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee USEFUL_WORK =
+      new Guarantee.Liveness(
+          "useful-work",
+          "At twice the load, nine tenths of a service's capacity go into answers that clients"
+              + " still wait for.",
+          "Maurer, Fail at Scale, ACM Queue 2015");
+
+  static final Guarantee CAPACITY_FOUND =
+      new Guarantee.Liveness(
+          "capacity-found",
+          "When a service becomes slower or faster, its limit adapts until three quarters of the"
+              + " new capacity do useful work.",
+          "Landau, Thurston and Bozarth, Performance Under Load, Netflix 2018");
+
+  static final Guarantee CRITICAL_FIRST =
+      new Guarantee.Safety(
+          "critical-first",
+          "The most critical calls are not refused while less critical ones are answered.",
+          "Beyer et al., Site Reliability Engineering, 2016, chapter 21");
+
+  static final Guarantee RATE_KEPT =
+      new Guarantee.Safety(
+          "rate-kept",
+          "In any period, all processes together use at most the permits of the rate, plus the"
+              + " burst.",
+          "ITU-T Recommendation I.371: the generic cell rate algorithm");
+
+  static final Guarantee RATE_REACHED =
+      new Guarantee.Liveness(
+          "rate-reached",
+          "After the faults have ended, processes that ask for more than the rate get at least two"
+              + " thirds of it.",
+          "the documentation of the package: what a process does not use is lost");
+
+  static final Guarantee CREDITS_KEPT =
+      new Guarantee.Safety(
+          "credits-kept",
+          "A consumer never gets more messages than it has granted credits for.",
+          "Kung, Blackwell and Chapman, Credit-Based Flow Control for ATM Networks, SIGCOMM 1994");
+
+  static final long HEAL_NANOS = 8 * LEASE_NANOS;
+  static final long REST_NANOS = 4 * LEASE_NANOS;
+  private static final long END_NANOS = 60 * LEASE_NANOS;
+
+  private static final long SECOND = 1_000_000_000;
+  private static final int LOAD = 2;
+  private static final double MOST = 0.9;
+  private static final double AGAIN = 0.75;
+  private static final double NEARLY_ALL = 0.9;
+
+  @Override
+  public String subject() {
+    return "limits (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("even seeds: %d times as many calls as a service can answer, while it becomes slower"
+            + " and faster; odd seeds: %d processes that share a rate and send by credits, with"
+            + " faults")
+        .formatted(LOAD, PROCESSES);
+  }
+
+  /** A store that may lose writes can exceed the rate after a failover. */
+  @Override
+  public List<Guarantee> guarantees() {
+    return store == StoreModel.ASYNC
+        ? List.of(
+            USEFUL_WORK,
+            CAPACITY_FOUND,
+            CRITICAL_FIRST,
+            RATE_REACHED,
+            CREDITS_KEPT,
+            StoreWorld.PROGRESS)
+        : List.of(
+            USEFUL_WORK,
+            CAPACITY_FOUND,
+            CRITICAL_FIRST,
+            RATE_KEPT,
+            RATE_REACHED,
+            CREDITS_KEPT,
+            StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return store == StoreModel.ASYNC ? List.of(RATE_KEPT) : List.of();
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    if (seed % 2 == 0) {
+      return Overload.judged(
+          course(seed),
+          host -> new AdaptiveLimit(host, LimitOptions.USUAL)::admission,
+          recording,
+          LimitsScenario::judge);
+    }
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS);
+    Prng clock = new Prng(seed).split("clock");
+    return new StoreWorld(setting, recording, arena -> new LimitsWorkload(arena, clock)).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove limits --store %s --seed %d".formatted(store.label(), seed);
+  }
+
+  /**
+   * A service with 6 to 40 workers, of which two thirds are missing for a time, or which become
+   * slower.
+   */
+  public static Course course(long seed) {
+    Prng random = new Prng(seed).split("course");
+    double perSecond = random.between(100, 300);
+    double workers = random.between(6, 40);
+    long callNanos = (long) (workers / perSecond * SECOND);
+    long settling = (long) (2_000 / perSecond * SECOND);
+    boolean slower = random.chance(500_000);
+    return new Course(
+        seed,
+        callNanos,
+        callNanos * random.between(30, 60),
+        LOAD,
+        List.of(
+            new Phase("as it was", workers, 1, settling, settling / 2),
+            new Phase(
+                slower ? "each call slower" : "fewer workers",
+                slower ? workers : workers / 3,
+                slower ? 1 / 3.0 : 1,
+                3 * settling,
+                3 * settling / 2),
+            new Phase("more workers", 1.5 * workers, 1, 2 * settling / 3, settling / 3)));
+  }
+
+  private static void judge(Violations violations, List<Score> scores) {
+    for (Score score : scores) {
+      boolean first = score == scores.getFirst();
+      double share = score.usefulShare();
+      if (share < (first ? MOST : AGAIN)) {
+        violations.broke(
+            first ? USEFUL_WORK : CAPACITY_FOUND,
+            "service",
+            "%s: only %.0f %% of the capacity did useful work"
+                .formatted(score.phase().title(), 100 * share));
+      }
+      double critical = score.answered(Criticality.CRITICAL_PLUS);
+      if (critical < NEARLY_ALL && score.answered(Criticality.SHEDDABLE) > 1 - NEARLY_ALL) {
+        violations.broke(
+            CRITICAL_FIRST,
+            "service",
+            "%s: %.0f %% of the most critical calls were answered, but %.0f %% of the least"
+                .formatted(
+                    score.phase().title(),
+                    100 * critical,
+                    100 * score.answered(Criticality.SHEDDABLE)));
+      }
+    }
+  }
+}

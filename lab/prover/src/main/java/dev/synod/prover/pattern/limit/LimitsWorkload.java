@@ -1,0 +1,219 @@
+package dev.synod.prover.pattern.limit;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.limit.CreditWindow;
+import dev.synod.patterns.limit.Credits;
+import dev.synod.patterns.limit.Grant;
+import dev.synod.patterns.limit.Rate;
+import dev.synod.patterns.limit.SharedRateLimit;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.PatternFault;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.simulator.random.Prng;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Processes that share a rate limit and ask for more than it allows. Each also sends messages to a
+ * consumer of its own.
+ */
+final class LimitsWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+  private static final Rate RATE = new Rate(100, Duration.ofSeconds(1), 60);
+  private static final double PERMIT_NANOS = 1e7;
+
+  /** The maximum speed of the simulated clocks. */
+  private static final double DRIFT = 1.001;
+
+  private static final double REACHED = 2 / 3.0;
+  private static final int THREADS = 4;
+  private static final int ROOM = 8;
+
+  private final StoreWorld arena;
+  private final boolean wholeSeconds;
+  private final boolean standstill;
+  private double level;
+  private long lastUse;
+  private long usedAfterFaults;
+
+  /**
+   * Work on a store whose clock is drawn.
+   *
+   * @param random whether the clock tells whole seconds only, or is set back after the faults and
+   *     stands still until it has caught up
+   */
+  LimitsWorkload(StoreWorld arena, Prng random) {
+    this.arena = arena;
+    long kind = random.between(0, 2);
+    wholeSeconds = kind == 1;
+    standstill = kind == 2;
+  }
+
+  @Override
+  public void live(Member member) {
+    CoordinationStore store = wholeSeconds ? new WholeSeconds(member.store()) : member.store();
+    SharedRateLimit limit = new SharedRateLimit(store, member.host(), "mail", RATE);
+    for (int thread = 0; thread < THREADS; thread++) {
+      Prng random = member.random().split(thread);
+      member.process().start("sender " + thread, () -> useRate(member, random, limit));
+    }
+    new Stream(member).send();
+  }
+
+  private boolean isOver() {
+    return arena.now() >= LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS;
+  }
+
+  // ---- a shared rate
+
+  private void useRate(Member member, Prng random, SharedRateLimit limit) {
+    while (!isOver()) {
+      Duration wait = random.chance(500_000) ? Duration.ZERO : Duration.ofMillis(500);
+      arena.trace().counted(PatternFindings.ATTEMPTED);
+      try {
+        if (limit.acquire(wait)) {
+          used(member);
+        }
+      } catch (StoreException | InterruptedException failure) {
+        arena.trace().note(member.name(), failure::toString);
+      }
+      member.sleep(random.between(0, 40 * MILLI));
+      if (isQuiet()) {
+        member.sleep(LEASE_NANOS);
+      }
+    }
+  }
+
+  /** At times no process uses the limit, and then all do at once. */
+  private boolean isQuiet() {
+    return !arena.healed() && arena.now() / LEASE_NANOS % 3 == 2;
+  }
+
+  /** A leaky bucket with the rate, and with the burst as its size. */
+  private void used(Member member) {
+    long now = arena.now();
+    level = Math.max(0, level - (now - lastUse) * DRIFT / PERMIT_NANOS) + 1;
+    lastUse = now;
+    usedAfterFaults += now >= afterFaults() ? 1 : 0;
+    arena.violations().judged();
+    arena.trace().counted(PatternFindings.DONE);
+    if (level > burst() + 0.001) {
+      arena
+          .violations()
+          .broke(
+              LimitsScenario.RATE_KEPT,
+              member.name(),
+              "%.1f permits more than the rate allows are in use, but the burst is only %d"
+                  .formatted(level, burst()));
+    }
+  }
+
+  /** After such a clock was set back, the permits of a second may be taken again. */
+  private long burst() {
+    return wholeSeconds ? RATE.burst() + RATE.permits() : RATE.burst();
+  }
+
+  private static long afterFaults() {
+    return LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS / 2;
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    if (standstill) {
+      arena.engine().setBack(LimitsScenario.REST_NANOS);
+    }
+    control.sleepUntil(LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS);
+    double possible = LimitsScenario.REST_NANOS / 2 / PERMIT_NANOS;
+    if (usedAfterFaults < REACHED * possible) {
+      arena
+          .violations()
+          .broke(
+              LimitsScenario.RATE_REACHED,
+              "rate",
+              "only %d of %.0f permits were used".formatted(usedAfterFaults, possible));
+    }
+  }
+
+  // ---- credits
+
+  /** A producer, and its consumer across the network. */
+  private final class Stream {
+    private final Member member;
+    private final Credits credits;
+    private final CreditWindow window;
+    private long room = ROOM;
+    private long lastArrival;
+
+    Stream(Member member) {
+      this.member = member;
+      credits = new Credits(member.host());
+      window = new CreditWindow(credits.stream(), ROOM);
+    }
+
+    void send() {
+      repeat();
+      while (!isOver()) {
+        try {
+          if (credits.take(Duration.ofMillis(200))) {
+            arena.network().tell(this::arrive);
+          }
+        } catch (InterruptedException interrupted) {
+          arena.trace().note(member.name(), interrupted::toString);
+        }
+      }
+    }
+
+    /** The consumer repeats its last grant while no message arrives. */
+    private void repeat() {
+      if (!isOver() && !member.process().crashed()) {
+        if (arena.now() - lastArrival > 50 * MILLI) {
+          tell(window.grant());
+        }
+        arena.at(arena.now() + 50 * MILLI, this::repeat);
+      }
+    }
+
+    private void arrive() {
+      lastArrival = arena.now();
+      if (--room < 0) {
+        arena
+            .violations()
+            .broke(
+                LimitsScenario.CREDITS_KEPT,
+                member.name(),
+                "got %d messages more than it had granted credits for".formatted(-room));
+      }
+      arena.at(arena.now() + member.random().between(0, 60 * MILLI), this::dealWith);
+    }
+
+    private void dealWith() {
+      room++;
+      Optional<Grant> grant = window.done();
+      grant.ifPresent(this::tell);
+    }
+
+    /** Sends a grant over a network that loses and duplicates messages. */
+    private void tell(Grant grant) {
+      byte[] bytes = grant.encode();
+      if (arena.network().occurs(PatternFault.LOST_HINT)) {
+        arena.trace().fault(PatternFault.LOST_HINT, member.name(), grant::toString);
+        return;
+      }
+      int times = arena.network().occurs(PatternFault.DUPLICATED_REQUEST) ? 2 : 1;
+      for (int time = 0; time < times; time++) {
+        arena.network().tell(() -> receive(bytes));
+      }
+    }
+
+    private void receive(byte[] bytes) {
+      if (!member.process().crashed()) {
+        credits.granted(Grant.decode(bytes));
+      }
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.synod.prover.pattern.limit;
+
+import dev.synod.patterns.store.Capabilities;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A store that tells only the whole seconds that are left of a lease, as etcd does.
+ *
+ * @param store that counts microseconds
+ */
+record WholeSeconds(CoordinationStore store) implements CoordinationStore {
+
+  @Override
+  public Capabilities capabilities() {
+    return store.capabilities();
+  }
+
+  @Override
+  public Result apply(Operation operation) {
+    return switch (store.apply(operation)) {
+      case Result.Applied(Entry entry) -> new Result.Applied(rounded(entry));
+      case Result.Refused(Optional<Entry> entry) ->
+          new Result.Refused(entry.map(WholeSeconds::rounded));
+      case Result.Unknown unknown -> unknown;
+    };
+  }
+
+  @Override
+  public Optional<Entry> read(String key) {
+    return store.read(key).map(WholeSeconds::rounded);
+  }
+
+  private static Entry rounded(Entry entry) {
+    return new Entry(
+        entry.key(),
+        entry.value(),
+        entry.revision(),
+        entry.nonce(),
+        entry.released(),
+        Duration.ofSeconds(entry.leaseLeft().toSeconds()));
+  }
+
+  @Override
+  public int cleanUp(int limit) {
+    return store.cleanUp(limit);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

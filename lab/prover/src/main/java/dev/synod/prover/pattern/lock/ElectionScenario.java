@@ -1,0 +1,98 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.util.List;
+
+/**
+ * Candidates of an election. The leader changes resources that only the leader may change.
+ *
+ * @param store of the election
+ */
+public record ElectionScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee EPOCHS_RISE =
+      new Guarantee.Safety(
+          "epochs-rise",
+          "An epoch has one leader, and is greater than every epoch known before its election.",
+          "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC"
+              + " 2014, section 5.2: election safety");
+
+  static final Guarantee ONE_LEADER =
+      new Guarantee.Safety(
+          "one-leader",
+          "While a leader's lease is valid by its own clock, no other process is elected.",
+          "Gray and Cheriton, Leases, SOSP 1989, sections 2 and 5");
+
+  static final Guarantee VALUE =
+      new Guarantee.Safety(
+          "leadership-is-a-value",
+          "A process that reads its leadership gets one that is still valid by its own clock.",
+          "Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.4.1");
+
+  static final Guarantee LOST_STAYS_LOST =
+      new Guarantee.Safety(
+          "lost-stays-lost",
+          "A leadership that has ended for its leader does not become valid again.",
+          "Gray and Cheriton, Leases, SOSP 1989, section 2");
+
+  static final Guarantee TAKE_OVER =
+      new Guarantee.Liveness(
+          "take-over",
+          "If the store and another candidate are up, a crashed leader is replaced within a lease"
+              + " and a scan period, plus their messages.",
+          "Burrows, The Chubby lock service, OSDI 2006, section 2.1: primary election");
+
+  static final long SCAN_NANOS = LEASE_NANOS / 2;
+  static final long HEAL_NANOS = 15 * LEASE_NANOS;
+  private static final long END_NANOS = 60 * LEASE_NANOS;
+
+  @Override
+  public String subject() {
+    return "election (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("%d candidates with leases of %d ms and scans every %d ms, for %d s with faults; then"
+            + " leaders crash and must be replaced in time")
+        .formatted(
+            PROCESSES, LEASE_NANOS / 1_000_000, SCAN_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
+  }
+
+  @Override
+  public List<Guarantee> guarantees() {
+    return List.of(
+        LockedResources.GUARDED_EXCLUSION,
+        EPOCHS_RISE,
+        ONE_LEADER,
+        VALUE,
+        LOST_STAYS_LOST,
+        TAKE_OVER,
+        ScriptedLoss.TOLD,
+        StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return List.of(LockedResources.UNGUARDED_EXCLUSION);
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
+    return new StoreWorld(setting, recording, ElectionWorkload::new).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove election --store %s --seed %d".formatted(store.label(), seed);
+  }
+}

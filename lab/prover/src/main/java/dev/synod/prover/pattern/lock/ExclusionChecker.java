@@ -1,0 +1,188 @@
+package dev.synod.prover.pattern.lock;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.coordination.Violations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks mutual exclusion: which process believes that it holds a resource, until when, and with
+ * which token.
+ */
+final class ExclusionChecker {
+
+  private final Guarantee oneHolder;
+  private final Guarantee tokensRise;
+  private final Guarantee lostStaysLost;
+  private final Violations violations;
+  private final StoreWorld arena;
+  private final Map<String, Long> greatest = new TreeMap<>();
+  private final Map<String, String> holderOfToken = new TreeMap<>();
+  private final List<Holding> current = new ArrayList<>();
+
+  /**
+   * A checker without holders.
+   *
+   * @param oneHolder violated if two processes believe that they hold the same resource
+   * @param tokensRise violated if a token is not greater than those granted before its request, or
+   *     is granted twice
+   * @param lostStaysLost violated if an expired lease has time left
+   */
+  ExclusionChecker(
+      Guarantee oneHolder, Guarantee tokensRise, Guarantee lostStaysLost, StoreWorld arena) {
+    this.lostStaysLost = lostStaysLost;
+    this.oneHolder = oneHolder;
+    this.tokensRise = tokensRise;
+    this.arena = arena;
+    this.violations = arena.violations();
+  }
+
+  /** A process holds a resource, as far as it knows. */
+  final class Holding {
+    private final Member member;
+    private final String resource;
+    private final long token;
+    private long validUntil;
+    private boolean over;
+    private boolean ended;
+    private long writes;
+
+    Holding(Member member, String resource, long token) {
+      this.member = member;
+      this.resource = resource;
+      this.token = token;
+    }
+
+    /** A unique name of this holding. */
+    String holder() {
+      return member.name() + "/" + resource + "/" + token;
+    }
+
+    long token() {
+      return token;
+    }
+
+    /** The number of its next write. */
+    long nextWrite() {
+      return ++writes;
+    }
+
+    /**
+     * The process has read what remains of its lease.
+     *
+     * @param beforeNanos the process's clock before it asked
+     */
+    void seen(long beforeNanos, Duration remaining) {
+      if (remaining.isZero()) {
+        over = true;
+        ended = true;
+      } else if (ended) {
+        violations.broke(
+            lostStaysLost,
+            member.name(),
+            "the lease of %s with token %d for %s had expired, and was valid again for %s"
+                .formatted(member.name(), token, resource, remaining));
+      } else {
+        long until = member.process().instantOf(beforeNanos + remaining.toNanos());
+        validUntil = Math.max(validUntil, until);
+      }
+    }
+
+    /** The holder releases the resource, or knows that it has lost it. */
+    void over() {
+      over = true;
+    }
+  }
+
+  /** The current holder, by its own clock. */
+  Optional<Member> holder(String resource) {
+    return current.stream()
+        .filter(other -> other.resource.equals(resource) && !other.over)
+        .filter(other -> !other.member.process().crashed() && other.validUntil > arena.now())
+        .map(other -> other.member)
+        .findFirst();
+  }
+
+  /** The greatest token granted for a resource so far; 0 if none was. */
+  long greatest(String resource) {
+    return greatest.getOrDefault(resource, 0L);
+  }
+
+  /**
+   * A process was granted a resource.
+   *
+   * @param greatestBefore the value of {@link #greatest} before the request
+   * @param beforeNanos the process's clock before it asked what remains of the lease
+   */
+  Holding granted(
+      Member member,
+      String resource,
+      long token,
+      long greatestBefore,
+      long beforeNanos,
+      Duration remaining) {
+    Holding holding = new Holding(member, resource, token);
+    holding.seen(beforeNanos, remaining);
+    arena.trace().note(member.name(), () -> "holds %s with token %d".formatted(resource, token));
+    arena.trace().counted("held");
+    violations.judged();
+    judgeToken(holding, greatestBefore);
+    if (!holding.over) {
+      judgeExclusion(holding);
+      current.add(holding);
+    }
+    return holding;
+  }
+
+  private void judgeToken(Holding holding, long greatestBefore) {
+    String resource = holding.resource;
+    long token = holding.token;
+    if (token <= greatestBefore) {
+      violations.broke(
+          tokensRise,
+          holding.member.name(),
+          "%s got token %d for %s, although token %d was granted before its request"
+              .formatted(holding.member.name(), token, resource, greatestBefore));
+    }
+    String other = holderOfToken.put(resource + "/" + token, holding.member.name());
+    if (other != null) {
+      violations.broke(
+          tokensRise,
+          holding.member.name(),
+          "token %d for %s was granted to both %s and %s"
+              .formatted(token, resource, other, holding.member.name()));
+    }
+    greatest.merge(resource, token, Math::max);
+  }
+
+  private void judgeExclusion(Holding holding) {
+    long now = arena.now();
+    current.removeIf(
+        other -> other.over || other.member.process().crashed() || other.validUntil <= now);
+    @Nullable Holding beside =
+        current.stream()
+            .filter(other -> other.resource.equals(holding.resource))
+            .findFirst()
+            .orElse(null);
+    if (beside != null) {
+      violations.broke(
+          oneHolder,
+          holding.member.name(),
+          "%s got %s with token %d, but the lease of %s with token %d is valid for %.1f ms more"
+              .formatted(
+                  holding.member.name(),
+                  holding.resource,
+                  holding.token,
+                  beside.member.name(),
+                  beside.token,
+                  (beside.validUntil - now) / 1e6));
+    }
+  }
+}

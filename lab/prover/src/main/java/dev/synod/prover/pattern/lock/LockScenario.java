@@ -1,0 +1,110 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.util.List;
+
+/**
+ * Processes that take locks and change the locked resources, one of which checks tokens.
+ *
+ * @param store of the locks
+ */
+public record LockScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee TOKENS_RISE =
+      new Guarantee.Safety(
+          "tokens-rise",
+          "A fencing token is unique, and greater than every token granted before its request.",
+          "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 8: fencing tokens");
+
+  static final Guarantee ONE_HOLDER =
+      new Guarantee.Safety(
+          "one-holder",
+          "While a holder's lease is valid by its own clock, no other process gets the lock.",
+          "Gray and Cheriton, Leases, SOSP 1989, sections 2 and 5");
+
+  static final Guarantee LOST_STAYS_LOST =
+      new Guarantee.Safety(
+          "lost-stays-lost",
+          "A lease that has expired for its holder does not become valid again.",
+          "Gray and Cheriton, Leases, SOSP 1989, section 2");
+
+  static final Guarantee OWN_CLAIM =
+      new Guarantee.Safety(
+          "own-claim",
+          "If the answer to a claim was lost, the repeated claim succeeds: a process is not refused"
+              + " a lock that it holds itself.",
+          "Birrell and Nelson, Implementing Remote Procedure Calls, ACM TOCS 1984, section 3");
+
+  static final Guarantee TOKEN_STAYS =
+      new Guarantee.Safety(
+          "token-stays",
+          "A process that locks again what it already holds gets the same token.",
+          "Redisson's RFencedLock gives another, so that the outer section is refused");
+
+  static final Guarantee KEPT =
+      new Guarantee.Liveness(
+          "kept",
+          "If the store answers, a lock is held as long as the work under it lasts, whatever the"
+              + " other threads of the process do.",
+          "the documentation of the package");
+
+  static final Guarantee ONCE_A_PERIOD =
+      new Guarantee.Safety(
+          "once-a-period",
+          "A scheduled job starts at most once in its period, however short it is.",
+          "the documentation of DistributedLock.tryRun");
+
+  private static final long HEAL_NANOS = 15 * LEASE_NANOS;
+  private static final long END_NANOS = 75 * LEASE_NANOS;
+
+  @Override
+  public String subject() {
+    return "lock (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("%d processes take locks with leases of %d ms, for %d s with faults, then until each"
+            + " has held every lock")
+        .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
+  }
+
+  @Override
+  public List<Guarantee> guarantees() {
+    return List.of(
+        LockedResources.GUARDED_EXCLUSION,
+        TOKENS_RISE,
+        ONE_HOLDER,
+        LOST_STAYS_LOST,
+        OWN_CLAIM,
+        TOKEN_STAYS,
+        KEPT,
+        ONCE_A_PERIOD,
+        ScriptedLoss.TOLD,
+        StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return List.of(LockedResources.UNGUARDED_EXCLUSION);
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
+    return new StoreWorld(setting, recording, LockWorkload::new).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove lock --store %s --seed %d".formatted(store.label(), seed);
+  }
+}

@@ -1,0 +1,316 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.lock.LeaseLostException;
+import dev.synod.patterns.lock.LockHandle;
+import dev.synod.patterns.lock.LockNotAcquiredException;
+import dev.synod.patterns.lock.LockOwner;
+import dev.synod.patterns.lock.Purpose;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.StoreEngine;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.pattern.lock.ExclusionChecker.Holding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Processes that take locks. */
+final class LockWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+  private static final int RESOURCES = 2;
+  private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
+  private static final Duration WAIT = LEASE.multipliedBy(2);
+  private static final Duration PERIOD = LEASE;
+
+  private final List<LockedResources> workplaces = new ArrayList<>();
+  private final StoreWorld arena;
+  private final ExclusionChecker holdings;
+
+  /** When the call began that ran the scheduled job last. */
+  private long lastAskedNanos;
+
+  LockWorkload(StoreWorld arena) {
+    this.arena = arena;
+    holdings =
+        new ExclusionChecker(
+            LockScenario.ONE_HOLDER, LockScenario.TOKENS_RISE, LockScenario.LOST_STAYS_LOST, arena);
+    for (int number = 0; number < RESOURCES; number++) {
+      workplaces.add(new LockedResources(arena, Integer.toString(number)));
+    }
+  }
+
+  @Override
+  public void live(Member member) {
+    Leases leases = arena.leases(member);
+    DistributedLock lock = new DistributedLock(leases, Purpose.GUARDED_CORRECTNESS);
+    while (!arena.healed()) {
+      work(member, lock, (int) member.random().between(0, RESOURCES - 1));
+      member.sleep(member.random().between(0, 400 * MILLI));
+    }
+    for (int number = 0; number < RESOURCES; number++) {
+      while (!work(member, lock, number)) {
+        member.sleep(member.random().between(0, 400 * MILLI));
+      }
+    }
+    workForLong(member, lock);
+    member.start("schedule", () -> runOnSchedule(member, lock));
+    String own = "kept by " + member.name();
+    ScriptedLoss loss = new ScriptedLoss(arena, member);
+    member.start("loss", () -> loss.run("lock/" + own, onLoss -> kept(member, lock, own, onLoss)));
+  }
+
+  /** Enters a lock twice, leaves it once, and has it renewed. */
+  private Optional<Runnable> kept(
+      Member member, DistributedLock lock, String resource, Consumer<String> onLoss)
+      throws InterruptedException {
+    LockOwner owner = lock.owner();
+    Optional<LockHandle> outer = owner.tryAcquire(resource, LEASE);
+    if (outer.isEmpty()) {
+      return Optional.empty();
+    }
+    outer.get().keep(onLoss);
+    owner.tryAcquire(resource, LEASE).ifPresent(LockHandle::release);
+    if (lock.tryAcquire(resource, LEASE).isPresent()) {
+      String found = "another owner got '" + resource + "' when only its inner entry was released";
+      arena.violations().broke(LockScenario.KEPT, member.name(), found);
+    }
+    return Optional.of(outer.get()::release);
+  }
+
+  /** Starts a short job that is to run once in a period, until it has run here. */
+  private void runOnSchedule(Member member, DistributedLock lock) throws InterruptedException {
+    boolean ran = false;
+    while (!ran) {
+      member.sleep(member.random().between(0, PERIOD.toNanos()));
+      long asked = arena.now();
+      ran = lock.tryRun("job", PERIOD, () -> judgeStart(member, asked));
+    }
+  }
+
+  /** The store gave each turn between the call and the start of its job. */
+  private void judgeStart(Member member, long askedNanos) {
+    long sinceNanos = arena.now() - lastAskedNanos;
+    if (sinceNanos < StoreEngine.atLeast(PERIOD.toNanos())) {
+      arena
+          .violations()
+          .broke(
+              LockScenario.ONCE_A_PERIOD,
+              member.name(),
+              "a job with a period of %d ms started again after %d ms"
+                  .formatted(PERIOD.toMillis(), sinceNanos / MILLI));
+    }
+    lastAskedNanos = askedNanos;
+  }
+
+  /** Works for several leases, while virtual threads wait for a processor. */
+  private void workForLong(Member member, DistributedLock lock) {
+    member.process().busyUntil(arena.now() + 4 * LEASE_NANOS);
+    try {
+      lock.<Boolean, InterruptedException>executeWithLock(
+          "of " + member.name(),
+          LEASE,
+          WAIT,
+          handle ->
+              member.process().signal().awaitUntil(member.process().reading() + 3 * LEASE_NANOS));
+    } catch (LeaseLostException lost) {
+      arena.violations().broke(LockScenario.KEPT, member.name(), lost.toString());
+    } catch (InterruptedException unexpected) {
+      throw new IllegalStateException(unexpected);
+    }
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    // Every process has to get every lock, and that is all.
+  }
+
+  /** Whether the work was done under the lock, and accepted by the guarded resource. */
+  private boolean work(Member member, DistributedLock lock, int number) {
+    arena.trace().counted(PatternFindings.ATTEMPTED);
+    boolean done = attempt(member, lock, number);
+    if (done) {
+      arena.trace().counted(PatternFindings.DONE);
+    }
+    return done;
+  }
+
+  private boolean attempt(Member member, DistributedLock lock, int number) {
+    long before = holdings.greatest(name(number));
+    long way = member.random().between(0, 9);
+    try {
+      if (way == 0) {
+        return inTransaction(member, lock, number, before);
+      }
+      return way < 5
+          ? inScope(member, lock, number, before)
+          : way < 8 ? byHand(member, lock, number, before) : again(member, lock, number, before);
+    } catch (LockNotAcquiredException
+        | LeaseLostException
+        | LockedResources.StaleTokenException failed) {
+      return false;
+    } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
+      arena.trace().note(member.name(), failed::toString);
+      return false;
+    } catch (InterruptedException unexpected) {
+      throw new IllegalStateException(unexpected);
+    }
+  }
+
+  private static String name(int number) {
+    return "resource-" + number;
+  }
+
+  private boolean inScope(Member member, DistributedLock lock, int number, long before)
+      throws InterruptedException {
+    lock.<Integer, InterruptedException>executeWithLock(
+        name(number),
+        LEASE,
+        WAIT,
+        handle -> {
+          Holding holding = granted(member, handle, number, before);
+          try {
+            change(member, handle, holding, number);
+          } finally {
+            holding.over();
+          }
+          return number;
+        });
+    return true;
+  }
+
+  /** The commit comes some time after the work under the lock, which has to cover it. */
+  private boolean inTransaction(Member member, DistributedLock lock, int number, long before) {
+    return member
+        .host()
+        .commit(() -> {
+          List<Holding> holding = new ArrayList<>();
+          try {
+            lock.<Boolean, InterruptedException>executeWithLock(
+                name(number),
+                LEASE,
+                WAIT,
+                handle -> holding.add(granted(member, handle, number, before)));
+          } catch (InterruptedException unexpected) {
+            throw new IllegalStateException(unexpected);
+          }
+          member.sleep(member.random().between(0, 200 * MILLI));
+          holding.getFirst().over();
+        });
+  }
+
+  private boolean byHand(Member member, DistributedLock lock, int number, long before)
+      throws InterruptedException {
+    boolean once = member.random().chance(500_000);
+    long begun = arena.now();
+    Optional<LockHandle> acquired =
+        once ? lock.tryAcquire(name(number), LEASE) : lock.acquire(name(number), LEASE, WAIT);
+    if (acquired.isEmpty()) {
+      if (once) {
+        judgeRefusal(member, number, begun);
+      }
+      return false;
+    }
+    LockHandle handle = acquired.get();
+    Holding holding = granted(member, handle, number, before);
+    try {
+      change(member, handle, holding, number);
+      if (member.random().chance(100_000)) {
+        outlast(member, handle, holding);
+      }
+      if (member.random().chance(300_000)) {
+        long reading = member.process().reading();
+        holding.seen(reading, handle.renew());
+        change(member, handle, holding, number);
+      }
+      return true;
+    } finally {
+      holding.over();
+      if (member.random().chance(900_000)) { // some forget it, and the lease has to end
+        handle.release();
+      }
+    }
+  }
+
+  /** Takes a lock again that the process holds. Both handles have the same token. */
+  private boolean again(Member member, DistributedLock lock, int number, long before)
+      throws InterruptedException {
+    LockOwner owner = lock.owner();
+    Optional<LockHandle> first = owner.acquire(name(number), LEASE, WAIT);
+    if (first.isEmpty()) {
+      return false;
+    }
+    LockHandle outer = first.get();
+    long token = outer.token();
+    Holding holding = granted(member, outer, number, before);
+    try {
+      change(member, outer, holding, number);
+      Optional<LockHandle> second = owner.tryAcquire(name(number), LEASE);
+      if (second.isPresent()) {
+        judgeReentry(member, number, token, second.get().token());
+        change(member, second.get(), holding, number);
+        second.get().release();
+      }
+      judgeReentry(member, number, token, outer.token());
+      workplaces.get(number).change(member, holding, token, outer::remaining);
+      return true;
+    } finally {
+      holding.over();
+      outer.release();
+    }
+  }
+
+  private void judgeReentry(Member member, int number, long token, long later) {
+    if (later != token) {
+      arena
+          .violations()
+          .broke(
+              LockScenario.TOKEN_STAYS,
+              member.name(),
+              "%s held %s with token %d, and got token %d when it locked again"
+                  .formatted(member.name(), name(number), token, later));
+    }
+  }
+
+  /** A process that was refused may still own the claim if it was made during the call. */
+  private void judgeRefusal(Member member, int number, long begun) {
+    if (!arena.requestsComeLate()
+        && arena.engine().holds("lock/" + name(number), member.name(), begun)) {
+      arena
+          .violations()
+          .broke(
+              LockScenario.OWN_CLAIM,
+              member.name(),
+              "%s was refused %s, although it holds the lock itself"
+                  .formatted(member.name(), name(number)));
+    }
+  }
+
+  private Holding granted(Member member, LockHandle handle, int number, long before) {
+    long reading = member.process().reading();
+    Duration remaining = handle.remaining();
+    return holdings.granted(member, name(number), handle.token(), before, reading, remaining);
+  }
+
+  private void change(Member member, LockHandle handle, Holding holding, int number)
+      throws InterruptedException {
+    workplaces.get(number).change(member, holding, handle.token(), handle::remaining);
+  }
+
+  /** Waits for the end of the lease. */
+  private static void outlast(Member member, LockHandle handle, Holding holding) {
+    Duration remaining = handle.remaining();
+    while (!remaining.isZero()) {
+      member.sleep(remaining.toNanos());
+      remaining = handle.remaining();
+    }
+    holding.seen(member.process().reading(), remaining);
+  }
+}

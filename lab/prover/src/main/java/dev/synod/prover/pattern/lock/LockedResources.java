@@ -1,0 +1,104 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.pattern.lock.ExclusionChecker.Holding;
+import dev.synod.simulator.random.Prng;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * The resources that a lock or a leader protects: two counters, one of which checks fencing tokens.
+ * Each holder increments them by a read and a write.
+ */
+final class LockedResources {
+
+  static final Guarantee GUARDED_EXCLUSION =
+      new Guarantee.Safety(
+          "guarded-exclusion",
+          "At a resource that checks fencing tokens, the work of two holders does not interleave,"
+              + " and no update is lost.",
+          "Burrows, The Chubby lock service, OSDI 2006, section 2.4: sequencers");
+
+  static final Guarantee UNGUARDED_EXCLUSION =
+      new Guarantee.Safety(
+          "unguarded-exclusion",
+          "At a resource that does not check fencing tokens, the work of two holders does not"
+              + " interleave. Leases do not guarantee this.",
+          "Kleppmann, How to do distributed locking, 2016");
+
+  private static final long MILLI = 1_000_000;
+
+  private final StoreWorld arena;
+  private final Resource guarded;
+  private final Resource unguarded;
+
+  /** The resource rejected a token, since a newer holder has used it. */
+  static final class StaleTokenException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  LockedResources(StoreWorld arena, String name) {
+    this.arena = arena;
+    guarded =
+        new Resource("guarded-" + name, true, GUARDED_EXCLUSION, arena.violations(), arena.trace());
+    unguarded =
+        new Resource(
+            "unguarded-" + name, false, UNGUARDED_EXCLUSION, arena.violations(), arena.trace());
+  }
+
+  /**
+   * Increments both counters.
+   *
+   * @param token of the holder
+   * @param remaining asks for the remaining time of the lease, between read and write
+   * @throws StaleTokenException if the guarded resource has rejected the token, or its answer is
+   *     unknown
+   */
+  void change(Member member, Holding holding, long token, Supplier<Duration> remaining)
+      throws InterruptedException {
+    long checked = read(member, guarded, holding, token);
+    long unchecked = read(member, unguarded, holding, token);
+    think(member);
+    long reading = member.process().reading();
+    holding.seen(reading, remaining.get());
+    boolean taken =
+        checked >= 0
+            && write(member, guarded, holding, token, checked + 1)
+            && (unchecked < 0 || write(member, unguarded, holding, token, unchecked + 1));
+    if (!taken) {
+      throw new StaleTokenException();
+    }
+  }
+
+  /** Mostly short, at times longer than a lease. */
+  private static void think(Member member) throws InterruptedException {
+    Prng random = member.random();
+    long most = random.chance(50_000) ? 2 * LEASE_NANOS : 100 * MILLI;
+    long end = member.process().reading() + random.between(0, most);
+    member.process().signal().awaitUntil(end);
+  }
+
+  private long read(Member member, Resource resource, Holding holding, long token) {
+    String holder = holding.holder();
+    return arena
+        .network()
+        .call(member.process(), "read of " + holder, () -> resource.read(holder, token))
+        .orElse(-1L);
+  }
+
+  private boolean write(Member member, Resource resource, Holding holding, long token, long next) {
+    String holder = holding.holder();
+    long number = holding.nextWrite();
+    return arena
+        .network()
+        .call(
+            member.process(),
+            "write of " + holder,
+            () -> resource.write(holder, token, number, next))
+        .orElse(false);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.synod.prover.pattern.lock;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Trace;
+import dev.synod.prover.coordination.Violations;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A counter at a server, which holders of a lock increment by a read and a write. A guarded
+ * resource rejects tokens that are smaller than the greatest one so far, in reads and in writes: if
+ * reads were free, an earlier holder could write between the read and the write of the next. The
+ * writes of one holder are numbered, so that late ones are recognized.
+ */
+final class Resource {
+
+  private static final long UNDEFINED = -1;
+
+  private final String name;
+  private final boolean guarded;
+  private final Guarantee exclusion;
+  private final Violations violations;
+  private final Trace trace;
+  private final Set<String> gone = new TreeSet<>();
+  private String last = "";
+  private long greatest;
+  private long lastWrite;
+  private long value;
+
+  /**
+   * A counter with value 0.
+   *
+   * @param exclusion violated if two holders use the resource at once
+   */
+  Resource(String name, boolean guarded, Guarantee exclusion, Violations violations, Trace trace) {
+    this.name = name;
+    this.guarded = guarded;
+    this.exclusion = exclusion;
+    this.violations = violations;
+    this.trace = trace;
+  }
+
+  /** The value; -1 if the token is rejected. */
+  Optional<Long> read(String holder, long token) {
+    if (!admits(holder, token)) {
+      return Optional.of(UNDEFINED);
+    }
+    enter(holder, token);
+    return Optional.of(value);
+  }
+
+  /**
+   * Whether the value was written; false if the token is rejected.
+   *
+   * @param write the number of the holder's write
+   */
+  Optional<Boolean> write(String holder, long token, long write, long next) {
+    if (!admits(holder, token)) {
+      return Optional.of(false);
+    }
+    enter(holder, token);
+    if (write <= lastWrite) {
+      return Optional.of(write == lastWrite);
+    }
+    lastWrite = write;
+    if (next != value && next != value + 1) {
+      violations.broke(
+          exclusion,
+          name,
+          "%s with token %d replaced %d with %d, so that an update is lost"
+              .formatted(holder, token, value, next));
+    }
+    trace.note(name, () -> "%s with token %d writes %d".formatted(holder, token, next));
+    value = next;
+    violations.judged();
+    return Optional.of(true);
+  }
+
+  private boolean admits(String holder, long token) {
+    if (guarded && token < greatest) {
+      trace.counted("refused-stale-tokens");
+      trace.note(
+          name, () -> "refuses %s with token %d, after %d".formatted(holder, token, greatest));
+      return false;
+    }
+    greatest = Math.max(greatest, token);
+    return true;
+  }
+
+  private void enter(String holder, long token) {
+    if (holder.equals(last)) {
+      return;
+    }
+    if (gone.contains(holder)) {
+      violations.broke(
+          exclusion,
+          name,
+          "%s with token %d continued its work after %s had begun".formatted(holder, token, last));
+    }
+    gone.add(last);
+    last = holder;
+    lastWrite = 0;
+  }
+}

@@ -1,0 +1,79 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.util.List;
+
+/**
+ * Processes that share resources: they read and write under a read-write lock, and take the permits
+ * of a semaphore.
+ *
+ * @param store of the locks
+ */
+public record SharedLockScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee ONE_WRITER =
+      new Guarantee.Safety(
+          "readers-or-one-writer",
+          "While a writer's lease is valid by its own clock, no other process reads or writes.",
+          "Courtois, Heymans and Parnas, Concurrent Control with Readers and Writers, CACM 1971");
+
+  static final Guarantee PERMITS =
+      new Guarantee.Safety(
+          "permits-kept",
+          "No more processes hold permits at once, by their own clocks, than there are permits.",
+          "Dijkstra, Cooperating Sequential Processes, 1965");
+
+  static final Guarantee WRITERS_TOKENS =
+      new Guarantee.Safety(
+          "writers-tokens-rise",
+          "A writer's token is greater than all tokens granted before its request, and a reader's"
+              + " is greater than those of all writers.",
+          "the documentation of ReadWriteLock");
+
+  private static final long HEAL_NANOS = 15 * LEASE_NANOS;
+  private static final long END_NANOS = 75 * LEASE_NANOS;
+
+  @Override
+  public String subject() {
+    return "shared-lock (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("%d processes read, write and take permits with leases of %d ms, for %d s with faults,"
+            + " then until each has done all three")
+        .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
+  }
+
+  /** A failover that loses a writer's key loses the token that readers take from it. */
+  @Override
+  public List<Guarantee> guarantees() {
+    return store == StoreModel.ASYNC
+        ? List.of(ONE_WRITER, PERMITS, StoreWorld.PROGRESS)
+        : List.of(ONE_WRITER, PERMITS, WRITERS_TOKENS, StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return store == StoreModel.ASYNC ? List.of(WRITERS_TOKENS) : List.of();
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
+    return new StoreWorld(setting, recording, SharedLockWorkload::new).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove shared-lock --store %s --seed %d".formatted(store.label(), seed);
+  }
+}

@@ -1,0 +1,134 @@
+package dev.synod.prover.pattern.lock;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.lock.LockHandle;
+import dev.synod.patterns.lock.Purpose;
+import dev.synod.patterns.lock.ReadWriteLock;
+import dev.synod.patterns.lock.Semaphore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.pattern.lock.SharedHoldings.Holding;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Processes that read, write, and take permits. */
+final class SharedLockWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+  private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
+  private static final Duration WAIT = LEASE.multipliedBy(3);
+  private static final int READERS = 3;
+  private static final int PERMITS = 2;
+
+  private final StoreWorld arena;
+  private final SharedHoldings book;
+  private final SharedHoldings seats;
+  private long greatest;
+  private long greatestOfWriters;
+
+  private enum Way {
+    READ,
+    WRITE,
+    PERMIT
+  }
+
+  SharedLockWorkload(StoreWorld arena) {
+    this.arena = arena;
+    book = new SharedHoldings(arena, SharedLockScenario.ONE_WRITER, READERS);
+    seats = new SharedHoldings(arena, SharedLockScenario.PERMITS, PERMITS);
+  }
+
+  @Override
+  public void live(Member member) {
+    Client client = new Client(member);
+    while (!arena.healed()) {
+      client.work(Way.values()[(int) member.random().between(0, 2)]);
+      member.sleep(member.random().between(0, 300 * MILLI));
+    }
+    for (Way way : Way.values()) {
+      while (!client.work(way)) {
+        member.sleep(member.random().between(0, 300 * MILLI));
+      }
+    }
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    // Every process has to do everything, and that is all.
+  }
+
+  /** The locks of a process. */
+  private final class Client {
+    private final Member member;
+    private final ReadWriteLock lock;
+    private final Semaphore semaphore;
+
+    Client(Member member) {
+      this.member = member;
+      Leases leases = arena.leases(member);
+      lock = new ReadWriteLock(leases, Purpose.GUARDED_CORRECTNESS, READERS);
+      semaphore = new Semaphore(leases, Purpose.GUARDED_CORRECTNESS, PERMITS);
+    }
+
+    /** Returns whether it got what it wanted. */
+    boolean work(Way way) {
+      arena.trace().counted(PatternFindings.ATTEMPTED);
+      long before = way == Way.WRITE ? greatest : greatestOfWriters;
+      try {
+        Optional<LockHandle> handle =
+            switch (way) {
+              case READ -> lock.acquireToRead("book", LEASE, WAIT);
+              case WRITE -> lock.acquireToWrite("book", LEASE, WAIT);
+              case PERMIT -> semaphore.acquire("seats", LEASE, WAIT);
+            };
+        handle.ifPresent(held -> hold(way, held, before));
+        return handle.isPresent();
+      } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
+        arena.trace().note(member.name(), failed::toString);
+        return false;
+      } catch (InterruptedException unexpected) {
+        throw new IllegalStateException(unexpected);
+      }
+    }
+
+    private void hold(Way way, LockHandle handle, long before) {
+      long reading = member.process().reading();
+      Duration remaining = handle.remaining();
+      arena.trace().note(member.name(), () -> "%s: holds %s".formatted(way, handle));
+      Holding holding =
+          switch (way) {
+            case READ -> book.shared(member, reading, remaining);
+            case WRITE -> book.exclusive(member, reading, remaining);
+            case PERMIT -> seats.shared(member, reading, remaining);
+          };
+      if (way != Way.PERMIT) {
+        judgeToken(way, handle.token(), before);
+      }
+      arena.trace().counted(PatternFindings.DONE);
+      boolean isLong = member.random().chance(50_000);
+      member.sleep(member.random().between(0, isLong ? 2 * LEASE.toNanos() : 200 * MILLI));
+      holding.over();
+      if (member.random().chance(900_000)) { // some forget it, and the lease has to end
+        handle.release();
+      }
+    }
+
+    private void judgeToken(Way way, long token, long before) {
+      if (token <= before) {
+        arena
+            .violations()
+            .broke(
+                SharedLockScenario.WRITERS_TOKENS,
+                member.name(),
+                "%s: token %d, although token %d was granted before its request"
+                    .formatted(way, token, before));
+      }
+      greatest = Math.max(greatest, token);
+      greatestOfWriters = way == Way.WRITE ? Math.max(greatestOfWriters, token) : greatestOfWriters;
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package dev.synod.prover.pattern.saga;
+
+import dev.synod.prover.coordination.Trace;
+import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.SimulatedProcess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * When participants are away. Some refuse the connection; others take a request and never answer.
+ * In some runs, none is away.
+ */
+final class Absences {
+
+  private static final long FOR_EVER = 1L << 60;
+
+  private final List<List<Absence>> participants = new ArrayList<>();
+  private final Trace trace;
+
+  private record Absence(long fromNanos, long untilNanos, boolean hangs) {}
+
+  /**
+   * Draws the absences of a run.
+   *
+   * @param participants how many there are
+   * @param longestNanos of one absence
+   * @param healNanos when the last has ended
+   */
+  Absences(Prng random, Trace trace, int participants, long longestNanos, long healNanos) {
+    this.trace = trace;
+    boolean any = random.chance(500_000);
+    for (int number = 0; number < participants; number++) {
+      List<Absence> all = new ArrayList<>();
+      for (long left = any ? random.between(0, 2) : 0; left > 0; left--) {
+        long from = random.between(0, healNanos - longestNanos);
+        long length = random.between(0, longestNanos);
+        all.add(new Absence(from, from + length, random.chance(300_000)));
+      }
+      this.participants.add(all);
+    }
+  }
+
+  /**
+   * Calls a participant.
+   *
+   * @throws IOException if it is away
+   * @throws InterruptedException if the caller gives up while it waits for an answer
+   */
+  void call(int participant, long nowNanos, SimulatedProcess caller)
+      throws IOException, InterruptedException {
+    for (Absence absence : participants.get(participant)) {
+      if (absence.fromNanos() <= nowNanos && nowNanos < absence.untilNanos()) {
+        trace.counted(absence.hangs() ? "hanging-calls" : "calls-to-absent-participants");
+        while (absence.hangs()) {
+          caller.signal().awaitUntil(caller.reading() + FOR_EVER);
+        }
+        throw new IOException("the participant is away");
+      }
+    }
+  }
+}

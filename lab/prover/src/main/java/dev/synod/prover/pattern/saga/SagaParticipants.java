@@ -1,0 +1,157 @@
+package dev.synod.prover.pattern.saga;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Trace;
+import dev.synod.prover.coordination.Violations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The services that take part in sagas. As the documentation of sagas requires, each step has one
+ * effect per key, compensations work without an action, and no action succeeds after its
+ * compensation. A refusal is final.
+ */
+final class SagaParticipants {
+
+  /** Three steps with compensations, the pivot, and two that are retried until they succeed. */
+  static final List<String> STEPS = List.of("flight", "hotel", "car", "card", "ticket", "mail");
+
+  /** The step that an earlier definition lacks. */
+  static final String ADDED = "car";
+
+  private static final int PIVOT = 3;
+  private static final String REFUSED = "";
+
+  private final Violations violations;
+  private final Trace trace;
+  private final Map<String, String> receipts = new TreeMap<>();
+  private final List<Effects> sagas = new ArrayList<>();
+  private long effects;
+
+  /** The effects of a saga. */
+  private static final class Effects {
+    /** The receipts of the current effects, by step. */
+    private final Map<Integer, String> standing = new TreeMap<>();
+
+    /** How often each step had its effect. */
+    private final int[] times = new int[STEPS.size()];
+
+    private boolean undone;
+  }
+
+  SagaParticipants(Violations violations, Trace trace, int sagas) {
+    this.violations = violations;
+    this.trace = trace;
+    for (int number = 0; number < sagas; number++) {
+      this.sagas.add(new Effects());
+    }
+  }
+
+  /** The name of a saga. */
+  static String name(int saga) {
+    return "trip-" + saga;
+  }
+
+  /**
+   * Executes a step, or recognizes it.
+   *
+   * @param key of the step
+   * @return the receipt; empty text if it is refused
+   */
+  String act(int saga, int step, String key) {
+    String known = receipts.get(key);
+    if (known != null) {
+      return known;
+    }
+    String receipt = refuses(saga, step) ? REFUSED : STEPS.get(step) + "-" + ++effects;
+    receipts.put(key, receipt);
+    if (receipt.equals(REFUSED)) {
+      trace.counted("refused-steps");
+      trace.note(STEPS.get(step), () -> "refuses " + key);
+    } else {
+      judgeAction(saga, step, receipt);
+    }
+    return receipt;
+  }
+
+  /** In every third saga a service refuses a step: each in turn, up to the pivot. */
+  private static boolean refuses(int saga, int step) {
+    return saga % 3 == 0 && step == saga / 3 % (PIVOT + 1);
+  }
+
+  private void judgeAction(int saga, int step, String receipt) {
+    Effects done = sagas.get(saga);
+    violations.judged();
+    trace.counted("actions");
+    trace.note(STEPS.get(step), () -> "%s takes effect: %s".formatted(name(saga), receipt));
+    done.standing.put(step, receipt);
+    if (++done.times[step] > 1) {
+      broke(SagaScenario.ONE_EFFECT, saga, step, "had its effect a second time");
+    }
+    if (done.undone) {
+      broke(SagaScenario.ONE_END, saga, step, "had an effect after compensation had begun");
+    }
+  }
+
+  /**
+   * Compensates a step, or prevents it for good.
+   *
+   * @return whether there was an effect
+   */
+  boolean undo(int saga, int step, String key) {
+    String receipt = receipts.put(key, REFUSED);
+    boolean done = receipt != null && !receipt.equals(REFUSED);
+    if (done) {
+      judgeCompensation(saga, step, receipt);
+    }
+    return done;
+  }
+
+  private void judgeCompensation(int saga, int step, String receipt) {
+    Effects done = sagas.get(saga);
+    violations.judged();
+    trace.counted("compensations");
+    trace.note(STEPS.get(step), () -> "%s is undone: %s".formatted(name(saga), receipt));
+    done.standing.remove(step, receipt);
+    done.undone = true;
+    int last = done.standing.keySet().stream().mapToInt(Integer::intValue).max().orElse(-1);
+    if (last >= PIVOT) {
+      broke(
+          SagaScenario.ONE_END,
+          saga,
+          step,
+          "was compensated after %s, from which on the saga must complete"
+              .formatted(STEPS.get(last)));
+    } else if (last > step) {
+      broke(
+          SagaScenario.REVERSE_ORDER,
+          saga,
+          step,
+          "was compensated before the later step " + STEPS.get(last));
+    }
+  }
+
+  private void broke(Guarantee guarantee, int saga, int step, String what) {
+    violations.broke(
+        guarantee, STEPS.get(step), "%s of %s %s".formatted(STEPS.get(step), name(saga), what));
+  }
+
+  /**
+   * Whether a saga has all its effects.
+   *
+   * @param renewed whether its definition may be the earlier one, without {@link #ADDED}
+   */
+  boolean isComplete(int saga, boolean renewed) {
+    Map<Integer, String> standing = sagas.get(saga).standing;
+    int added = STEPS.indexOf(ADDED);
+    int expected = renewed && !standing.containsKey(added) ? STEPS.size() - 1 : STEPS.size();
+    return standing.size() == expected;
+  }
+
+  /** The receipts of the current effects, in the order of the steps. */
+  List<String> standing(int saga) {
+    return List.copyOf(sagas.get(saga).standing.values());
+  }
+}

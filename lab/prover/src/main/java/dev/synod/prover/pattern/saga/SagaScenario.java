@@ -1,0 +1,127 @@
+package dev.synod.prover.pattern.saga;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.util.List;
+
+/**
+ * Processes that execute sagas, and continue those of crashed processes.
+ *
+ * @param store for the state of the sagas
+ */
+public record SagaScenario(StoreModel store) implements PatternScenario {
+
+  static final Guarantee ONE_END =
+      new Guarantee.Safety(
+          "one-end",
+          "A saga ends either completed, with all its effects, or compensated, with none.",
+          "Garcia-Molina and Salem, Sagas, SIGMOD 1987, section 2");
+
+  static final Guarantee ONE_EFFECT =
+      new Guarantee.Safety(
+          "one-effect",
+          "Each action has at most one effect, however often processes repeat it.",
+          "Helland, Idempotence Is Not a Medical Condition, ACM Queue 2012");
+
+  static final Guarantee REVERSE_ORDER =
+      new Guarantee.Safety(
+          "reverse-order",
+          "The effects of a saga are compensated in reverse order.",
+          "Garcia-Molina and Salem, Sagas, SIGMOD 1987, section 2");
+
+  static final Guarantee OUTCOME_STAYS =
+      new Guarantee.Safety(
+          "outcome-stays",
+          "Once a process was told the outcome of a saga, all processes get the same outcome and"
+              + " data.",
+          "the documentation of the package: a saga that is over is not begun again");
+
+  static final Guarantee TAKE_OVER =
+      new Guarantee.Safety(
+          "taken-over-writes-nothing",
+          "After another process has taken over a saga, the previous one does not change its"
+              + " entry.",
+          "Gray and Cheriton, Leases, SOSP 1989, section 2");
+
+  static final Guarantee NO_PERSON =
+      new Guarantee.Safety(
+          "no-person-for-absences",
+          "No saga waits for a person because a participant was away.",
+          "the manual: absent participants are awaited for days");
+
+  static final Guarantee NO_WASTE =
+      new Guarantee.Safety(
+          "no-waste",
+          "Without faults, a step is called once more than it fails, however long it takes: no"
+              + " process takes the saga over, and none gives up while the step has attempts left.",
+          "the documentation of the package: leases are renewed, and attempts count for one step");
+
+  static final Guarantee ONE_HOLDER =
+      new Guarantee.Safety(
+          "semantic-lock",
+          "A resource is held by one saga at a time, until that saga ends.",
+          "the documentation of SemanticLocks");
+
+  static final int SAGAS = 24;
+
+  /** Sagas that begin after the retention, with the ids of others. */
+  static final int REPEATED_IDS = 3;
+
+  static final long HEAL_NANOS = 12 * LEASE_NANOS;
+  static final long RETENTION_NANOS = 60 * LEASE_NANOS;
+  private static final long END_NANOS = 60 * LEASE_NANOS + RETENTION_NANOS;
+
+  @Override
+  public String subject() {
+    return "saga (store: " + store.label() + ")";
+  }
+
+  @Override
+  public String description() {
+    return ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with faults, then"
+            + " until all have ended")
+        .formatted(
+            PROCESSES,
+            SAGAS,
+            SagaParticipants.STEPS.size(),
+            LEASE_NANOS / 1_000_000,
+            HEAL_NANOS / 1_000_000_000);
+  }
+
+  @Override
+  public List<Guarantee> guarantees() {
+    return List.of(
+        ONE_END,
+        ONE_EFFECT,
+        REVERSE_ORDER,
+        OUTCOME_STAYS,
+        TAKE_OVER,
+        NO_PERSON,
+        NO_WASTE,
+        ONE_HOLDER,
+        StoreWorld.PROGRESS);
+  }
+
+  @Override
+  public List<Guarantee> unpromised() {
+    return List.of();
+  }
+
+  @Override
+  public PatternRun run(long seed, boolean recording) {
+    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
+    return new StoreWorld(setting, recording, SagaWorkload::new).run();
+  }
+
+  @Override
+  public String replay(long seed) {
+    return "./synod prove saga --store %s --seed %d".formatted(store.label(), seed);
+  }
+}

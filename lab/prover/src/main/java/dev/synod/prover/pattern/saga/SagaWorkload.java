@@ -1,0 +1,384 @@
+package dev.synod.prover.pattern.saga;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.lease.LeaseOptions;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOperator;
+import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.SagaRecovery;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.StepKey;
+import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.patterns.store.Capabilities.Replication;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.SimulatedNetwork;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.simulator.random.Prng;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Processes that execute sagas. */
+final class SagaWorkload implements StoreWorld.Workload {
+
+  private static final long MILLI = 1_000_000;
+  private static final int RECENT = 3;
+  private static final String EARLIER = "flight,hotel,card!,ticket+,mail+";
+  private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
+
+  /** No retries, so that the outcome of a write is often unknown. */
+  private static final LeaseOptions IMPATIENT =
+      new LeaseOptions(
+          Backoff.USUAL, Duration.ofNanos(SimulatedNetwork.TIMEOUT_NANOS / 2), 1_000, 3);
+
+  private final StoreWorld arena;
+  private final SagaParticipants participants;
+  private final Absences absences;
+  private final ScriptedHolds holds;
+  private final SagaWriters writers;
+
+  /** Whether some processes have a new definition, and others do not know it. */
+  private final boolean renewed;
+
+  /** Whether the new definition migrates earlier sagas, instead of running them as they are. */
+  private final boolean migrates;
+
+  /** Whether all processes wait for absent participants, however long it takes. */
+  private final boolean patient;
+
+  /** The reported outcomes of finished sagas. */
+  private final Map<Integer, SagaOutcome<Trip>> told = new TreeMap<>();
+
+  /**
+   * The data of a saga.
+   *
+   * @param receipts of its steps
+   */
+  record Trip(int number, String receipts) {}
+
+  /** A process with its sagas. */
+  private record Agency(Member member, Sagas<Trip> sagas, SagaOperator operator) {}
+
+  SagaWorkload(StoreWorld arena) {
+    this.arena = arena;
+    int sagas = SagaScenario.SAGAS + SagaScenario.REPEATED_IDS;
+    participants = new SagaParticipants(arena.violations(), arena.trace(), sagas);
+    Prng random = arena.random("participants");
+    absences =
+        new Absences(
+            random,
+            arena.trace(),
+            SagaParticipants.STEPS.size(),
+            SagaScenario.HEAL_NANOS / 2,
+            SagaScenario.HEAL_NANOS);
+    renewed = random.chance(500_000);
+    patient = random.chance(500_000);
+    migrates = random.chance(500_000);
+    holds = new ScriptedHolds(arena);
+    writers = new SagaWriters(arena);
+    arena.engine().judgePuts(writers::judge);
+    if (random.chance(250_000)) {
+      arena.at(0, writers::writeUnreadable);
+    }
+  }
+
+  @Override
+  public void live(Member member) {
+    Agency agency = agency(member);
+    Prng random = member.random();
+    List<SagaRecovery> recovery = new ArrayList<>();
+    while (!patiently(
+        member, () -> recovery.add(agency.sagas().recoverEvery(LEASE.dividedBy(2))))) {
+      member.sleep(MILLI);
+    }
+    while (!arena.healed()) {
+      long last = arena.now() * (SagaScenario.SAGAS - 1) / SagaScenario.HEAL_NANOS;
+      int number = (int) Math.max(0, last - random.between(0, RECENT));
+      patiently(member, () -> run(agency, number));
+      patiently(member, () -> operate(agency));
+      member.sleep(random.between(0, 300 * MILLI));
+    }
+    for (int number = 0; number < SagaScenario.SAGAS; number++) {
+      int each = number;
+      while (!patiently(member, () -> isOver(agency, each))) {
+        patiently(member, () -> operate(agency));
+        member.sleep(random.between(0, 300 * MILLI));
+      }
+    }
+    recovery.forEach(SagaRecovery::close);
+    if (member.number() == 0) {
+      useIdsAgain(agency);
+    } else if (member.number() == 1) {
+      // In a thread of its own, since this one may still be interrupted.
+      member.start("script", new ScriptedSaga(arena, member)::run);
+    } else {
+      member.start("holds", () -> holds.compete(member));
+    }
+  }
+
+  /** Begins new sagas with the ids of others whose retention is over. */
+  private void useIdsAgain(Agency agency) {
+    Member member = agency.member();
+    member.sleep(SagaScenario.RETENTION_NANOS);
+    for (int number = 0; number < SagaScenario.REPEATED_IDS; number++) {
+      int each = number;
+      while (!patiently(member, () -> repeat(agency, each))) {
+        member.sleep(LEASE.toNanos());
+      }
+    }
+  }
+
+  private boolean repeat(Agency agency, int number) throws InterruptedException {
+    int next = SagaScenario.SAGAS + number;
+    SagaOutcome<Trip> before = told.get(next);
+    SagaOutcome<Trip> outcome =
+        agency.sagas().run(SagaParticipants.name(number), new Trip(next, ""));
+    return judge(agency.member(), next, before, outcome);
+  }
+
+  private Agency agency(Member member) {
+    Leases leases =
+        new Leases(
+            member.store(),
+            member.host(),
+            event -> arena.trace().note(member.name(), event::toString),
+            member.random().chance(500_000) ? LeaseOptions.USUAL : IMPATIENT);
+    SagaOptions options =
+        new SagaOptions(
+            LEASE,
+            Duration.ofNanos(SagaScenario.RETENTION_NANOS),
+            patient ? 1_000 : member.random().chance(500_000) ? 2 : 20,
+            new Backoff(Duration.ofMillis(20), LEASE.multipliedBy(2)),
+            member.store().capabilities().replication() == Replication.ASYNC_REPLICA);
+    return new Agency(member, sagas(member, leases, options), new SagaOperator(leases, options));
+  }
+
+  /** If there is a new definition, every second process has it, beside the earlier one. */
+  private Sagas<Trip> sagas(Member member, Leases leases, SagaOptions options) {
+    List<String> steps = SagaParticipants.STEPS;
+    List<String> fewer = steps.stream().filter(s -> !s.equals(SagaParticipants.ADDED)).toList();
+    if (!renewed) {
+      return new Sagas<>(leases, options, saga(member, steps), List.of());
+    }
+    if (member.number() % 2 == 1) {
+      return new Sagas<>(leases, options, saga(member, fewer), List.of());
+    }
+    Saga<Trip> saga = saga(member, steps);
+    return migrates
+        ? new Sagas<>(leases, options, saga.replacing(EARLIER, Trip.class, at -> at), List.of())
+        : new Sagas<>(leases, options, saga, List.of(saga(member, fewer)));
+  }
+
+  private Saga<Trip> saga(Member member, List<String> steps) {
+    Saga<Trip> saga = Saga.of("trip", Trip.class).withStepTimeout(LEASE.multipliedBy(3));
+    for (String step : steps) {
+      saga =
+          switch (step) {
+            case "card" -> saga.pivot(step, (trip, key) -> act(member, trip, key));
+            case "ticket", "mail" -> saga.then(step, (trip, key) -> act(member, trip, key));
+            default ->
+                saga.step(
+                    step,
+                    (trip, key) -> act(member, trip, key),
+                    (trip, key) -> undo(member, trip, key));
+          };
+    }
+    return member.random().chance(500_000) ? saga.withForwardRecovery(4) : saga;
+  }
+
+  /** A call that may be interrupted or time out. */
+  private interface Attempt {
+    boolean make() throws InterruptedException;
+  }
+
+  /** Repeats a call. Returns false if it has failed. */
+  private boolean patiently(Member member, Attempt attempt) {
+    try {
+      return attempt.make();
+    } catch (InterruptedException | StoreException | OutOfMemoryError failed) { // no thread
+      arena.trace().note(member.name(), failed::toString);
+      return false;
+    }
+  }
+
+  // ---- what callers do
+
+  private boolean run(Agency agency, int number) throws InterruptedException {
+    Member member = agency.member();
+    String name = SagaParticipants.name(number);
+    arena.trace().counted(PatternFindings.ATTEMPTED);
+    if (member.random().chance(100_000)) {
+      giveUpLater(member);
+    }
+    SagaOutcome<Trip> before = told.get(number);
+    SagaOutcome<Trip> outcome = agency.sagas().run(name, new Trip(number, ""));
+    arena.trace().note(member.name(), () -> name + ": " + outcome);
+    if (judge(member, number, before, outcome)) {
+      arena.trace().counted(PatternFindings.DONE);
+    }
+    return true;
+  }
+
+  /** Interrupts the caller after a random time. */
+  private static void giveUpLater(Member member) {
+    Host.Task caller = member.host().current();
+    long after = member.random().between(0, 400 * MILLI);
+    member
+        .host()
+        .start(
+            "gives up",
+            () -> {
+              member.sleep(after);
+              caller.interrupt();
+            });
+  }
+
+  private boolean operate(Agency agency) throws InterruptedException {
+    for (SagaOperator.Case each : agency.operator().list("", SagaScenario.SAGAS).cases()) {
+      writers.parked(each.token());
+      if (patient) {
+        arena
+            .violations()
+            .broke(
+                SagaScenario.NO_PERSON,
+                agency.member().name(),
+                "%s waits for a person: %s".formatted(each.key(), each.reason()));
+      }
+      agency.operator().retry(each, agency.member().name());
+    }
+    return true;
+  }
+
+  /** Whether the saga has ended, or has never begun. */
+  private boolean isOver(Agency agency, int number) throws InterruptedException {
+    SagaOutcome<Trip> before = told.get(number);
+    Optional<SagaOutcome<Trip>> found = agency.sagas().find(SagaParticipants.name(number));
+    if (found.isPresent()) {
+      return judge(agency.member(), number, before, found.get());
+    }
+    if (before != null) {
+      broke(
+          SagaScenario.OUTCOME_STAYS,
+          agency.member(),
+          number,
+          "its outcome was " + before + ", but the store has none now");
+    }
+    List<String> standing = participants.standing(number);
+    if (!standing.isEmpty() && !participants.isComplete(number, renewed)) {
+      broke(
+          SagaScenario.ONE_END,
+          agency.member(),
+          number,
+          "the store has no outcome, but some effects remain: " + standing);
+    }
+    return true;
+  }
+
+  // ---- what steps do
+
+  private Trip act(Member member, Trip trip, StepKey key)
+      throws IOException, InterruptedException, StepRefusedException {
+    int step = SagaParticipants.STEPS.indexOf(key.step());
+    work(member);
+    absences.call(step, arena.now(), member.process());
+    String receipt =
+        ask(member, "action " + key, () -> participants.act(trip.number(), step, key.toString()));
+    if (receipt.isEmpty()) {
+      throw new StepRefusedException("not for this trip");
+    }
+    work(member);
+    return new Trip(trip.number(), trip.receipts() + " " + receipt);
+  }
+
+  private void undo(Member member, Trip trip, StepKey key)
+      throws IOException, InterruptedException {
+    int step = SagaParticipants.STEPS.indexOf(key.step());
+    work(member);
+    absences.call(step, arena.now(), member.process());
+    boolean undone =
+        ask(
+            member,
+            "compensation " + key,
+            () -> participants.undo(trip.number(), step, key.toString()));
+    arena
+        .trace()
+        .note(member.name(), () -> (undone ? "has undone " : "had nothing to undo of ") + key);
+  }
+
+  private <R> R ask(Member member, String what, Supplier<R> participant) throws IOException {
+    return arena
+        .network()
+        .call(member.process(), what, () -> Optional.of(participant.get()))
+        .orElseThrow(() -> new IOException("no answer in time"));
+  }
+
+  /** Mostly short, at times longer than a lease. It may fail. */
+  private void work(Member member) throws IOException, InterruptedException {
+    Prng random = member.random();
+    long most = random.chance(20_000) ? 2 * LEASE_NANOS : 20 * MILLI;
+    member.process().signal().awaitUntil(member.process().reading() + random.between(0, most));
+    if (!arena.healed() && random.chance(30_000)) {
+      throw new IOException("out of order");
+    }
+  }
+
+  // ---- judgement
+
+  /**
+   * Checks the reported outcome of a finished saga.
+   *
+   * @param before the outcome that was reported before the call
+   */
+  private boolean judge(
+      Member member, int number, @Nullable SagaOutcome<Trip> before, SagaOutcome<Trip> outcome) {
+    List<String> standing = participants.standing(number);
+    boolean asTold =
+        switch (outcome) {
+          case SagaOutcome.Completed<Trip> completed -> participants.isComplete(number, renewed);
+          case SagaOutcome.Compensated<Trip> compensated -> standing.isEmpty();
+          case SagaOutcome.Parked<Trip> waiting -> true;
+          case SagaOutcome.UnderWay<Trip> underWay -> true;
+        };
+    if (!asTold) {
+      broke(
+          SagaScenario.ONE_END,
+          member,
+          number,
+          "the outcome is %s, but the effects are %s".formatted(outcome, standing));
+    }
+    boolean over =
+        outcome instanceof SagaOutcome.Completed || outcome instanceof SagaOutcome.Compensated;
+    SagaOutcome<Trip> known = over ? told.putIfAbsent(number, outcome) : before;
+    if (known != null && !known.equals(outcome)) {
+      broke(
+          SagaScenario.OUTCOME_STAYS,
+          member,
+          number,
+          "its outcome was " + known + " first, and later " + outcome);
+    }
+    return over;
+  }
+
+  private void broke(Guarantee guarantee, Member member, int number, String what) {
+    arena.violations().broke(guarantee, member.name(), SagaParticipants.name(number) + ": " + what);
+  }
+
+  @Override
+  public void afterFaults(StoreWorld.ProcessControl control) {
+    // Every saga has to come to its end, and that is all.
+  }
+}

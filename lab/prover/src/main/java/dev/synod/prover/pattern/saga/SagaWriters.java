@@ -1,0 +1,74 @@
+package dev.synod.prover.pattern.saga;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Nonce;
+import dev.synod.patterns.store.Operation;
+import dev.synod.prover.coordination.StoreEngine;
+import dev.synod.prover.coordination.StoreWorld;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks who changes the entries of sagas, and counts take-overs and parked sagas. */
+final class SagaWriters {
+
+  private final StoreWorld arena;
+
+  /** The process that wrote each revision. */
+  private final Map<Long, String> writers = new TreeMap<>();
+
+  /** The revisions of sagas that wait for an operator. Any process can act as one. */
+  private final Set<Long> parked = new TreeSet<>();
+
+  SagaWriters(StoreWorld arena) {
+    this.arena = arena;
+  }
+
+  /** Another program writes something that is no saga, and that recovery comes to first. */
+  void writeUnreadable() {
+    Operation claim =
+        Operation.claim(
+            "saga/trip/other",
+            new Nonce(1, 1),
+            Bytes.utf8("no saga"),
+            Duration.ofNanos(LEASE_NANOS),
+            Duration.ofHours(1));
+    arena.engine().apply("another program", claim, true);
+  }
+
+  /** An operator has found a saga that waits at this revision. */
+  void parked(long revision) {
+    if (parked.add(revision)) {
+      arena.trace().counted("parked");
+    }
+  }
+
+  void judge(StoreEngine.Put put) {
+    Entry last = put.replaced().orElse(null);
+    boolean ofSaga = last != null && last.key().startsWith("saga/");
+    if (last != null && ofSaga && !parked.contains(last.revision())) {
+      String holder = writers.getOrDefault(last.revision(), "");
+      if (!holder.equals(put.who())) {
+        changedHands(last, holder, put.who());
+      }
+    }
+    writers.put(put.revision(), put.who());
+  }
+
+  private void changedHands(Entry last, String holder, String who) {
+    arena.trace().counted("take-overs");
+    if (last.held()) {
+      arena
+          .violations()
+          .broke(
+              SagaScenario.TAKE_OVER,
+              who,
+              "%s changed %s, although %s holds it".formatted(who, last.key(), holder));
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package dev.synod.prover.pattern.saga;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.SemanticLocks;
+import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import java.time.Duration;
+import java.util.List;
+
+/** Sagas of several processes that compete for a semantic lock, after the faults. */
+final class ScriptedHolds {
+
+  private static final int MOST_TRIES = 20;
+
+  private final StoreWorld arena;
+
+  /** The saga that is between its lock and its end; empty if there is none. */
+  private String inside = "";
+
+  /** The data of a saga. */
+  record Order(String id) {}
+
+  ScriptedHolds(StoreWorld arena) {
+    this.arena = arena;
+  }
+
+  /** Begins sagas until one has got the lock. Half of those that get it are then refused. */
+  void compete(Member member) throws InterruptedException {
+    Leases leases = arena.leases(member);
+    SemanticLocks locks = new SemanticLocks(leases);
+    Saga<Order> saga =
+        Saga.of("order", Order.class)
+            .step("hold", locks.take(order -> "stock"), locks.none())
+            .pivot("work", (order, key) -> work(member, order));
+    Sagas<Order> sagas = new Sagas<>(leases, options(), saga, List.of());
+    for (int count = 0; count < MOST_TRIES; count++) {
+      String id = member.number() + "-" + count;
+      if (sagas.run(id, new Order(id)) instanceof SagaOutcome.Completed) {
+        return;
+      }
+      member.sleep(member.random().between(LEASE_NANOS / 2, LEASE_NANOS));
+    }
+    broke(member, "%d sagas in turn were refused a resource".formatted(MOST_TRIES));
+  }
+
+  private static SagaOptions options() {
+    Duration lease = Duration.ofNanos(LEASE_NANOS);
+    Backoff backoff = new Backoff(Duration.ofMillis(20), lease);
+    return new SagaOptions(lease, lease.multipliedBy(60), 4, backoff, true);
+  }
+
+  private Order work(Member member, Order order) throws StepRefusedException {
+    if (!inside.isEmpty()) {
+      broke(member, "the sagas %s and %s hold the same resource".formatted(inside, order.id()));
+    }
+    inside = order.id();
+    member.sleep(member.random().between(0, 2 * LEASE_NANOS));
+    inside = "";
+    if (order.id().endsWith("-0") && member.random().chance(500_000)) {
+      throw new StepRefusedException("as planned");
+    }
+    return order;
+  }
+
+  private void broke(Member member, String what) {
+    arena.violations().broke(SagaScenario.ONE_HOLDER, member.name(), what);
+  }
+}

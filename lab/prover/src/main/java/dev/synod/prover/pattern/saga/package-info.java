@@ -1,0 +1,5 @@
+/** Tests sagas and semantic locks, with participants that check the order of their effects. */
+@NullMarked
+package dev.synod.prover.pattern.saga;
+
+import org.jspecify.annotations.NullMarked;

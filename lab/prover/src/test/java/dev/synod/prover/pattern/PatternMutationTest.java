@@ -1,0 +1,138 @@
+package dev.synod.prover.pattern;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.campaign.PatternScenarios;
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.mutation.FirstSeeds;
+import dev.synod.prover.mutation.Mutant;
+import dev.synod.prover.mutation.MutantCompiler;
+import dev.synod.prover.mutation.MutantLibrary;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PatternMutationTest {
+
+  private static final MutantCompiler COMPILER =
+      MutantLibrary.patterns(System.getProperty("java.class.path"));
+
+  private static final List<String> PATTERNS = new Scenarios().patterns();
+
+  /** Each of these guarantees holds for the original in as many seeds: see the campaigns. */
+  @ParameterizedTest
+  @CsvSource({
+    "lock, deletes-on-release, linearizable, tokens-rise, 100",
+    "lock, lease-by-client-clock, linearizable, one-holder, 100",
+    "lock, release-without-owner, linearizable, one-holder, 200",
+    "lock, new-nonce-on-retry, linearizable, own-claim, 200",
+    "lock, renew-after-expiry, linearizable, lost-stays-lost, 200",
+    "lock, find-then-insert, linearizable, one-holder, 200",
+    "lock, counter-over-fail-over, async, tokens-rise, 200",
+    "lock, counter-over-fail-over, async, guarded-exclusion, 400",
+    "lock, token-changes-on-re-entry, linearizable, token-stays, 100",
+    "lock, claim-not-forced, linearizable, one-holder, 400",
+    "lock, one-start-for-ever, linearizable, kept, 100",
+    "lock, released-before-the-commit, linearizable, one-holder, 50",
+    "lock, renews-on-virtual-threads, linearizable, kept, 20",
+    "lock, turn-is-not-checked, linearizable, once-a-period, 20",
+    "shared-lock, old-writers-token, linearizable, writers-tokens-rise, 100",
+    "shared-lock, permits-beyond-the-last, linearizable, permits-kept, 20",
+    "shared-lock, readers-before-the-key, linearizable, readers-or-one-writer, 200",
+    "election, boolean-before-a-pause, linearizable, leadership-is-a-value, 200",
+    "election, login-ends-campaign, linearizable, take-over, 100",
+    "election, waits-for-hints-only, linearizable, take-over, 100",
+    "election, refused-renewal-not-reported, linearizable, loss-is-reported, 20",
+    "election, epoch-by-counter, async, epochs-rise, 200",
+    "commit, answers-before-the-standby, sync, one-end, 100",
+    "idempotency, answers-before-the-standby, sync, one-effect, 100",
+    "saga, answers-before-the-standby, sync, one-end, 100",
+    "idempotency, completes-without-fence, linearizable, same-result, 400",
+    "idempotency, finds-then-inserts, linearizable, one-effect, 200",
+    "idempotency, derived-key-of-attempt, linearizable, one-effect-by-key, 100",
+    "idempotency, unknown-is-retryable, linearizable, one-effect, 100",
+    "idempotency, fingerprint-ignored, linearizable, misuse-is-refused, 50",
+    "idempotency, interrupted-runs-again, linearizable, one-effect, 100",
+    "idempotency, open-case-is-forgotten, linearizable, one-effect, 100",
+    "idempotency, retention-short-by-a-lease, linearizable, retention, 20",
+    "saga, semantic-lock-expires, linearizable, semantic-lock, 20",
+    "saga, migration-skips-a-step, linearizable, one-end, 100",
+    "saga, recovery-stops-at-first-failure, linearizable, progress, 100",
+    "saga, compensates-forward, linearizable, reverse-order, 50",
+    "saga, crash-hides-the-last-step, linearizable, one-end, 100",
+    "saga, failed-compensation-swallowed, linearizable, one-end, 100",
+    "saga, interrupt-ends-compensation, linearizable, progress, 100",
+    "saga, key-of-attempt, linearizable, one-effect, 50",
+    "saga, progress-in-memory, linearizable, one-end, 100",
+    "saga, recovery-begins-anew, linearizable, one-end, 100",
+    "saga, registered-after-the-action, linearizable, one-end, 50",
+    "saga, take-over-given-back, linearizable, one-end, 200",
+    "saga, server-forgets-progress, single, one-end, 200",
+    "saga, takes-over-the-living, linearizable, taken-over-writes-nothing, 50",
+    "saga, unknown-pivot-undone, linearizable, one-end, 100",
+    "saga, writes-without-revision, linearizable, taken-over-writes-nothing, 100",
+    "saga, hangs-for-ever, linearizable, progress, 100",
+    "saga, parks-during-an-outage, linearizable, no-person-for-absences, 100",
+    "saga, repeated-id-keeps-its-keys, linearizable, one-end, 20",
+    "saga, steps-by-position, linearizable, one-end, 200",
+    "saga, unfinished-is-forgotten, linearizable, one-end, 100",
+    "calls, deadline-not-inherited, linearizable, deadline, 20",
+    "calls, deadline-of-each-attempt, linearizable, deadline, 40",
+    "calls, fallback-for-all, linearizable, mistakes-show, 20",
+    "calls, first-failure-wins, linearizable, answer-wins, 100",
+    "calls, hedges-everything, linearizable, one-effect, 40",
+    "calls, interrupt-comes-late, linearizable, cancelled, 20",
+    "calls, key-of-attempt, linearizable, one-effect, 40",
+    "calls, loser-goes-on, linearizable, cancelled, 40",
+    "calls, no-budget, linearizable, budget, 40",
+    "calls, no-budget, linearizable, storm-ends, 40",
+    "calls, once-is-retried, linearizable, one-effect, 40",
+    "calls, pause-counts-as-timeout, linearizable, time-enough, 200",
+    "calls, retry-after-ignored, linearizable, retry-after, 40",
+    "limits, all-equally-critical, linearizable, critical-first, 10",
+    "limits, baseline-follows-all, linearizable, useful-work, 40",
+    "limits, baseline-is-the-minimum, linearizable, capacity-found, 10",
+    "limits, clock-before-account, linearizable, rate-kept, 100",
+    "limits, clock-in-whole-seconds, linearizable, rate-kept, 40",
+    "limits, grants-add-up, linearizable, credits-kept, 10",
+    "limits, last-writer-wins, linearizable, rate-kept, 20",
+    "limits, no-time-while-clock-stands, linearizable, rate-reached, 40",
+    "limits, oldest-first-whatever-it-waited, linearizable, useful-work, 40",
+    "limits, permits-kept-ready-for-ever, linearizable, rate-kept, 100",
+    "limits, time-by-own-clock, linearizable, rate-kept, 20",
+  })
+  void aMutantIsCaught(String pattern, String id, String store, String guarantee, long seeds) {
+    Mutant mutant =
+        MutantLibrary.mutants(pattern).stream()
+            .filter(one -> one.id().equals(id))
+            .findFirst()
+            .orElseThrow();
+    PatternScenario scenario =
+        COMPILER.load(mutant, PatternScenarios.class).scenario(pattern, store);
+
+    PatternTotals totals = FirstSeeds.until(guarantee, scenario, pattern + "." + id, seeds);
+
+    assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
+    assertThat(mutant.caughtBy()).contains(guarantee);
+    assertThat(mutant.store()).isEqualTo(store);
+  }
+
+  @Test
+  void everyMutantSaysWhatItIsAndWhatIsJudgedCatchesIt() {
+    for (String pattern : PATTERNS) {
+      TreeSet<String> judged = new TreeSet<>();
+      new Scenarios()
+          .scenario(pattern, "linearizable")
+          .guarantees()
+          .forEach(guarantee -> judged.add(guarantee.id()));
+      for (Mutant mutant : MutantLibrary.mutants(pattern)) {
+        assertThat(mutant.title()).endsWith(".");
+        assertThat(mutant.origin()).isNotBlank();
+        assertThat(judged).as(mutant.id()).containsAll(mutant.caughtBy());
+      }
+    }
+  }
+}

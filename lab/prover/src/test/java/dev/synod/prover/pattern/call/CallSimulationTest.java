@@ -1,0 +1,24 @@
+package dev.synod.prover.pattern.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class CallSimulationTest {
+
+  private static final long SEEDS = 30;
+
+  @Test
+  void everyPromiseHoldsWhateverTheServiceSuffersFrom() {
+    CallScenario scenario = new CallScenario();
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    assertThat(totals.faults())
+        .containsOnlyKeys(
+            "paused-client", "service-away", "service-busy", "service-silent", "service-slow");
+    assertThat(totals.activity().get("done")).isGreaterThan(SEEDS * 150);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.synod.prover.pattern.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class IdempotencySimulationTest {
+
+  private static final long SEEDS = 70;
+
+  @Test
+  void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
+    IdempotencyScenario scenario = new IdempotencyScenario(StoreModel.LINEARIZABLE);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
+    Campaigns.assertProcessesLackWhatTheyNeed(totals);
+    assertThat(totals.activity().get("effects")).isGreaterThan(SEEDS * 20);
+    assertThat(totals.activity().get("refused-stale-tokens")).isPositive();
+  }
+
+  @Test
+  void nothingIsAnsweredThatASynchronousStandbyLacks() {
+    Campaigns.assertNothingIsAnsweredThatAStandbyLacks(
+        new IdempotencyScenario(StoreModel.SYNC), SEEDS);
+  }
+
+  /** What the service itself knows again stays one effect; what rests on the record does not. */
+  @Test
+  void aFailOverOfAnAsynchronousStoreForgetsRecordsAndWithThemEffects() {
+    IdempotencyScenario scenario = new IdempotencyScenario(StoreModel.ASYNC);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    assertThat(totals.broken())
+        .containsKeys(
+            IdempotencyScenario.ONE_EFFECT.id(),
+            IdempotencyScenario.ANSWER_STAYS.id(),
+            IdempotencyScenario.MISUSE.id())
+        .doesNotContainKeys(IdempotencyScenario.ONE_EFFECT_BY_KEY.id(), StoreWorld.PROGRESS.id());
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.ASYNC);
+  }
+}

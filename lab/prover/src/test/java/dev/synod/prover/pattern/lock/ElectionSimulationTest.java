@@ -1,0 +1,33 @@
+package dev.synod.prover.pattern.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class ElectionSimulationTest {
+
+  private static final long SEEDS = 70;
+
+  @Test
+  void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
+    ElectionScenario scenario = new ElectionScenario(StoreModel.LINEARIZABLE);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
+    Campaigns.assertProcessesLackWhatTheyNeed(totals);
+    assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 3);
+  }
+
+  @Test
+  void aFailOverOfAnAsynchronousStoreMakesTwoLeadersUnderDifferentEpochs() {
+    ElectionScenario scenario = new ElectionScenario(StoreModel.ASYNC);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals, ElectionScenario.ONE_LEADER);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.ASYNC);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.synod.prover.pattern.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class SharedLockSimulationTest {
+
+  private static final long SEEDS = 50;
+
+  @Test
+  void readersAndWritersExcludeEachOtherAndPermitsAreCountedUnderEveryFault() {
+    SharedLockScenario scenario = new SharedLockScenario(StoreModel.LINEARIZABLE);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
+    assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 30);
+  }
+
+  @Test
+  void aFailOverOfAnAsynchronousStoreLetsAWriterInBesideOthers() {
+    SharedLockScenario scenario = new SharedLockScenario(StoreModel.ASYNC);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals, SharedLockScenario.ONE_WRITER);
+  }
+}

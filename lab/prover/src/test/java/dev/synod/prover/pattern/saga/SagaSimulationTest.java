@@ -1,0 +1,49 @@
+package dev.synod.prover.pattern.saga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.coordination.PatternFault;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class SagaSimulationTest {
+
+  private static final long SEEDS = 30;
+
+  @Test
+  void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
+    SagaScenario scenario = new SagaScenario(StoreModel.LINEARIZABLE);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE, PatternFault.LOST_HINT);
+    Campaigns.assertProcessesLackWhatTheyNeed(totals);
+    assertThat(totals.activity())
+        .containsKeys("compensations", "parked", "refused-steps")
+        .containsKeys("calls-to-absent-participants", "hanging-calls");
+    assertThat(totals.activity().get("actions")).isGreaterThan(SEEDS * 60);
+  }
+
+  /** A restart loses progress that was not forced, and whoever takes over undoes all the same. */
+  @Test
+  void onOneServerThatForgetsItsLastWritesEveryPromiseHolds() {
+    SagaScenario scenario = new SagaScenario(StoreModel.SINGLE);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    assertThat(totals.faults()).containsKey(PatternFault.LOST_WRITE.label());
+  }
+
+  @Test
+  void aFailOverOfAnAsynchronousStoreForgetsWhatHasToBeUndone() {
+    SagaScenario scenario = new SagaScenario(StoreModel.ASYNC);
+    PatternTotals totals = Campaigns.run(scenario, SEEDS);
+
+    assertThat(totals.broken())
+        .containsKeys(SagaScenario.ONE_END.id(), SagaScenario.OUTCOME_STAYS.id())
+        .doesNotContainKeys(SagaScenario.TAKE_OVER.id(), SagaScenario.NO_PERSON.id());
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.ASYNC, PatternFault.LOST_HINT);
+  }
+}

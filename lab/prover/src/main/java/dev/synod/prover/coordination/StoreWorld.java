@@ -39,6 +39,7 @@ public final class StoreWorld {
   private static final int MOST_DRIFT = 400;
 
   private final Setting setting;
+  private final long seed;
   private final Workload workload;
   private final Scheduler scheduler;
   private final Prng random;
@@ -51,29 +52,19 @@ public final class StoreWorld {
   private final Member[] members;
 
   /**
-   * The parameters of a run.
+   * What all seeds of a scenario have in common.
    *
-   * @param clients the number of processes
-   * @param leaseNanos the lease, to which the faults' durations are related
    * @param healNanos when faults end
    * @param endNanos when all processes have to be done
    * @param starves whether processes may lack threads, processors, logins and timely answers
+   * @param workload creates the work of all processes
    */
   public record Setting(
-      long seed,
       StoreModel store,
-      int clients,
-      long leaseNanos,
       long healNanos,
       long endNanos,
-      boolean starves) {
-
-    /** A run in which processes lack nothing. */
-    public Setting(
-        long seed, StoreModel store, int clients, long leaseNanos, long healNanos, long endNanos) {
-      this(seed, store, clients, leaseNanos, healNanos, endNanos, false);
-    }
-  }
+      boolean starves,
+      Function<StoreWorld, Workload> workload) {}
 
   /** The work of a process. */
   public interface Workload {
@@ -128,21 +119,17 @@ public final class StoreWorld {
     }
   }
 
-  /**
-   * Processes that have not started.
-   *
-   * @param factory creates the workload of all processes
-   */
-  public StoreWorld(Setting setting, boolean recording, Function<StoreWorld, Workload> factory) {
+  /** Processes that have not started. */
+  public StoreWorld(Setting setting, long seed, boolean recording) {
+    this.seed = seed;
     this.setting = setting;
-    random = new Prng(setting.seed()).split("arena");
-    scheduler =
-        new Scheduler(setting.seed(), new RunLimits(setting.endNanos(), MOST_STEPS, STEP_NANOS));
+    random = new Prng(seed).split("arena");
+    scheduler = new Scheduler(seed, new RunLimits(setting.endNanos(), MOST_STEPS, STEP_NANOS));
     faults =
         FaultPlan.draw(
             random.split("weather"),
-            setting.clients(),
-            setting.leaseNanos(),
+            PROCESSES,
+            LEASE_NANOS,
             setting.healNanos(),
             setting.store(),
             setting.starves());
@@ -157,8 +144,12 @@ public final class StoreWorld {
             trace,
             random.split("store"),
             key -> watches.changed(key, network()));
-    members = new Member[setting.clients()];
-    workload = factory.apply(this);
+    members = new Member[PROCESSES];
+    workload = setting.workload().apply(this);
+  }
+
+  public long seed() {
+    return seed;
   }
 
   public Trace trace() {
@@ -225,7 +216,7 @@ public final class StoreWorld {
     Map<String, Long> planned = new TreeMap<>();
     faults.planned().forEach((kind, count) -> planned.put(kind.label(), count));
     return new PatternRun(
-        setting.seed(),
+        seed,
         scheduler.traceHash(),
         scheduler.steps(),
         violations.operations(),
@@ -284,7 +275,7 @@ public final class StoreWorld {
     }
     if (network.occurs(PatternFault.LATE_THREAD)) {
       trace.fault(PatternFault.LATE_THREAD, process, () -> thread);
-      return random.between(0, setting.leaseNanos() / 20);
+      return random.between(0, LEASE_NANOS / 20);
     }
     return 0;
   }
@@ -303,7 +294,7 @@ public final class StoreWorld {
       return;
     }
     trace.fault(kind, process.name(), () -> "the process ends");
-    long back = scheduler.now() + random.between(setting.leaseNanos() / 20, setting.leaseNanos());
+    long back = scheduler.now() + random.between(LEASE_NANOS / 20, LEASE_NANOS);
     for (Member member : members) {
       if (member.process() == process) {
         scheduler.at(back, () -> boot(member.number(), member.incarnation() + 1));
@@ -336,7 +327,7 @@ public final class StoreWorld {
         sleepUntil(fault.atNanos());
         inject(fault);
       }
-      sleepUntil(setting.healNanos() + 2 * setting.leaseNanos());
+      sleepUntil(setting.healNanos() + 2 * LEASE_NANOS);
       workload.afterFaults(this);
     }
   }

@@ -35,12 +35,12 @@ public final class Scenarios implements PatternScenarios {
   public PatternScenario scenario(String pattern, String store) {
     StoreModel model = StoreModel.parse(store);
     return switch (pattern) {
-      case "lock" -> new LockScenario(model);
-      case "shared-lock" -> new SharedLockScenario(model);
-      case "election" -> new ElectionScenario(model);
-      case "idempotency" -> new IdempotencyScenario(model);
-      case "saga" -> new SagaScenario(model);
-      case "commit" -> new CommitScenario(model);
+      case "lock" -> LockScenario.on(model);
+      case "shared-lock" -> SharedLockScenario.on(model);
+      case "election" -> ElectionScenario.on(model);
+      case "idempotency" -> IdempotencyScenario.on(model);
+      case "saga" -> SagaScenario.on(model);
+      case "commit" -> CommitScenario.on(model);
       case "calls" -> new CallScenario();
       case "limits" -> new LimitsScenario(model);
       default ->

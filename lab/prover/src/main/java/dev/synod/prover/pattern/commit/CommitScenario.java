@@ -4,9 +4,9 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
@@ -14,10 +14,8 @@ import java.util.List;
 /**
  * Processes that change several ledgers in one transaction, and finish the transactions of crashed
  * ones.
- *
- * @param store for the decisions
  */
-public record CommitScenario(StoreModel store) implements PatternScenario {
+public final class CommitScenario {
 
   static final Guarantee ONE_END =
       new Guarantee.Safety(
@@ -36,36 +34,17 @@ public record CommitScenario(StoreModel store) implements PatternScenario {
   static final long HEAL_NANOS = 15 * LEASE_NANOS;
   private static final long END_NANOS = 60 * LEASE_NANOS;
 
-  @Override
-  public String subject() {
-    return "commit (store: " + store.label() + ")";
-  }
+  private CommitScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d processes run transactions on up to %d ledgers and recover those in doubt, for %d s"
-            + " with faults, then until none is in doubt")
-        .formatted(PROCESSES, Ledgers.COUNT, HEAL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(ONE_END, TRUE_REPORT, StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, arena -> new CommitWorkload(arena, seed)).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove commit --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    return new StoreScenario(
+        "commit",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, CommitWorkload::new),
+        ("%d processes run transactions on up to %d ledgers and recover those in doubt, for %d s"
+                + " with faults, then until none is in doubt")
+            .formatted(PROCESSES, Ledgers.COUNT, HEAL_NANOS / 1_000_000_000),
+        List.of(ONE_END, TRUE_REPORT, StoreWorld.PROGRESS),
+        List.of());
   }
 }

@@ -43,21 +43,21 @@ final class CommitWorkload implements StoreWorld.Workload {
           Duration.ofHours(1),
           Duration.ofNanos(5 * LEASE_NANOS));
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Ledgers ledgers;
 
-  CommitWorkload(StoreWorld arena, long seed) {
-    this.arena = arena;
+  CommitWorkload(StoreWorld world) {
+    this.world = world;
     ledgers =
         new Ledgers(
-            arena::now,
-            arena.violations(),
-            arena.trace(),
-            new Prng(seed).split("ledgers"),
+            world::now,
+            world.violations(),
+            world.trace(),
+            new Prng(world.seed()).split("ledgers"),
             CommitScenario.HEAL_NANOS);
-    Prng random = arena.random("stranger");
+    Prng random = world.random("stranger");
     if (random.chance(250_000)) {
-      arena.at(random.between(0, CommitScenario.HEAL_NANOS), ledgers::strangerDies);
+      world.at(random.between(0, CommitScenario.HEAL_NANOS), ledgers::strangerDies);
     }
   }
 
@@ -67,18 +67,18 @@ final class CommitWorkload implements StoreWorld.Workload {
         new Leases(
             new MislabeledStore(member.store()),
             member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
+            event -> world.trace().note(member.name(), event::toString),
             PATIENCE);
     TwoPhaseCommit commit = new TwoPhaseCommit(leases, OPTIONS);
     List<Participant<String>> all =
         IntStream.range(0, Ledgers.COUNT).mapToObj(ledger -> participant(ledger, member)).toList();
     Recovery recovery = commit.recovery(all.toArray(Participant[]::new));
     Prng random = member.random();
-    while (arena.now() < CALM_NANOS || !ledgers.quiet()) {
-      if (!arena.healed()) {
+    while (world.now() < CALM_NANOS || !ledgers.quiet()) {
+      if (!world.healed()) {
         change(member, commit, all);
       }
-      if (random.chance(300_000) || arena.healed()) {
+      if (random.chance(300_000) || world.healed()) {
         recovery.run().forEach(finding -> found(member, finding));
       }
       member.sleep(random.between(0, 200 * MILLI));
@@ -86,11 +86,11 @@ final class CommitWorkload implements StoreWorld.Workload {
   }
 
   private Participant<String> participant(int ledger, Member member) {
-    return new LedgerParticipant(ledger, ledgers, arena.network(), member);
+    return new LedgerParticipant(ledger, ledgers, world.network(), member);
   }
 
   private void change(Member member, TwoPhaseCommit commit, List<Participant<String>> all) {
-    arena.trace().counted(PatternFindings.ATTEMPTED);
+    world.trace().counted(PatternFindings.ATTEMPTED);
     AtomicReference<TransactionId> id = new AtomicReference<>();
     try {
       commit.run(transaction -> {
@@ -102,23 +102,23 @@ final class CommitWorkload implements StoreWorld.Workload {
         }
       });
       ledgers.told(member.name(), id.get(), Decision.COMMITTED);
-      arena.trace().counted(PatternFindings.DONE);
+      world.trace().counted(PatternFindings.DONE);
     } catch (CommitException failed) {
-      arena.trace().note(member.name(), failed::toString);
+      world.trace().note(member.name(), failed::toString);
       switch (failed.outcome()) {
         case ROLLED_BACK -> ledgers.told(member.name(), id.get(), Decision.ROLLED_BACK);
-        case UNDECIDED -> arena.trace().counted("undecided");
+        case UNDECIDED -> world.trace().counted("undecided");
         case HEURISTIC -> broke(member, failed.toString());
       }
     } catch (StoreException notBegun) {
-      arena.trace().note(member.name(), notBegun::toString);
+      world.trace().note(member.name(), notBegun::toString);
     } catch (OutOfMemoryError noThread) {
-      arena.trace().note(member.name(), noThread::toString);
+      world.trace().note(member.name(), noThread::toString);
     }
   }
 
   private void found(Member member, Finding finding) {
-    arena.trace().note(member.name(), finding::toString);
+    world.trace().note(member.name(), finding::toString);
     if (finding instanceof Finding.Heuristic) {
       broke(member, finding.toString());
     }
@@ -126,7 +126,7 @@ final class CommitWorkload implements StoreWorld.Workload {
 
   /** No transaction is ended by an operator here. */
   private void broke(Member member, String explanation) {
-    arena.violations().broke(CommitScenario.ONE_END, member.name(), explanation);
+    world.violations().broke(CommitScenario.ONE_END, member.name(), explanation);
   }
 
   @Override

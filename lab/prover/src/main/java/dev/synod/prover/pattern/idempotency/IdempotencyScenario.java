@@ -4,19 +4,15 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
 
-/**
- * Processes that repeat the same requests. Their effects are at a remote service.
- *
- * @param store for the records
- */
-public record IdempotencyScenario(StoreModel store) implements PatternScenario {
+/** Processes that repeat the same requests. Their effects are at a remote service. */
+public final class IdempotencyScenario {
 
   static final Guarantee ONE_EFFECT =
       new Guarantee.Safety(
@@ -60,43 +56,24 @@ public record IdempotencyScenario(StoreModel store) implements PatternScenario {
   static final long RETENTION_NANOS = 60 * LEASE_NANOS;
   private static final long END_NANOS = 60 * LEASE_NANOS + RETENTION_NANOS;
 
-  @Override
-  public String subject() {
-    return "idempotency (store: " + store.label() + ")";
-  }
+  private IdempotencyScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d processes repeat %d requests with leases of %d ms, for %d s with faults, then until"
-            + " each process has an answer to each request")
-        .formatted(PROCESSES, REQUESTS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(
-        ONE_EFFECT,
-        ONE_EFFECT_BY_KEY,
-        SAME_RESULT,
-        ANSWER_STAYS,
-        MISUSE,
-        RETENTION,
-        StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, IdempotencyWorkload::new).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove idempotency --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    return new StoreScenario(
+        "idempotency",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, IdempotencyWorkload::new),
+        ("%d processes repeat %d requests with leases of %d ms, for %d s with faults, then until"
+                + " each process has an answer to each request")
+            .formatted(PROCESSES, REQUESTS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
+        List.of(
+            ONE_EFFECT,
+            ONE_EFFECT_BY_KEY,
+            SAME_RESULT,
+            ANSWER_STAYS,
+            MISUSE,
+            RETENTION,
+            StoreWorld.PROGRESS),
+        List.of());
   }
 }

@@ -36,7 +36,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   private static final IdempotencyScope SCOPE = new IdempotencyScope("tenant", "order");
   private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final RemoteService service;
 
   /** The results that callers got, by request. */
@@ -45,16 +45,16 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   /** The requests whose outcome stays unknown, since nobody decides. */
   private final Set<Integer> open = new TreeSet<>();
 
-  IdempotencyWorkload(StoreWorld arena) {
-    this.arena = arena;
-    service = new RemoteService(arena.violations(), arena.trace());
+  IdempotencyWorkload(StoreWorld world) {
+    this.world = world;
+    service = new RemoteService(world.violations(), world.trace());
   }
 
   /**
    * The number of a request. The range moves with time, so there are always new and old requests.
    */
   private int number(Prng random) {
-    long last = arena.now() * (IdempotencyScenario.REQUESTS - 1) / IdempotencyScenario.HEAL_NANOS;
+    long last = world.now() * (IdempotencyScenario.REQUESTS - 1) / IdempotencyScenario.HEAL_NANOS;
     return (int) Math.max(0, last - random.between(0, RECENT));
   }
 
@@ -73,7 +73,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   @Override
   public void live(Member member) {
     Prng random = member.random();
-    while (!arena.healed()) {
+    while (!world.healed()) {
       int number = number(random);
       if (random.chance(50_000)) {
         misuse(member, number);
@@ -90,7 +90,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     if (member.number() == 0) {
       repeatOpenCases(member);
     } else if (member.number() == 1) {
-      member.start("script", new ScriptedRetention(arena, member)::run);
+      member.start("script", new ScriptedRetention(world, member)::run);
     }
   }
 
@@ -99,13 +99,13 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     member.sleep(IdempotencyScenario.RETENTION_NANOS + LEASE_NANOS);
     idempotency(member, 0).cleanUp(IdempotencyScenario.REQUESTS);
     for (int number : open) {
-      arena.trace().counted("repeated-open-cases");
+      world.trace().counted("repeated-open-cases");
       execute(member, number, name(number));
     }
   }
 
   private Idempotency idempotency(Member member, int number) {
-    Leases leases = arena.leases(member);
+    Leases leases = world.leases(member);
     IdempotencyOptions options =
         new IdempotencyOptions(
             LEASE,
@@ -136,7 +136,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   private ActionResult<String> act(Member member, int number, String body, ActionContext context)
       throws InterruptedException {
     String request = name(number);
-    arena
+    world
         .trace()
         .note(member.name(), () -> "works on %s, token %d".formatted(request, context.token()));
     if (!body.equals(request)) {
@@ -149,7 +149,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     think(member);
     String derived = context.downstreamKey("effect").value();
     String receipt =
-        arena
+        world
             .network()
             .call(
                 member.process(),
@@ -173,15 +173,15 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   private boolean request(Member member, int number) {
     String request = name(number);
     String before = given.getOrDefault(request, "");
-    arena.trace().counted(PatternFindings.ATTEMPTED);
+    world.trace().counted(PatternFindings.ATTEMPTED);
     Outcome<String> outcome = execute(member, number, request);
-    arena.trace().note(member.name(), () -> request + ": " + outcome);
+    world.trace().note(member.name(), () -> request + ": " + outcome);
     String result =
         outcome instanceof Outcome.Completed<String>(String value, boolean old) ? value : "";
     if (!result.isEmpty()) {
       judgeResult(member, request, result);
       open.remove(number);
-      arena.trace().counted(PatternFindings.DONE);
+      world.trace().counted(PatternFindings.DONE);
       return true;
     }
     boolean unavailable = outcome instanceof Outcome.Unavailable;
@@ -232,7 +232,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   }
 
   private void broke(Guarantee guarantee, Member member, String explanation) {
-    arena.violations().broke(guarantee, member.name(), explanation);
+    world.violations().broke(guarantee, member.name(), explanation);
   }
 
   @Override

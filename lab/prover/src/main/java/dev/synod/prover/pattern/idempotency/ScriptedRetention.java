@@ -37,7 +37,7 @@ final class ScriptedRetention {
           new IdempotencyScope("a", "c"),
           new IdempotencyScope("d", "c"));
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Member member;
   private final Idempotency idempotency;
 
@@ -47,8 +47,8 @@ final class ScriptedRetention {
   /** When the last run began. */
   private long begunNanos;
 
-  ScriptedRetention(StoreWorld arena, Member member) {
-    this.arena = arena;
+  ScriptedRetention(StoreWorld world, Member member) {
+    this.world = world;
     this.member = member;
     IdempotencyOptions options =
         new IdempotencyOptions(
@@ -57,7 +57,7 @@ final class ScriptedRetention {
             Duration.ZERO,
             member.random().chance(500_000) ? Recovery.KEEP_UNRESOLVED : Recovery.RUN_AGAIN,
             1_000);
-    idempotency = new Idempotency(arena.leases(member), options, FailureClassifier.cautious());
+    idempotency = new Idempotency(world.leases(member), options, FailureClassifier.cautious());
   }
 
   void run() throws InterruptedException {
@@ -69,7 +69,7 @@ final class ScriptedRetention {
       return;
     }
     long ended = runs.getLast();
-    while (runs.size() == SCOPES.size() && arena.now() - ended < LONGEST_NANOS) {
+    while (runs.size() == SCOPES.size() && world.now() - ended < LONGEST_NANOS) {
       member.sleep(member.random().between(0, LEASE_NANOS));
       if (member.random().chance(300_000)) {
         idempotency.cleanUp(IdempotencyScenario.REQUESTS);
@@ -90,15 +90,15 @@ final class ScriptedRetention {
         Fingerprint.of(Bytes.utf8("script")),
         ResultCodec.text(),
         context -> {
-          begunNanos = arena.now();
+          begunNanos = world.now();
           member.sleep(member.random().between(0, 3 * LEASE_NANOS / 2));
-          runs.add(arena.now());
+          runs.add(world.now());
           return new ActionResult.Definite<>("run " + runs.size());
         });
   }
 
   private void broke(String what) {
-    arena
+    world
         .violations()
         .broke(
             IdempotencyScenario.RETENTION,

@@ -125,9 +125,8 @@ public record LimitsScenario(StoreModel store) implements PatternScenario {
           recording,
           LimitsScenario::judge);
     }
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS);
-    Prng clock = new Prng(seed).split("clock");
-    return new StoreWorld(setting, recording, arena -> new LimitsWorkload(arena, clock)).run();
+    Setting setting = new Setting(store, HEAL_NANOS, END_NANOS, false, LimitsWorkload::new);
+    return new StoreWorld(setting, seed, recording).run();
   }
 
   @Override

@@ -34,7 +34,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
   private static final int THREADS = 4;
   private static final int ROOM = 8;
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final boolean wholeSeconds;
   private final boolean standstill;
   private double level;
@@ -42,14 +42,12 @@ final class LimitsWorkload implements StoreWorld.Workload {
   private long usedAfterFaults;
 
   /**
-   * Work on a store whose clock is drawn.
-   *
-   * @param random whether the clock tells whole seconds only, or is set back after the faults and
-   *     stands still until it has caught up
+   * Draws the store's clock: it is as usual, shows whole seconds only, or is set back after the
+   * faults and stands still.
    */
-  LimitsWorkload(StoreWorld arena, Prng random) {
-    this.arena = arena;
-    long kind = random.between(0, 2);
+  LimitsWorkload(StoreWorld world) {
+    this.world = world;
+    long kind = new Prng(world.seed()).split("clock").between(0, 2);
     wholeSeconds = kind == 1;
     standstill = kind == 2;
   }
@@ -66,7 +64,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
   }
 
   private boolean isOver() {
-    return arena.now() >= LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS;
+    return world.now() >= LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS;
   }
 
   // ---- a shared rate
@@ -74,13 +72,13 @@ final class LimitsWorkload implements StoreWorld.Workload {
   private void useRate(Member member, Prng random, SharedRateLimit limit) {
     while (!isOver()) {
       Duration wait = random.chance(500_000) ? Duration.ZERO : Duration.ofMillis(500);
-      arena.trace().counted(PatternFindings.ATTEMPTED);
+      world.trace().counted(PatternFindings.ATTEMPTED);
       try {
         if (limit.acquire(wait)) {
           used(member);
         }
       } catch (StoreException | InterruptedException failure) {
-        arena.trace().note(member.name(), failure::toString);
+        world.trace().note(member.name(), failure::toString);
       }
       member.sleep(random.between(0, 40 * MILLI));
       if (isQuiet()) {
@@ -91,19 +89,19 @@ final class LimitsWorkload implements StoreWorld.Workload {
 
   /** At times no process uses the limit, and then all do at once. */
   private boolean isQuiet() {
-    return !arena.healed() && arena.now() / LEASE_NANOS % 3 == 2;
+    return !world.healed() && world.now() / LEASE_NANOS % 3 == 2;
   }
 
   /** A leaky bucket with the rate, and with the burst as its size. */
   private void used(Member member) {
-    long now = arena.now();
+    long now = world.now();
     level = Math.max(0, level - (now - lastUse) * DRIFT / PERMIT_NANOS) + 1;
     lastUse = now;
     usedAfterFaults += now >= afterFaults() ? 1 : 0;
-    arena.violations().judged();
-    arena.trace().counted(PatternFindings.DONE);
+    world.violations().judged();
+    world.trace().counted(PatternFindings.DONE);
     if (level > burst() + 0.001) {
-      arena
+      world
           .violations()
           .broke(
               LimitsScenario.RATE_KEPT,
@@ -125,12 +123,12 @@ final class LimitsWorkload implements StoreWorld.Workload {
   @Override
   public void afterFaults(StoreWorld.ProcessControl control) {
     if (standstill) {
-      arena.engine().setBack(LimitsScenario.REST_NANOS);
+      world.engine().setBack(LimitsScenario.REST_NANOS);
     }
     control.sleepUntil(LimitsScenario.HEAL_NANOS + LimitsScenario.REST_NANOS);
     double possible = LimitsScenario.REST_NANOS / 2 / PERMIT_NANOS;
     if (usedAfterFaults < REACHED * possible) {
-      arena
+      world
           .violations()
           .broke(
               LimitsScenario.RATE_REACHED,
@@ -160,10 +158,10 @@ final class LimitsWorkload implements StoreWorld.Workload {
       while (!isOver()) {
         try {
           if (credits.take(Duration.ofMillis(200))) {
-            arena.network().tell(this::arrive);
+            world.network().tell(this::arrive);
           }
         } catch (InterruptedException interrupted) {
-          arena.trace().note(member.name(), interrupted::toString);
+          world.trace().note(member.name(), interrupted::toString);
         }
       }
     }
@@ -171,24 +169,24 @@ final class LimitsWorkload implements StoreWorld.Workload {
     /** The consumer repeats its last grant while no message arrives. */
     private void repeat() {
       if (!isOver() && !member.process().crashed()) {
-        if (arena.now() - lastArrival > 50 * MILLI) {
+        if (world.now() - lastArrival > 50 * MILLI) {
           tell(window.grant());
         }
-        arena.at(arena.now() + 50 * MILLI, this::repeat);
+        world.at(world.now() + 50 * MILLI, this::repeat);
       }
     }
 
     private void arrive() {
-      lastArrival = arena.now();
+      lastArrival = world.now();
       if (--room < 0) {
-        arena
+        world
             .violations()
             .broke(
                 LimitsScenario.CREDITS_KEPT,
                 member.name(),
                 "got %d messages more than it had granted credits for".formatted(-room));
       }
-      arena.at(arena.now() + member.random().between(0, 60 * MILLI), this::dealWith);
+      world.at(world.now() + member.random().between(0, 60 * MILLI), this::dealWith);
     }
 
     private void dealWith() {
@@ -200,13 +198,13 @@ final class LimitsWorkload implements StoreWorld.Workload {
     /** Sends a grant over a network that loses and duplicates messages. */
     private void tell(Grant grant) {
       byte[] bytes = grant.encode();
-      if (arena.network().occurs(PatternFault.LOST_HINT)) {
-        arena.trace().fault(PatternFault.LOST_HINT, member.name(), grant::toString);
+      if (world.network().occurs(PatternFault.LOST_HINT)) {
+        world.trace().fault(PatternFault.LOST_HINT, member.name(), grant::toString);
         return;
       }
-      int times = arena.network().occurs(PatternFault.DUPLICATED_REQUEST) ? 2 : 1;
+      int times = world.network().occurs(PatternFault.DUPLICATED_REQUEST) ? 2 : 1;
       for (int time = 0; time < times; time++) {
-        arena.network().tell(() -> receive(bytes));
+        world.network().tell(() -> receive(bytes));
       }
     }
 

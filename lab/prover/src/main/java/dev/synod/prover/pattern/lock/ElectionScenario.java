@@ -4,19 +4,15 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
 
-/**
- * Candidates of an election. The leader changes resources that only the leader may change.
- *
- * @param store of the election
- */
-public record ElectionScenario(StoreModel store) implements PatternScenario {
+/** Candidates of an election. The leader changes resources that only the leader may change. */
+public final class ElectionScenario {
 
   static final Guarantee EPOCHS_RISE =
       new Guarantee.Safety(
@@ -54,45 +50,29 @@ public record ElectionScenario(StoreModel store) implements PatternScenario {
   static final long HEAL_NANOS = 15 * LEASE_NANOS;
   private static final long END_NANOS = 60 * LEASE_NANOS;
 
-  @Override
-  public String subject() {
-    return "election (store: " + store.label() + ")";
-  }
+  private ElectionScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d candidates with leases of %d ms and scans every %d ms, for %d s with faults; then"
-            + " leaders crash and must be replaced in time")
-        .formatted(
-            PROCESSES, LEASE_NANOS / 1_000_000, SCAN_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(
-        LockedResources.GUARDED_EXCLUSION,
-        EPOCHS_RISE,
-        ONE_LEADER,
-        VALUE,
-        LOST_STAYS_LOST,
-        TAKE_OVER,
-        ScriptedLoss.TOLD,
-        StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of(LockedResources.UNGUARDED_EXCLUSION);
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, ElectionWorkload::new).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove election --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    return new StoreScenario(
+        "election",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, ElectionWorkload::new),
+        ("%d candidates with leases of %d ms and scans every %d ms, for %d s with faults; then"
+                + " leaders crash and must be replaced in time")
+            .formatted(
+                PROCESSES,
+                LEASE_NANOS / 1_000_000,
+                SCAN_NANOS / 1_000_000,
+                HEAL_NANOS / 1_000_000_000),
+        List.of(
+            LockedResources.GUARDED_EXCLUSION,
+            EPOCHS_RISE,
+            ONE_LEADER,
+            VALUE,
+            LOST_STAYS_LOST,
+            TAKE_OVER,
+            ScriptedLoss.TOLD,
+            StoreWorld.PROGRESS),
+        List.of(LockedResources.UNGUARDED_EXCLUSION));
   }
 }

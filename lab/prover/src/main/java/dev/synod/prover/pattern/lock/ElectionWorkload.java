@@ -44,25 +44,25 @@ final class ElectionWorkload implements StoreWorld.Workload {
 
   private static final int LAST_CRASHES = 2;
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final ExclusionChecker holdings;
   private final LockedResources workplace;
   private final Map<Long, String> candidates = new TreeMap<>();
 
-  ElectionWorkload(StoreWorld arena) {
-    this.arena = arena;
+  ElectionWorkload(StoreWorld world) {
+    this.world = world;
     holdings =
         new ExclusionChecker(
             ElectionScenario.ONE_LEADER,
             ElectionScenario.EPOCHS_RISE,
             ElectionScenario.LOST_STAYS_LOST,
-            arena);
-    workplace = new LockedResources(arena, NAME);
+            world);
+    workplace = new LockedResources(world, NAME);
   }
 
   @Override
   public void live(Member member) {
-    Leases leases = arena.leases(member);
+    Leases leases = world.leases(member);
     LeaderElection election = new LeaderElection(leases, NAME, member.name(), OPTIONS);
     Following following =
         started(
@@ -75,14 +75,14 @@ final class ElectionWorkload implements StoreWorld.Workload {
         started(
             member,
             () -> election.campaign(term -> lead(member, term, holdings.greatest(NAME), false)));
-    while (arena.now() < lastInstant()) {
+    while (world.now() < lastInstant()) {
       member.sleep(100 * MILLI);
     }
     campaign.close();
     following.close();
     if (member.number() == 0) {
       LeaderElection own = new LeaderElection(leases, "other", member.name(), OPTIONS);
-      ScriptedLoss loss = new ScriptedLoss(arena, member);
+      ScriptedLoss loss = new ScriptedLoss(world, member);
       member.start(
           "loss",
           () -> loss.run("election/other", onLoss -> own.tryLead(onLoss).map(term -> term::close)));
@@ -105,8 +105,8 @@ final class ElectionWorkload implements StoreWorld.Workload {
   }
 
   private void standByHand(Member member, LeaderElection election) {
-    while (!arena.healed()) {
-      arena.trace().counted(PatternFindings.ATTEMPTED);
+    while (!world.healed()) {
+      world.trace().counted(PatternFindings.ATTEMPTED);
       long before = holdings.greatest(NAME);
       try {
         Optional<Term> term = election.tryLead(reason -> {});
@@ -116,7 +116,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
           }
         }
       } catch (StoreException | LockedResources.StaleTokenException | OutOfMemoryError failed) {
-        arena.trace().note(member.name(), failed::toString);
+        world.trace().note(member.name(), failed::toString);
       } catch (InterruptedException unexpected) {
         throw new IllegalStateException(unexpected);
       }
@@ -128,7 +128,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
   private void known(Member member, Leader leader) {
     String other = candidates.putIfAbsent(leader.epoch(), leader.candidate());
     if (other != null && !other.equals(leader.candidate())) {
-      arena
+      world
           .violations()
           .broke(
               ElectionScenario.EPOCHS_RISE,
@@ -144,12 +144,12 @@ final class ElectionWorkload implements StoreWorld.Workload {
     Duration remaining = remaining(member, term);
     known(member, new Leader(member.name(), term.epoch(), remaining));
     Holding holding = holdings.granted(member, NAME, term.epoch(), before, reading, remaining);
-    arena.trace().counted(PatternFindings.DONE);
+    world.trace().counted(PatternFindings.DONE);
     try {
       boolean enough = false;
       while (!enough) {
         workplace.change(member, holding, term.epoch(), () -> remaining(member, term));
-        enough = arena.healed() ? byHand : member.random().chance(50_000);
+        enough = world.healed() ? byHand : member.random().chance(50_000);
       }
     } finally {
       holding.over();
@@ -165,7 +165,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
     }
     Duration left = leadership.get().remainingAt(reading);
     if (!left.isPositive()) {
-      arena
+      world
           .violations()
           .broke(
               ElectionScenario.VALUE,
@@ -180,13 +180,13 @@ final class ElectionWorkload implements StoreWorld.Workload {
   @Override
   public void afterFaults(StoreWorld.ProcessControl control) {
     control.sleepUntil(CALM_NANOS);
-    control.sleepUntil(arena.now() + TAKE_OVER_NANOS);
+    control.sleepUntil(world.now() + TAKE_OVER_NANOS);
     judgeLed(0);
     for (int crash = 0; crash < LAST_CRASHES; crash++) {
       Optional<Member> leader = holdings.holder(NAME);
       long epoch = holdings.greatest(NAME);
       leader.ifPresent(member -> control.crash(member));
-      control.sleepUntil(arena.now() + TAKE_OVER_NANOS);
+      control.sleepUntil(world.now() + TAKE_OVER_NANOS);
       if (leader.isPresent()) {
         judgeLed(epoch);
       }
@@ -195,14 +195,14 @@ final class ElectionWorkload implements StoreWorld.Workload {
 
   private void judgeLed(long epochBefore) {
     boolean held =
-        arena
+        world
             .engine()
             .read("election/" + NAME, false)
             .flatMap(entry -> entry)
             .filter(Entry::held)
             .isPresent();
     if (!held || holdings.greatest(NAME) <= epochBefore) {
-      arena
+      world
           .violations()
           .broke(
               ElectionScenario.TAKE_OVER,

@@ -22,7 +22,7 @@ final class ExclusionChecker {
   private final Guarantee tokensRise;
   private final Guarantee lostStaysLost;
   private final Violations violations;
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Map<String, Long> greatest = new TreeMap<>();
   private final Map<String, String> holderOfToken = new TreeMap<>();
   private final List<Holding> current = new ArrayList<>();
@@ -36,12 +36,12 @@ final class ExclusionChecker {
    * @param lostStaysLost violated if an expired lease has time left
    */
   ExclusionChecker(
-      Guarantee oneHolder, Guarantee tokensRise, Guarantee lostStaysLost, StoreWorld arena) {
+      Guarantee oneHolder, Guarantee tokensRise, Guarantee lostStaysLost, StoreWorld world) {
     this.lostStaysLost = lostStaysLost;
     this.oneHolder = oneHolder;
     this.tokensRise = tokensRise;
-    this.arena = arena;
-    this.violations = arena.violations();
+    this.world = world;
+    this.violations = world.violations();
   }
 
   /** A process holds a resource, as far as it knows. */
@@ -105,7 +105,7 @@ final class ExclusionChecker {
   Optional<Member> holder(String resource) {
     return current.stream()
         .filter(other -> other.resource.equals(resource) && !other.over)
-        .filter(other -> !other.member.process().crashed() && other.validUntil > arena.now())
+        .filter(other -> !other.member.process().crashed() && other.validUntil > world.now())
         .map(other -> other.member)
         .findFirst();
   }
@@ -130,8 +130,8 @@ final class ExclusionChecker {
       Duration remaining) {
     Holding holding = new Holding(member, resource, token);
     holding.seen(beforeNanos, remaining);
-    arena.trace().note(member.name(), () -> "holds %s with token %d".formatted(resource, token));
-    arena.trace().counted("held");
+    world.trace().note(member.name(), () -> "holds %s with token %d".formatted(resource, token));
+    world.trace().counted("held");
     violations.judged();
     judgeToken(holding, greatestBefore);
     if (!holding.over) {
@@ -163,7 +163,7 @@ final class ExclusionChecker {
   }
 
   private void judgeExclusion(Holding holding) {
-    long now = arena.now();
+    long now = world.now();
     current.removeIf(
         other -> other.over || other.member.process().crashed() || other.validUntil <= now);
     @Nullable Holding beside =

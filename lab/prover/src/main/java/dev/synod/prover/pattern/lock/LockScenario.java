@@ -4,19 +4,15 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
 
-/**
- * Processes that take locks and change the locked resources, one of which checks tokens.
- *
- * @param store of the locks
- */
-public record LockScenario(StoreModel store) implements PatternScenario {
+/** Processes that take locks and change the locked resources, one of which checks tokens. */
+public final class LockScenario {
 
   static final Guarantee TOKENS_RISE =
       new Guarantee.Safety(
@@ -65,46 +61,27 @@ public record LockScenario(StoreModel store) implements PatternScenario {
   private static final long HEAL_NANOS = 15 * LEASE_NANOS;
   private static final long END_NANOS = 75 * LEASE_NANOS;
 
-  @Override
-  public String subject() {
-    return "lock (store: " + store.label() + ")";
-  }
+  private LockScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d processes take locks with leases of %d ms, for %d s with faults, then until each"
-            + " has held every lock")
-        .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(
-        LockedResources.GUARDED_EXCLUSION,
-        TOKENS_RISE,
-        ONE_HOLDER,
-        LOST_STAYS_LOST,
-        OWN_CLAIM,
-        TOKEN_STAYS,
-        KEPT,
-        ONCE_A_PERIOD,
-        ScriptedLoss.TOLD,
-        StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of(LockedResources.UNGUARDED_EXCLUSION);
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, LockWorkload::new).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove lock --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    return new StoreScenario(
+        "lock",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, LockWorkload::new),
+        ("%d processes take locks with leases of %d ms, for %d s with faults, then until each"
+                + " has held every lock")
+            .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
+        List.of(
+            LockedResources.GUARDED_EXCLUSION,
+            TOKENS_RISE,
+            ONE_HOLDER,
+            LOST_STAYS_LOST,
+            OWN_CLAIM,
+            TOKEN_STAYS,
+            KEPT,
+            ONCE_A_PERIOD,
+            ScriptedLoss.TOLD,
+            StoreWorld.PROGRESS),
+        List.of(LockedResources.UNGUARDED_EXCLUSION));
   }
 }

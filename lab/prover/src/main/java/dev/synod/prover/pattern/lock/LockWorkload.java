@@ -31,27 +31,27 @@ final class LockWorkload implements StoreWorld.Workload {
   private static final Duration PERIOD = LEASE;
 
   private final List<LockedResources> workplaces = new ArrayList<>();
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final ExclusionChecker holdings;
 
   /** When the call began that ran the scheduled job last. */
   private long lastAskedNanos;
 
-  LockWorkload(StoreWorld arena) {
-    this.arena = arena;
+  LockWorkload(StoreWorld world) {
+    this.world = world;
     holdings =
         new ExclusionChecker(
-            LockScenario.ONE_HOLDER, LockScenario.TOKENS_RISE, LockScenario.LOST_STAYS_LOST, arena);
+            LockScenario.ONE_HOLDER, LockScenario.TOKENS_RISE, LockScenario.LOST_STAYS_LOST, world);
     for (int number = 0; number < RESOURCES; number++) {
-      workplaces.add(new LockedResources(arena, Integer.toString(number)));
+      workplaces.add(new LockedResources(world, Integer.toString(number)));
     }
   }
 
   @Override
   public void live(Member member) {
-    Leases leases = arena.leases(member);
+    Leases leases = world.leases(member);
     DistributedLock lock = new DistributedLock(leases, Purpose.GUARDED_CORRECTNESS);
-    while (!arena.healed()) {
+    while (!world.healed()) {
       work(member, lock, (int) member.random().between(0, RESOURCES - 1));
       member.sleep(member.random().between(0, 400 * MILLI));
     }
@@ -63,7 +63,7 @@ final class LockWorkload implements StoreWorld.Workload {
     workForLong(member, lock);
     member.start("schedule", () -> runOnSchedule(member, lock));
     String own = "kept by " + member.name();
-    ScriptedLoss loss = new ScriptedLoss(arena, member);
+    ScriptedLoss loss = new ScriptedLoss(world, member);
     member.start("loss", () -> loss.run("lock/" + own, onLoss -> kept(member, lock, own, onLoss)));
   }
 
@@ -80,7 +80,7 @@ final class LockWorkload implements StoreWorld.Workload {
     owner.tryAcquire(resource, LEASE).ifPresent(LockHandle::release);
     if (lock.tryAcquire(resource, LEASE).isPresent()) {
       String found = "another owner got '" + resource + "' when only its inner entry was released";
-      arena.violations().broke(LockScenario.KEPT, member.name(), found);
+      world.violations().broke(LockScenario.KEPT, member.name(), found);
     }
     return Optional.of(outer.get()::release);
   }
@@ -90,16 +90,16 @@ final class LockWorkload implements StoreWorld.Workload {
     boolean ran = false;
     while (!ran) {
       member.sleep(member.random().between(0, PERIOD.toNanos()));
-      long asked = arena.now();
+      long asked = world.now();
       ran = lock.tryRun("job", PERIOD, () -> judgeStart(member, asked));
     }
   }
 
   /** The store gave each turn between the call and the start of its job. */
   private void judgeStart(Member member, long askedNanos) {
-    long sinceNanos = arena.now() - lastAskedNanos;
+    long sinceNanos = world.now() - lastAskedNanos;
     if (sinceNanos < StoreEngine.atLeast(PERIOD.toNanos())) {
-      arena
+      world
           .violations()
           .broke(
               LockScenario.ONCE_A_PERIOD,
@@ -112,7 +112,7 @@ final class LockWorkload implements StoreWorld.Workload {
 
   /** Works for several leases, while virtual threads wait for a processor. */
   private void workForLong(Member member, DistributedLock lock) {
-    member.process().busyUntil(arena.now() + 4 * LEASE_NANOS);
+    member.process().busyUntil(world.now() + 4 * LEASE_NANOS);
     try {
       lock.<Boolean, InterruptedException>executeWithLock(
           "of " + member.name(),
@@ -121,7 +121,7 @@ final class LockWorkload implements StoreWorld.Workload {
           handle ->
               member.process().signal().awaitUntil(member.process().reading() + 3 * LEASE_NANOS));
     } catch (LeaseLostException lost) {
-      arena.violations().broke(LockScenario.KEPT, member.name(), lost.toString());
+      world.violations().broke(LockScenario.KEPT, member.name(), lost.toString());
     } catch (InterruptedException unexpected) {
       throw new IllegalStateException(unexpected);
     }
@@ -134,10 +134,10 @@ final class LockWorkload implements StoreWorld.Workload {
 
   /** Whether the work was done under the lock, and accepted by the guarded resource. */
   private boolean work(Member member, DistributedLock lock, int number) {
-    arena.trace().counted(PatternFindings.ATTEMPTED);
+    world.trace().counted(PatternFindings.ATTEMPTED);
     boolean done = attempt(member, lock, number);
     if (done) {
-      arena.trace().counted(PatternFindings.DONE);
+      world.trace().counted(PatternFindings.DONE);
     }
     return done;
   }
@@ -157,7 +157,7 @@ final class LockWorkload implements StoreWorld.Workload {
         | LockedResources.StaleTokenException failed) {
       return false;
     } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
-      arena.trace().note(member.name(), failed::toString);
+      world.trace().note(member.name(), failed::toString);
       return false;
     } catch (InterruptedException unexpected) {
       throw new IllegalStateException(unexpected);
@@ -209,7 +209,7 @@ final class LockWorkload implements StoreWorld.Workload {
   private boolean byHand(Member member, DistributedLock lock, int number, long before)
       throws InterruptedException {
     boolean once = member.random().chance(500_000);
-    long begun = arena.now();
+    long begun = world.now();
     Optional<LockHandle> acquired =
         once ? lock.tryAcquire(name(number), LEASE) : lock.acquire(name(number), LEASE, WAIT);
     if (acquired.isEmpty()) {
@@ -269,7 +269,7 @@ final class LockWorkload implements StoreWorld.Workload {
 
   private void judgeReentry(Member member, int number, long token, long later) {
     if (later != token) {
-      arena
+      world
           .violations()
           .broke(
               LockScenario.TOKEN_STAYS,
@@ -281,9 +281,9 @@ final class LockWorkload implements StoreWorld.Workload {
 
   /** A process that was refused may still own the claim if it was made during the call. */
   private void judgeRefusal(Member member, int number, long begun) {
-    if (!arena.requestsComeLate()
-        && arena.engine().holds("lock/" + name(number), member.name(), begun)) {
-      arena
+    if (!world.requestsComeLate()
+        && world.engine().holds("lock/" + name(number), member.name(), begun)) {
+      world
           .violations()
           .broke(
               LockScenario.OWN_CLAIM,

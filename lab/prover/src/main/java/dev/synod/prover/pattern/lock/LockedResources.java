@@ -32,7 +32,7 @@ final class LockedResources {
 
   private static final long MILLI = 1_000_000;
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Resource guarded;
   private final Resource unguarded;
 
@@ -41,13 +41,13 @@ final class LockedResources {
     private static final long serialVersionUID = 1;
   }
 
-  LockedResources(StoreWorld arena, String name) {
-    this.arena = arena;
+  LockedResources(StoreWorld world, String name) {
+    this.world = world;
     guarded =
-        new Resource("guarded-" + name, true, GUARDED_EXCLUSION, arena.violations(), arena.trace());
+        new Resource("guarded-" + name, true, GUARDED_EXCLUSION, world.violations(), world.trace());
     unguarded =
         new Resource(
-            "unguarded-" + name, false, UNGUARDED_EXCLUSION, arena.violations(), arena.trace());
+            "unguarded-" + name, false, UNGUARDED_EXCLUSION, world.violations(), world.trace());
   }
 
   /**
@@ -84,7 +84,7 @@ final class LockedResources {
 
   private long read(Member member, Resource resource, Holding holding, long token) {
     String holder = holding.holder();
-    return arena
+    return world
         .network()
         .call(member.process(), "read of " + holder, () -> resource.read(holder, token))
         .orElse(-1L);
@@ -93,7 +93,7 @@ final class LockedResources {
   private boolean write(Member member, Resource resource, Holding holding, long token, long next) {
     String holder = holding.holder();
     long number = holding.nextWrite();
-    return arena
+    return world
         .network()
         .call(
             member.process(),

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * The store loses the entry of a holder after the faults, as in a failover or when an operator
  * deletes it. The holder has to be told.
  */
-record ScriptedLoss(StoreWorld arena, Member member) {
+record ScriptedLoss(StoreWorld world, Member member) {
 
   static final Guarantee TOLD =
       new Guarantee.Liveness(
@@ -36,12 +36,12 @@ record ScriptedLoss(StoreWorld arena, Member member) {
       return;
     }
     member.sleep(member.random().between(0, LEASE_NANOS));
-    arena.engine().lose(key);
+    world.engine().lose(key);
     member.sleep(LEASE_NANOS + LEASE_NANOS / 10);
     if (reasons.size() != 1) {
       String found =
           "%s lost %s, and was told %d times".formatted(member.name(), key, reasons.size());
-      arena.violations().broke(TOLD, member.name(), found);
+      world.violations().broke(TOLD, member.name(), found);
     }
     release.get().run();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 /** Checks how many processes believe that they hold a resource. A writer counts as all of them. */
 final class SharedHoldings {
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Guarantee guarantee;
   private final int most;
   private final List<Holding> current = new ArrayList<>();
@@ -21,8 +21,8 @@ final class SharedHoldings {
    * @param guarantee violated if there are more
    * @param most holders at once
    */
-  SharedHoldings(StoreWorld arena, Guarantee guarantee, int most) {
-    this.arena = arena;
+  SharedHoldings(StoreWorld world, Guarantee guarantee, int most) {
+    this.world = world;
     this.guarantee = guarantee;
     this.most = most;
   }
@@ -41,7 +41,7 @@ final class SharedHoldings {
     }
 
     private boolean isCurrent() {
-      return !over && !member.process().crashed() && validUntil > arena.now();
+      return !over && !member.process().crashed() && validUntil > world.now();
     }
 
     /** It releases the resource. */
@@ -70,11 +70,11 @@ final class SharedHoldings {
     long validUntil = member.process().instantOf(beforeNanos + remaining.toNanos());
     Holding holding = new Holding(member, parts, validUntil);
     current.removeIf(other -> !other.isCurrent());
-    arena.violations().judged();
-    arena.trace().counted("held");
+    world.violations().judged();
+    world.trace().counted("held");
     int held = current.stream().mapToInt(other -> other.parts).sum();
     if (holding.isCurrent() && held + parts > most) {
-      arena
+      world
           .violations()
           .broke(
               guarantee,

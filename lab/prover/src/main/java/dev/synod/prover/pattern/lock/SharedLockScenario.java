@@ -4,9 +4,9 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
@@ -14,10 +14,8 @@ import java.util.List;
 /**
  * Processes that share resources: they read and write under a read-write lock, and take the permits
  * of a semaphore.
- *
- * @param store of the locks
  */
-public record SharedLockScenario(StoreModel store) implements PatternScenario {
+public final class SharedLockScenario {
 
   static final Guarantee ONE_WRITER =
       new Guarantee.Safety(
@@ -41,39 +39,20 @@ public record SharedLockScenario(StoreModel store) implements PatternScenario {
   private static final long HEAL_NANOS = 15 * LEASE_NANOS;
   private static final long END_NANOS = 75 * LEASE_NANOS;
 
-  @Override
-  public String subject() {
-    return "shared-lock (store: " + store.label() + ")";
-  }
+  private SharedLockScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d processes read, write and take permits with leases of %d ms, for %d s with faults,"
-            + " then until each has done all three")
-        .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
-  }
-
-  /** A failover that loses a writer's key loses the token that readers take from it. */
-  @Override
-  public List<Guarantee> guarantees() {
-    return store == StoreModel.ASYNC
-        ? List.of(ONE_WRITER, PERMITS, StoreWorld.PROGRESS)
-        : List.of(ONE_WRITER, PERMITS, WRITERS_TOKENS, StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return store == StoreModel.ASYNC ? List.of(WRITERS_TOKENS) : List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, SharedLockWorkload::new).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove shared-lock --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    // A failover that loses a writer's key loses the token that readers take from it.
+    return new StoreScenario(
+        "shared-lock",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, SharedLockWorkload::new),
+        ("%d processes read, write and take permits with leases of %d ms, for %d s with faults,"
+                + " then until each has done all three")
+            .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
+        store == StoreModel.ASYNC
+            ? List.of(ONE_WRITER, PERMITS, StoreWorld.PROGRESS)
+            : List.of(ONE_WRITER, PERMITS, WRITERS_TOKENS, StoreWorld.PROGRESS),
+        store == StoreModel.ASYNC ? List.of(WRITERS_TOKENS) : List.of());
   }
 }

@@ -24,7 +24,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
   private static final int READERS = 3;
   private static final int PERMITS = 2;
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final SharedHoldings book;
   private final SharedHoldings seats;
   private long greatest;
@@ -36,16 +36,16 @@ final class SharedLockWorkload implements StoreWorld.Workload {
     PERMIT
   }
 
-  SharedLockWorkload(StoreWorld arena) {
-    this.arena = arena;
-    book = new SharedHoldings(arena, SharedLockScenario.ONE_WRITER, READERS);
-    seats = new SharedHoldings(arena, SharedLockScenario.PERMITS, PERMITS);
+  SharedLockWorkload(StoreWorld world) {
+    this.world = world;
+    book = new SharedHoldings(world, SharedLockScenario.ONE_WRITER, READERS);
+    seats = new SharedHoldings(world, SharedLockScenario.PERMITS, PERMITS);
   }
 
   @Override
   public void live(Member member) {
     Client client = new Client(member);
-    while (!arena.healed()) {
+    while (!world.healed()) {
       client.work(Way.values()[(int) member.random().between(0, 2)]);
       member.sleep(member.random().between(0, 300 * MILLI));
     }
@@ -69,14 +69,14 @@ final class SharedLockWorkload implements StoreWorld.Workload {
 
     Client(Member member) {
       this.member = member;
-      Leases leases = arena.leases(member);
+      Leases leases = world.leases(member);
       lock = new ReadWriteLock(leases, Purpose.GUARDED_CORRECTNESS, READERS);
       semaphore = new Semaphore(leases, Purpose.GUARDED_CORRECTNESS, PERMITS);
     }
 
     /** Returns whether it got what it wanted. */
     boolean work(Way way) {
-      arena.trace().counted(PatternFindings.ATTEMPTED);
+      world.trace().counted(PatternFindings.ATTEMPTED);
       long before = way == Way.WRITE ? greatest : greatestOfWriters;
       try {
         Optional<LockHandle> handle =
@@ -88,7 +88,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
         handle.ifPresent(held -> hold(way, held, before));
         return handle.isPresent();
       } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
-        arena.trace().note(member.name(), failed::toString);
+        world.trace().note(member.name(), failed::toString);
         return false;
       } catch (InterruptedException unexpected) {
         throw new IllegalStateException(unexpected);
@@ -98,7 +98,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
     private void hold(Way way, LockHandle handle, long before) {
       long reading = member.process().reading();
       Duration remaining = handle.remaining();
-      arena.trace().note(member.name(), () -> "%s: holds %s".formatted(way, handle));
+      world.trace().note(member.name(), () -> "%s: holds %s".formatted(way, handle));
       Holding holding =
           switch (way) {
             case READ -> book.shared(member, reading, remaining);
@@ -108,7 +108,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
       if (way != Way.PERMIT) {
         judgeToken(way, handle.token(), before);
       }
-      arena.trace().counted(PatternFindings.DONE);
+      world.trace().counted(PatternFindings.DONE);
       boolean isLong = member.random().chance(50_000);
       member.sleep(member.random().between(0, isLong ? 2 * LEASE.toNanos() : 200 * MILLI));
       holding.over();
@@ -119,7 +119,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
 
     private void judgeToken(Way way, long token, long before) {
       if (token <= before) {
-        arena
+        world
             .violations()
             .broke(
                 SharedLockScenario.WRITERS_TOKENS,

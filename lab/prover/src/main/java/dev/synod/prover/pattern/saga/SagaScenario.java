@@ -4,19 +4,15 @@ import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
 import java.util.List;
 
-/**
- * Processes that execute sagas, and continue those of crashed processes.
- *
- * @param store for the state of the sagas
- */
-public record SagaScenario(StoreModel store) implements PatternScenario {
+/** Processes that execute sagas, and continue those of crashed processes. */
+public final class SagaScenario {
 
   static final Guarantee ONE_END =
       new Guarantee.Safety(
@@ -78,50 +74,31 @@ public record SagaScenario(StoreModel store) implements PatternScenario {
   static final long RETENTION_NANOS = 60 * LEASE_NANOS;
   private static final long END_NANOS = 60 * LEASE_NANOS + RETENTION_NANOS;
 
-  @Override
-  public String subject() {
-    return "saga (store: " + store.label() + ")";
-  }
+  private SagaScenario() {}
 
-  @Override
-  public String description() {
-    return ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with faults, then"
-            + " until all have ended")
-        .formatted(
-            PROCESSES,
-            SAGAS,
-            SagaParticipants.STEPS.size(),
-            LEASE_NANOS / 1_000_000,
-            HEAL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(
-        ONE_END,
-        ONE_EFFECT,
-        REVERSE_ORDER,
-        OUTCOME_STAYS,
-        TAKE_OVER,
-        NO_PERSON,
-        NO_WASTE,
-        ONE_HOLDER,
-        StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    Setting setting = new Setting(seed, store, PROCESSES, LEASE_NANOS, HEAL_NANOS, END_NANOS, true);
-    return new StoreWorld(setting, recording, SagaWorkload::new).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove saga --store %s --seed %d".formatted(store.label(), seed);
+  /** The scenario on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    return new StoreScenario(
+        "saga",
+        new Setting(store, HEAL_NANOS, END_NANOS, true, SagaWorkload::new),
+        ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with faults, then"
+                + " until all have ended")
+            .formatted(
+                PROCESSES,
+                SAGAS,
+                SagaParticipants.STEPS.size(),
+                LEASE_NANOS / 1_000_000,
+                HEAL_NANOS / 1_000_000_000),
+        List.of(
+            ONE_END,
+            ONE_EFFECT,
+            REVERSE_ORDER,
+            OUTCOME_STAYS,
+            TAKE_OVER,
+            NO_PERSON,
+            NO_WASTE,
+            ONE_HOLDER,
+            StoreWorld.PROGRESS),
+        List.of());
   }
 }

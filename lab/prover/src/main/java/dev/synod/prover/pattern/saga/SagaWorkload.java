@@ -45,7 +45,7 @@ final class SagaWorkload implements StoreWorld.Workload {
       new LeaseOptions(
           Backoff.USUAL, Duration.ofNanos(SimulatedNetwork.TIMEOUT_NANOS / 2), 1_000, 3);
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final SagaParticipants participants;
   private final Absences absences;
   private final ScriptedHolds holds;
@@ -73,26 +73,26 @@ final class SagaWorkload implements StoreWorld.Workload {
   /** A process with its sagas. */
   private record Agency(Member member, Sagas<Trip> sagas, SagaOperator operator) {}
 
-  SagaWorkload(StoreWorld arena) {
-    this.arena = arena;
+  SagaWorkload(StoreWorld world) {
+    this.world = world;
     int sagas = SagaScenario.SAGAS + SagaScenario.REPEATED_IDS;
-    participants = new SagaParticipants(arena.violations(), arena.trace(), sagas);
-    Prng random = arena.random("participants");
+    participants = new SagaParticipants(world.violations(), world.trace(), sagas);
+    Prng random = world.random("participants");
     absences =
         new Absences(
             random,
-            arena.trace(),
+            world.trace(),
             SagaParticipants.STEPS.size(),
             SagaScenario.HEAL_NANOS / 2,
             SagaScenario.HEAL_NANOS);
     renewed = random.chance(500_000);
     patient = random.chance(500_000);
     migrates = random.chance(500_000);
-    holds = new ScriptedHolds(arena);
-    writers = new SagaWriters(arena);
-    arena.engine().judgePuts(writers::judge);
+    holds = new ScriptedHolds(world);
+    writers = new SagaWriters(world);
+    world.engine().judgePuts(writers::judge);
     if (random.chance(250_000)) {
-      arena.at(0, writers::writeUnreadable);
+      world.at(0, writers::writeUnreadable);
     }
   }
 
@@ -105,8 +105,8 @@ final class SagaWorkload implements StoreWorld.Workload {
         member, () -> recovery.add(agency.sagas().recoverEvery(LEASE.dividedBy(2))))) {
       member.sleep(MILLI);
     }
-    while (!arena.healed()) {
-      long last = arena.now() * (SagaScenario.SAGAS - 1) / SagaScenario.HEAL_NANOS;
+    while (!world.healed()) {
+      long last = world.now() * (SagaScenario.SAGAS - 1) / SagaScenario.HEAL_NANOS;
       int number = (int) Math.max(0, last - random.between(0, RECENT));
       patiently(member, () -> run(agency, number));
       patiently(member, () -> operate(agency));
@@ -124,7 +124,7 @@ final class SagaWorkload implements StoreWorld.Workload {
       useIdsAgain(agency);
     } else if (member.number() == 1) {
       // In a thread of its own, since this one may still be interrupted.
-      member.start("script", new ScriptedSaga(arena, member)::run);
+      member.start("script", new ScriptedSaga(world, member)::run);
     } else {
       member.start("holds", () -> holds.compete(member));
     }
@@ -155,7 +155,7 @@ final class SagaWorkload implements StoreWorld.Workload {
         new Leases(
             member.store(),
             member.host(),
-            event -> arena.trace().note(member.name(), event::toString),
+            event -> world.trace().note(member.name(), event::toString),
             member.random().chance(500_000) ? LeaseOptions.USUAL : IMPATIENT);
     SagaOptions options =
         new SagaOptions(
@@ -210,7 +210,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     try {
       return attempt.make();
     } catch (InterruptedException | StoreException | OutOfMemoryError failed) { // no thread
-      arena.trace().note(member.name(), failed::toString);
+      world.trace().note(member.name(), failed::toString);
       return false;
     }
   }
@@ -220,15 +220,15 @@ final class SagaWorkload implements StoreWorld.Workload {
   private boolean run(Agency agency, int number) throws InterruptedException {
     Member member = agency.member();
     String name = SagaParticipants.name(number);
-    arena.trace().counted(PatternFindings.ATTEMPTED);
+    world.trace().counted(PatternFindings.ATTEMPTED);
     if (member.random().chance(100_000)) {
       giveUpLater(member);
     }
     SagaOutcome<Trip> before = told.get(number);
     SagaOutcome<Trip> outcome = agency.sagas().run(name, new Trip(number, ""));
-    arena.trace().note(member.name(), () -> name + ": " + outcome);
+    world.trace().note(member.name(), () -> name + ": " + outcome);
     if (judge(member, number, before, outcome)) {
-      arena.trace().counted(PatternFindings.DONE);
+      world.trace().counted(PatternFindings.DONE);
     }
     return true;
   }
@@ -251,7 +251,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     for (SagaOperator.Case each : agency.operator().list("", SagaScenario.SAGAS).cases()) {
       writers.parked(each.token());
       if (patient) {
-        arena
+        world
             .violations()
             .broke(
                 SagaScenario.NO_PERSON,
@@ -294,7 +294,7 @@ final class SagaWorkload implements StoreWorld.Workload {
       throws IOException, InterruptedException, StepRefusedException {
     int step = SagaParticipants.STEPS.indexOf(key.step());
     work(member);
-    absences.call(step, arena.now(), member.process());
+    absences.call(step, world.now(), member.process());
     String receipt =
         ask(member, "action " + key, () -> participants.act(trip.number(), step, key.toString()));
     if (receipt.isEmpty()) {
@@ -308,19 +308,19 @@ final class SagaWorkload implements StoreWorld.Workload {
       throws IOException, InterruptedException {
     int step = SagaParticipants.STEPS.indexOf(key.step());
     work(member);
-    absences.call(step, arena.now(), member.process());
+    absences.call(step, world.now(), member.process());
     boolean undone =
         ask(
             member,
             "compensation " + key,
             () -> participants.undo(trip.number(), step, key.toString()));
-    arena
+    world
         .trace()
         .note(member.name(), () -> (undone ? "has undone " : "had nothing to undo of ") + key);
   }
 
   private <R> R ask(Member member, String what, Supplier<R> participant) throws IOException {
-    return arena
+    return world
         .network()
         .call(member.process(), what, () -> Optional.of(participant.get()))
         .orElseThrow(() -> new IOException("no answer in time"));
@@ -331,7 +331,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     Prng random = member.random();
     long most = random.chance(20_000) ? 2 * LEASE_NANOS : 20 * MILLI;
     member.process().signal().awaitUntil(member.process().reading() + random.between(0, most));
-    if (!arena.healed() && random.chance(30_000)) {
+    if (!world.healed() && random.chance(30_000)) {
       throw new IOException("out of order");
     }
   }
@@ -374,7 +374,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   }
 
   private void broke(Guarantee guarantee, Member member, int number, String what) {
-    arena.violations().broke(guarantee, member.name(), SagaParticipants.name(number) + ": " + what);
+    world.violations().broke(guarantee, member.name(), SagaParticipants.name(number) + ": " + what);
   }
 
   @Override

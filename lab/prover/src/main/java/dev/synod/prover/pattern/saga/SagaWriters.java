@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /** Checks who changes the entries of sagas, and counts take-overs and parked sagas. */
 final class SagaWriters {
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
 
   /** The process that wrote each revision. */
   private final Map<Long, String> writers = new TreeMap<>();
@@ -25,8 +25,8 @@ final class SagaWriters {
   /** The revisions of sagas that wait for an operator. Any process can act as one. */
   private final Set<Long> parked = new TreeSet<>();
 
-  SagaWriters(StoreWorld arena) {
-    this.arena = arena;
+  SagaWriters(StoreWorld world) {
+    this.world = world;
   }
 
   /** Another program writes something that is no saga, and that recovery comes to first. */
@@ -38,13 +38,13 @@ final class SagaWriters {
             Bytes.utf8("no saga"),
             Duration.ofNanos(LEASE_NANOS),
             Duration.ofHours(1));
-    arena.engine().apply("another program", claim, true);
+    world.engine().apply("another program", claim, true);
   }
 
   /** An operator has found a saga that waits at this revision. */
   void parked(long revision) {
     if (parked.add(revision)) {
-      arena.trace().counted("parked");
+      world.trace().counted("parked");
     }
   }
 
@@ -61,9 +61,9 @@ final class SagaWriters {
   }
 
   private void changedHands(Entry last, String holder, String who) {
-    arena.trace().counted("take-overs");
+    world.trace().counted("take-overs");
     if (last.held()) {
-      arena
+      world
           .violations()
           .broke(
               SagaScenario.TAKE_OVER,

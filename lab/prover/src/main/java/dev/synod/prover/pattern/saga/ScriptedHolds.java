@@ -20,7 +20,7 @@ final class ScriptedHolds {
 
   private static final int MOST_TRIES = 20;
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
 
   /** The saga that is between its lock and its end; empty if there is none. */
   private String inside = "";
@@ -28,13 +28,13 @@ final class ScriptedHolds {
   /** The data of a saga. */
   record Order(String id) {}
 
-  ScriptedHolds(StoreWorld arena) {
-    this.arena = arena;
+  ScriptedHolds(StoreWorld world) {
+    this.world = world;
   }
 
   /** Begins sagas until one has got the lock. Half of those that get it are then refused. */
   void compete(Member member) throws InterruptedException {
-    Leases leases = arena.leases(member);
+    Leases leases = world.leases(member);
     SemanticLocks locks = new SemanticLocks(leases);
     Saga<Order> saga =
         Saga.of("order", Order.class)
@@ -71,6 +71,6 @@ final class ScriptedHolds {
   }
 
   private void broke(Member member, String what) {
-    arena.violations().broke(SagaScenario.ONE_HOLDER, member.name(), what);
+    world.violations().broke(SagaScenario.ONE_HOLDER, member.name(), what);
   }
 }

@@ -29,7 +29,7 @@ final class ScriptedSaga {
   private static final int ATTEMPTS = 4;
   private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
 
-  private final StoreWorld arena;
+  private final StoreWorld world;
   private final Member member;
   private final Prng random;
 
@@ -41,10 +41,10 @@ final class ScriptedSaga {
   /** The data of the saga. */
   record Nothing() {}
 
-  ScriptedSaga(StoreWorld arena, Member member) {
-    this.arena = arena;
+  ScriptedSaga(StoreWorld world, Member member) {
+    this.world = world;
     this.member = member;
-    random = arena.random("script");
+    random = world.random("script");
   }
 
   /** Runs the saga while a rival looks for sagas to take over, and checks its calls. */
@@ -61,7 +61,7 @@ final class ScriptedSaga {
               ? outcome instanceof SagaOutcome.Compensated
               : outcome instanceof SagaOutcome.Completed;
       if (!ended || !calls.equals(needed)) {
-        arena
+        world
             .violations()
             .broke(
                 SagaScenario.NO_WASTE,
@@ -107,7 +107,7 @@ final class ScriptedSaga {
   }
 
   private Sagas<Nothing> sagas(Saga<Nothing> saga) {
-    Leases leases = arena.leases(member);
+    Leases leases = world.leases(member);
     Backoff backoff = new Backoff(Duration.ofMillis(20), LEASE.dividedBy(2));
     SagaOptions options =
         new SagaOptions(

@@ -25,7 +25,7 @@ class CommitSimulationTest {
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
-    CommitScenario scenario = new CommitScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = CommitScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -43,13 +43,13 @@ class CommitSimulationTest {
 
   @Test
   void nothingIsAnsweredThatASynchronousStandbyLacks() {
-    Campaigns.assertNothingIsAnsweredThatAStandbyLacks(new CommitScenario(StoreModel.SYNC), SEEDS);
+    Campaigns.assertNothingIsAnsweredThatAStandbyLacks(CommitScenario.on(StoreModel.SYNC), SEEDS);
   }
 
   /** A lost decision is decided again; a lost era leaves what is in doubt to people. */
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsDecisions() {
-    CommitScenario scenario = new CommitScenario(StoreModel.ASYNC);
+    PatternScenario scenario = CommitScenario.on(StoreModel.ASYNC);
 
     PatternTotals totals = PatternCampaign.until(CommitScenario.ONE_END.id(), scenario, 5 * SEEDS);
 
@@ -82,7 +82,7 @@ class CommitSimulationTest {
     assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
     assertThat(mutant.caughtBy()).contains(guarantee);
     long seed = FirstSeeds.ofPattern("commit." + id) + totals.seeds() - 1;
-    assertThat(new CommitScenario(StoreModel.LINEARIZABLE).run(seed, false).broken())
+    assertThat(CommitScenario.on(StoreModel.LINEARIZABLE).run(seed, false).broken())
         .as("the original at seed %d", seed)
         .noneMatch(broken -> broken.guarantee().id().equals(guarantee));
   }

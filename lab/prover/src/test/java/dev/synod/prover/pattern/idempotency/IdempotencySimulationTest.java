@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
@@ -14,7 +15,7 @@ class IdempotencySimulationTest {
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
-    IdempotencyScenario scenario = new IdempotencyScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = IdempotencyScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -27,13 +28,13 @@ class IdempotencySimulationTest {
   @Test
   void nothingIsAnsweredThatASynchronousStandbyLacks() {
     Campaigns.assertNothingIsAnsweredThatAStandbyLacks(
-        new IdempotencyScenario(StoreModel.SYNC), SEEDS);
+        IdempotencyScenario.on(StoreModel.SYNC), SEEDS);
   }
 
   /** What the service itself knows again stays one effect; what rests on the record does not. */
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsRecordsAndWithThemEffects() {
-    IdempotencyScenario scenario = new IdempotencyScenario(StoreModel.ASYNC);
+    PatternScenario scenario = IdempotencyScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     assertThat(totals.broken())

@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
@@ -13,7 +14,7 @@ class ElectionSimulationTest {
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
-    ElectionScenario scenario = new ElectionScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = ElectionScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -24,7 +25,7 @@ class ElectionSimulationTest {
 
   @Test
   void aFailOverOfAnAsynchronousStoreMakesTwoLeadersUnderDifferentEpochs() {
-    ElectionScenario scenario = new ElectionScenario(StoreModel.ASYNC);
+    PatternScenario scenario = ElectionScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals, ElectionScenario.ONE_LEADER);

@@ -8,6 +8,7 @@ import dev.synod.core.guarantee.Verdict;
 import dev.synod.prover.campaign.PatternCampaign;
 import dev.synod.prover.campaign.PatternFindings;
 import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
@@ -20,7 +21,7 @@ class LockSimulationTest {
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
-    LockScenario scenario = new LockScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = LockScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -34,7 +35,7 @@ class LockSimulationTest {
   /** A holder that was paused, or a request that was late: no store averts either. */
   @Test
   void withoutAGuardHoldersInterleaveOnAnyStore() {
-    LockScenario scenario = new LockScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = LockScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, 20);
 
     assertThat(totals.broken()).containsKey(LockedResources.UNGUARDED_EXCLUSION.id());
@@ -42,7 +43,7 @@ class LockSimulationTest {
 
   @Test
   void aFailOverOfAnAsynchronousStoreMakesTwoHoldersAndTheGuardStillHolds() {
-    LockScenario scenario = new LockScenario(StoreModel.ASYNC);
+    PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals, LockScenario.ONE_HOLDER);
@@ -51,7 +52,7 @@ class LockSimulationTest {
 
   @Test
   void theEvidenceTellsWhatIsBrokenAndHowToSeeIt() {
-    LockScenario scenario = new LockScenario(StoreModel.ASYNC);
+    PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
     PatternTotals totals = PatternCampaign.until(LockScenario.ONE_HOLDER.id(), scenario, SEEDS);
     Evidence evidence = PatternFindings.evidence(scenario, 0, totals);
 
@@ -69,7 +70,7 @@ class LockSimulationTest {
 
   @Test
   void theTraceOfASeedTellsWhoHeldWhatUnderWhichTokenAndWhichFaultOccurred() {
-    PatternRun run = new LockScenario(StoreModel.ASYNC).run(6, true);
+    PatternRun run = LockScenario.on(StoreModel.ASYNC).run(6, true);
 
     assertThat(run.trace())
         .anyMatch(line -> line.what().matches("holds resource-[01] with token \\d+"))
@@ -79,14 +80,14 @@ class LockSimulationTest {
 
   @Test
   void recordingARunDoesNotChangeIt() {
-    LockScenario scenario = new LockScenario(StoreModel.ASYNC);
+    PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
 
     assertThat(scenario.run(3, true).traceHash()).isEqualTo(scenario.run(3, false).traceHash());
   }
 
   @Test
   void howManyWorkersThereAreChangesNothing() {
-    LockScenario scenario = new LockScenario(StoreModel.ASYNC);
+    PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
 
     assertThat(PatternCampaign.run(scenario, 5, 20, 4, soFar -> {}, () -> false))
         .isEqualTo(PatternCampaign.run(scenario, 5, 20, 1, soFar -> {}, () -> false));

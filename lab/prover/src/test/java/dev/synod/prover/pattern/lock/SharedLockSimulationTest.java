@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
@@ -13,7 +14,7 @@ class SharedLockSimulationTest {
 
   @Test
   void readersAndWritersExcludeEachOtherAndPermitsAreCountedUnderEveryFault() {
-    SharedLockScenario scenario = new SharedLockScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = SharedLockScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -23,7 +24,7 @@ class SharedLockSimulationTest {
 
   @Test
   void aFailOverOfAnAsynchronousStoreLetsAWriterInBesideOthers() {
-    SharedLockScenario scenario = new SharedLockScenario(StoreModel.ASYNC);
+    PatternScenario scenario = SharedLockScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals, SharedLockScenario.ONE_WRITER);

@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
@@ -14,7 +15,7 @@ class SagaSimulationTest {
 
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
-    SagaScenario scenario = new SagaScenario(StoreModel.LINEARIZABLE);
+    PatternScenario scenario = SagaScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -29,7 +30,7 @@ class SagaSimulationTest {
   /** A restart loses progress that was not forced, and whoever takes over undoes all the same. */
   @Test
   void onOneServerThatForgetsItsLastWritesEveryPromiseHolds() {
-    SagaScenario scenario = new SagaScenario(StoreModel.SINGLE);
+    PatternScenario scenario = SagaScenario.on(StoreModel.SINGLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -38,7 +39,7 @@ class SagaSimulationTest {
 
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsWhatHasToBeUndone() {
-    SagaScenario scenario = new SagaScenario(StoreModel.ASYNC);
+    PatternScenario scenario = SagaScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     assertThat(totals.broken())

@@ -3,7 +3,6 @@ package dev.synod.cli.check;
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.Judgement;
 import dev.synod.checker.format.ReadOptions;
-import dev.synod.checker.specification.Specification;
 import dev.synod.cli.evidence.EvidenceJson;
 import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
@@ -15,14 +14,9 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
 import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
-import dev.synod.core.history.History;
-import dev.synod.core.history.Value;
 import dev.synod.report.CheckedHistory;
 import dev.synod.report.Report;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,8 +52,8 @@ public final class CheckCommand implements Callable<Integer> {
               + " detected.")
   private Path file = Path.of("");
 
+  /** The name of the history in messages. */
   private String name = "";
-  private @Nullable JepsenRun run;
 
   @Mixin private CheckOptions options = new CheckOptions();
 
@@ -86,18 +80,18 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     options.validate();
+    HistoryFile source = HistoryFile.at(file);
+    name = source.name();
     try {
-      return check();
+      return check(source);
     } catch (OutOfMemoryError full) {
       terminal.error("synod: %s: %s".formatted(name, CheckLimits.tooLittleMemory()));
       return ExitStatus.UNKNOWN;
     }
   }
 
-  private int check() {
-    HistoryFile source = source();
-    CheckableHistory history = history(source);
-    source.remarks().forEach(remark -> terminal.error("%s: %s".formatted(name, remark)));
+  private int check(HistoryFile source) {
+    CheckableHistory history = source.read(options, terminal, interrupt);
     if (history.size() == 0) {
       throw new BadInput(name + ": found no operations, expected at least one");
     }
@@ -108,12 +102,14 @@ public final class CheckCommand implements Callable<Integer> {
     if (folder != null) {
       OutputFiles.prepare(folder, "report.html");
     }
-    return options.isStrongest() ? strongest(history) : one(history);
+    return options.isStrongest() ? strongest(history) : one(history, source.run());
   }
 
-  private int one(CheckableHistory history) {
+  private int one(CheckableHistory history, @Nullable JepsenRun run) {
     Guarantee claimed = options.guarantee(history);
-    reportDetection(history, claimed);
+    if (run != null) {
+      reportDetection(run, history, claimed);
+    }
     Judgement judgement;
     try {
       judgement = judge(claimed, history);
@@ -131,22 +127,8 @@ public final class CheckCommand implements Callable<Integer> {
       terminal.paragraph("", "%s: %s, %s".formatted(name, history.extent(), claimed.id()));
       CheckText text = new CheckText(terminal);
       text.print(finding);
-      Value initial = HistoryDetection.initialValue(history::history, finding.verdict());
-      if (initial != null && !options.hasInitial()) {
-        terminal.paragraph(
-            "  ",
-            "No operation had written %s. If it is the initial value, use --initial %s."
-                .formatted(initial, initial));
-      }
-      if (HistoryDetection.isOfUnknownOrigin(finding.verdict()) && !options.hasInitial()) {
-        terminal.paragraph(
-            "  ",
-            "If the tables were filled before, use --initial with their value, or --initial as-read"
-                + " if they had several.");
-      }
-      if (history.model().equals("bank") && finding.verdict() instanceof Verdict.Violated) {
-        printHintOnBank(history, finding.verdict());
-      }
+      ViolationHints.of(history, finding.verdict(), options)
+          .forEach(hint -> terminal.paragraph("  ", hint));
       if (linearization && judgement.order() != null) {
         text.printOrder(judgement.order().get());
       }
@@ -154,23 +136,6 @@ public final class CheckCommand implements Callable<Integer> {
     }
     write(history, List.of(finding));
     return ExitStatus.ofFindings(List.of(finding));
-  }
-
-  /** Names the option for a bank that promises less than was checked. */
-  private void printHintOnBank(CheckableHistory history, Verdict violated) {
-    if (HistoryDetection.isNegativeBalance(violated)) {
-      terminal.paragraph("  ", "If accounts may be overdrawn, use --negative-balances.");
-    } else if (!options.hasGuarantee()) {
-      // Without any time, only the totals are compared.
-      Budget none = Budget.STANDARD.until(() -> true);
-      if (!(history.judge(Isolation.SNAPSHOT_ISOLATION, none).verdict()
-          instanceof Verdict.Violated)) {
-        terminal.paragraph(
-            "  ",
-            "All reads have the same total. If the store promises no more than snapshot isolation,"
-                + " use --guarantee snapshot-isolation.");
-      }
-    }
   }
 
   /** Checks all guarantees and prints the strongest that hold. A violation is no failure here. */
@@ -228,63 +193,13 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** Reports the data type and guarantee that were chosen for a run of Jepsen. */
-  private void reportDetection(CheckableHistory history, Guarantee claimed) {
-    if (run != null) {
-      terminal.error(
-          "%s: checked as %s, %s; --model and --guarantee choose others"
-              .formatted(
-                  run.workload() == null ? "a run of Jepsen" : "workload " + run.workload(),
-                  history.model(),
-                  claimed.id()));
-    }
-  }
-
-  private HistoryFile source() {
-    Progress progress = new Progress(terminal, System::nanoTime);
-    List<Path> clients = ClientFiles.at(file);
-    if (!clients.isEmpty()) {
-      name = "%s of %,d clients".formatted(file, clients.size());
-      return new HistoryFile(name, clients, options.reading(), progress, interrupt);
-    }
-    Path path;
-    if (file.toString().equals("-")) {
-      name = "standard input";
-      path = HistoryFile.ofPipe(name, System.in, interrupt);
-    } else {
-      run = JepsenRun.at(file);
-      path = run == null ? file : run.history();
-      name = path.toString();
-      if (Files.exists(path) && !Files.isRegularFile(path)) {
-        path = opened(path);
-      }
-    }
-    return new HistoryFile(name, List.of(path), options.reading(), progress, interrupt);
-  }
-
-  private Path opened(Path pipe) {
-    try {
-      return HistoryFile.ofPipe(name, Files.newInputStream(pipe), interrupt);
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(pipe, broken);
-    }
-  }
-
-  private CheckableHistory history(HistoryFile source) {
-    String asked = options.model();
-    History beginning =
-        asked == null && options.mayBeIsolation() ? source.readBeginning() : new History(List.of());
-    boolean bank = "bank".equals(asked) || HistoryDetection.hasTransfers(beginning);
-    if (HistoryDetection.isOfTransactions(beginning) || (options.isIsolation() && !bank)) {
-      return new CheckableTransactions(source.readTransactions(options.initialOfTransactions()));
-    }
-    History recorded = source.read(asked == null ? null : options.type(asked));
-    String workload = run == null ? null : run.workload();
-    String model = asked == null ? HistoryDetection.of(recorded, workload) : asked;
-    Specification<?> type = options.type(model, recorded);
-    // Reading with the type reports the line of an operation that the type lacks.
-    return new CheckableCalls(
-        asked != null || HistoryDetection.hasAll(type, recorded) ? recorded : source.read(type),
-        type);
+  private void reportDetection(JepsenRun run, CheckableHistory history, Guarantee claimed) {
+    terminal.error(
+        "%s: checked as %s, %s; --model and --guarantee choose others"
+            .formatted(
+                run.workload() == null ? "a run of Jepsen" : "workload " + run.workload(),
+                history.model(),
+                claimed.id()));
   }
 
   private ObjectNode node(

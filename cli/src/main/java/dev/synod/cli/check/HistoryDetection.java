@@ -3,8 +3,6 @@ package dev.synod.cli.check;
 import dev.synod.checker.specification.Bank;
 import dev.synod.checker.specification.Specification;
 import dev.synod.checker.specification.Specifications;
-import dev.synod.core.guarantee.Verdict;
-import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
@@ -12,31 +10,32 @@ import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Detects the data type and the initial value of a history from its operations. */
 final class HistoryDetection {
 
   /** The candidates in order, types with few operations first. */
-  private static final List<String> ORDER =
-      List.of(
-          "register",
-          "cas-register",
-          "kv",
-          "multi-register",
-          "queue",
-          "stack",
-          "priority-queue",
-          "mutex",
-          "semaphore",
-          "set",
-          "counter",
-          "log",
-          "bank");
+  static final List<Specification<?>> CANDIDATES =
+      Stream.of(
+              "register",
+              "cas-register",
+              "kv",
+              "multi-register",
+              "queue",
+              "stack",
+              "priority-queue",
+              "mutex",
+              "semaphore",
+              "set",
+              "counter",
+              "log",
+              "bank")
+          .<Specification<?>>map(name -> Specifications.named(name, Value.NIL))
+          .toList();
 
   private HistoryDetection() {}
 
@@ -49,10 +48,9 @@ final class HistoryDetection {
   static String of(History history, @Nullable String workload) {
     List<Operation> kinds = kinds(history);
     if (workload != null) {
-      for (String name : ORDER) {
-        if (workload.contains(name)
-            && kinds.stream().allMatch(has -> has(Specifications.named(name, Value.NIL), has))) {
-          return name;
+      for (Specification<?> type : CANDIDATES) {
+        if (workload.contains(type.name()) && kinds.stream().allMatch(kind -> has(type, kind))) {
+          return type.name();
         }
       }
     }
@@ -61,19 +59,17 @@ final class HistoryDetection {
     }
     boolean collections = answers(history, Value.Sequence.class, false);
     boolean offsets = answers(history, Value.Int.class, true);
-    String best = ORDER.getFirst();
+    String best = "";
     long most = -1;
-    for (String name : ORDER) {
+    for (Specification<?> type : CANDIDATES) {
+      String name = type.name();
       boolean ruledOut =
           (name.equals("set") && !collections && isCounter(kinds))
               || (name.equals("kv") && offsets);
-      if (!ruledOut && Specifications.names().contains(name)) {
-        Specification<?> type = Specifications.named(name, Value.NIL);
-        long had = kinds.stream().filter(operation -> has(type, operation)).count();
-        if (had > most) {
-          best = name;
-          most = had;
-        }
+      long had = kinds.stream().filter(operation -> has(type, operation)).count();
+      if (!ruledOut && had > most) {
+        best = name;
+        most = had;
       }
     }
     return best;
@@ -151,11 +147,6 @@ final class HistoryDetection {
     }
   }
 
-  /** Whether the type has all operations of the history. */
-  static boolean hasAll(Specification<?> type, History history) {
-    return history.calls().stream().allMatch(call -> has(type, call.operation()));
-  }
-
   /**
    * Whether keys that were never written read as an empty text, as in Go: some read returned one,
    * and texts are appended to, or they are written and no read found nothing.
@@ -176,52 +167,5 @@ final class HistoryDetection {
     return history.calls().stream()
         .anyMatch(
             call -> call.operation() instanceof Operation.Read && call.outcome().equals(found));
-  }
-
-  /**
-   * The likely initial value: an integer that the impossible read returned and that no operation
-   * had written; null if there is none.
-   */
-  static @Nullable Value initialValue(Supplier<History> history, Verdict verdict) {
-    if (verdict instanceof Verdict.Violated(Witness.OfCalls witness)
-        && witness.impossible().operation() instanceof Operation.Read(String key)
-        && witness.impossible().outcome() instanceof Outcome.Ok(Value.Int found)) {
-      boolean written =
-          history.get().calls().stream()
-              .takeWhile(call -> call.invoked() <= witness.impossible().completed())
-              .map(Call::operation)
-              .anyMatch(operation -> operation.key().equals(key) && writes(operation, found));
-      return written ? null : found;
-    }
-    return null;
-  }
-
-  /** Whether the violation is a value that no transaction wrote. */
-  static boolean isOfUnknownOrigin(Verdict verdict) {
-    return verdict instanceof Verdict.Violated(Witness.OfCalls witness)
-        && witness.explanation().startsWith("garbage-read");
-  }
-
-  /** Whether the violation is a read of a negative balance. */
-  static boolean isNegativeBalance(Verdict verdict) {
-    if (verdict instanceof Verdict.Violated(Witness.OfCalls witness)
-        && witness.calls().size() == 1
-        && witness.impossible().outcome() instanceof Outcome.Ok(Value result)) {
-      Map<Value, Long> balances = Bank.balances(result);
-      return balances != null && balances.values().stream().anyMatch(balance -> balance < 0);
-    }
-    return false;
-  }
-
-  private static boolean writes(Operation operation, Value value) {
-    return switch (operation) {
-      case Operation.Read read -> false;
-      case Operation.Write write -> write.value().equals(value);
-      case Operation.CompareAndSet cas -> cas.update().equals(value);
-      // These may have produced the value.
-      case Operation.Append append -> true;
-      case Operation.Transaction transaction -> true;
-      case Operation.Apply apply -> true;
-    };
   }
 }

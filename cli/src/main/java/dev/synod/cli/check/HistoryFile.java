@@ -2,8 +2,6 @@ package dev.synod.cli.check;
 
 import dev.synod.checker.format.HistoryFormatException;
 import dev.synod.checker.format.HistorySource;
-import dev.synod.checker.format.ReadOptions;
-import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.checker.specification.Specification;
 import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ErrorMessage;
@@ -11,100 +9,59 @@ import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
+import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.history.History;
-import dev.synod.core.history.Value;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A history in one file or several. Reading shows progress and stops at an interrupt. */
-final class HistoryFile {
+/**
+ * The history that an argument of {@code check} names.
+ *
+ * @param name the name in messages
+ * @param parts the files, which are read one after another
+ * @param run the run of Jepsen that it belongs to; null if there is none
+ */
+record HistoryFile(String name, List<Path> parts, @Nullable JepsenRun run) {
 
-  /** The bytes between two progress updates. */
-  private static final int BYTES_BETWEEN_UPDATES = 1 << 20;
+  private static final Path STANDARD_INPUT = Path.of("-");
 
-  private final String name;
-  private final List<Path> parts;
-  private final Progress progress;
-  private final Interrupt interrupt;
-  private final HistorySource source;
-
-  /**
-   * A history.
-   *
-   * @param name the name in messages
-   * @param parts the files, which are read one after another
-   * @param options how to read operations that the format leaves open
-   */
-  HistoryFile(
-      String name, List<Path> parts, ReadOptions options, Progress progress, Interrupt interrupt) {
-    this.name = name;
-    this.parts = parts;
-    this.progress = progress;
-    this.interrupt = interrupt;
-    this.source = new HistorySource(name, options, this::open);
-  }
-
-  /** Copies a pipe into a temporary file, which can be read more than once. */
-  static Path ofPipe(String name, InputStream pipe, Interrupt interrupt) {
-    try (InputStream in = new InterruptibleInput(pipe, interrupt)) {
-      Path copy = Files.createTempFile("synod", ".history");
-      copy.toFile().deleteOnExit();
-      Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      return copy;
-    } catch (IOException broken) {
-      throw new BadInput(
-          "%s: found %s, expected a history".formatted(name, ErrorMessage.reason(broken)));
+  /** Finds the files. */
+  static HistoryFile at(Path path) {
+    List<Path> clients = ClientFiles.at(path);
+    if (!clients.isEmpty()) {
+      return new HistoryFile("%s of %,d clients".formatted(path, clients.size()), clients, null);
     }
+    if (path.equals(STANDARD_INPUT)) {
+      return new HistoryFile("standard input", List.of(path), null);
+    }
+    JepsenRun run = JepsenRun.at(path);
+    Path file = run == null ? path : run.history();
+    return new HistoryFile(file.toString(), List.of(file), run);
   }
 
-  /**
-   * Reads the calls.
-   *
-   * @param type the data type that the operations must belong to; null for any
-   */
-  History read(@Nullable Specification<?> type) {
-    return read(() -> source.read(type));
-  }
-
-  /** Reads the first calls. */
-  History readBeginning() {
-    return read(source::readBeginning);
-  }
-
-  /**
-   * Reads the file as transactions; a single operation counts as a transaction.
-   *
-   * @param initial the value of registers before the first write; null for those that were read and
-   *     that nobody wrote
-   */
-  TransactionHistory readTransactions(@Nullable Value initial) {
-    return read(() -> source.readTransactions(initial));
-  }
-
-  /** What was skipped or assumed, in sentences. */
-  List<String> remarks() {
-    return source.remarks();
-  }
-
-  /** Parses the content. */
-  private interface Reading<T> {
-    T get() throws IOException;
-  }
-
-  private <T> T read(Reading<T> reading) {
-    try {
-      return reading.get();
+  /** Reads the history in one pass, and prints what was skipped or assumed. */
+  CheckableHistory read(CheckOptions options, Terminal terminal, Interrupt interrupt) {
+    Progress progress = new Progress(terminal, System::nanoTime);
+    HistorySource.Content content = () -> open(progress, interrupt);
+    try (InputStream in = content.open()) {
+      HistorySource source =
+          new HistorySource(name, options.reading(), in, isPipe() ? null : content);
+      CheckableHistory history = read(source, options);
+      progress.clear();
+      source.remarks().forEach(remark -> terminal.error("%s: %s".formatted(name, remark)));
+      return history;
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(parts.getFirst(), broken);
+      throw parts.getFirst().equals(STANDARD_INPUT)
+          ? new BadInput(
+              "%s: found %s, expected a history".formatted(name, ErrorMessage.reason(broken)))
+          : OutputFiles.unreadable(parts.getFirst(), broken);
     } catch (HistoryFormatException cutOff) {
       if (interrupt.requested()) {
         throw new BadInput(name + ": interrupted while it was read");
@@ -115,43 +72,49 @@ final class HistoryFile {
     }
   }
 
-  private InputStream open() throws IOException {
+  private CheckableHistory read(HistorySource source, CheckOptions options) throws IOException {
+    if (isOfTransactions(source, options)) {
+      return new CheckableTransactions(source.readTransactions(options.initialOfTransactions()));
+    }
+    String asked = options.model();
+    HistorySource.Calls calls =
+        source.read(asked == null ? HistoryDetection.CANDIDATES : List.of(options.type(asked)));
+    String model =
+        asked == null
+            ? HistoryDetection.of(calls.history(), run == null ? null : run.workload())
+            : asked;
+    Specification<?> type = options.type(model, calls.history());
+    return new CheckableCalls(calls.of(type), type);
+  }
+
+  /** Whether the first calls are transactions, or a level of isolation is asked of no bank. */
+  private static boolean isOfTransactions(HistorySource source, CheckOptions options)
+      throws IOException {
+    if (options.model() != null || !options.mayBeIsolation()) {
+      return options.isIsolation() && !"bank".equals(options.model());
+    }
+    History beginning = source.beginning();
+    return HistoryDetection.isOfTransactions(beginning)
+        || (options.isIsolation() && !HistoryDetection.hasTransfers(beginning));
+  }
+
+  private boolean isPipe() {
+    return parts.getFirst().equals(STANDARD_INPUT) || !Files.isRegularFile(parts.getFirst());
+  }
+
+  private InputStream open(Progress progress, Interrupt interrupt) throws IOException {
+    if (isPipe()) {
+      Path path = parts.getFirst();
+      InputStream pipe = path.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(path);
+      return new ProgressInput(new InterruptibleInput(pipe, interrupt), 0, progress, interrupt);
+    }
     long size = 0;
     List<InputStream> opened = new ArrayList<>();
     for (Path part : parts) {
       size += Files.size(part);
       opened.add(Files.newInputStream(part));
     }
-    InputStream whole =
-        opened.size() == 1
-            ? opened.getFirst()
-            : new SequenceInputStream(Collections.enumeration(opened));
-    return new CountingInput(whole, size);
-  }
-
-  /** Counts bytes for the progress. */
-  private final class CountingInput extends FilterInputStream {
-    private final long size;
-    private long position;
-    private long nextUpdate = BYTES_BETWEEN_UPDATES;
-
-    CountingInput(InputStream in, long size) {
-      super(in);
-      this.size = size;
-    }
-
-    @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
-      if (interrupt.requested()) {
-        return -1;
-      }
-      int read = super.read(bytes, offset, length);
-      position += Math.max(0, read);
-      if (position >= nextUpdate) {
-        nextUpdate = position + BYTES_BETWEEN_UPDATES;
-        progress.show("reading, bytes", position, size);
-      }
-      return read;
-    }
+    InputStream whole = new SequenceInputStream(Collections.enumeration(opened));
+    return new ProgressInput(whole, size, progress, interrupt);
   }
 }

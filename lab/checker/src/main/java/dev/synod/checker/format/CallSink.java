@@ -5,10 +5,12 @@ import dev.synod.core.history.CallTable;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
-/** Makes a history of calls; refuses those that a data type does not have, if one is given. */
+/** Makes a history of calls, and finds the first operation that each of some data types lacks. */
 final class CallSink implements Sink {
 
   /**
@@ -18,10 +20,19 @@ final class CallSink implements Sink {
   private static final long SOME_TIME = 0;
 
   private final CallTable.Builder calls = new CallTable.Builder();
-  private final @Nullable Specification<?> type;
+  private final String file;
+  private final boolean refusesAtOnce;
 
-  CallSink(@Nullable Specification<?> type) {
-    this.type = type;
+  /** The types that have all operations so far. */
+  private final List<Specification<?>> fitting;
+
+  private final Map<String, HistoryFormatException> refusals = new LinkedHashMap<>();
+
+  /** A sink for calls of one of these types. If there is only one, it throws its refusal. */
+  CallSink(String file, List<Specification<?>> types) {
+    this.file = file;
+    this.refusesAtOnce = types.size() == 1;
+    this.fitting = new ArrayList<>(types);
   }
 
   @Override
@@ -31,18 +42,30 @@ final class CallSink implements Sink {
 
   @Override
   public int invoke(Exchange exchange) {
-    if (type != null) {
-      require(type, exchange.operation());
+    for (int i = fitting.size() - 1; i >= 0; i--) {
+      if (!has(fitting.get(i), exchange)) {
+        fitting.remove(i);
+      }
     }
     return calls.invoke(exchange.process(), exchange.operation(), exchange.invoked());
   }
 
-  private static <S> void require(Specification<S> type, Operation operation) {
+  private <S> boolean has(Specification<S> type, Exchange exchange) {
     try {
-      type.step(type.initial(), operation, null);
+      type.step(type.initial(), exchange.operation(), null);
+      return true;
     } catch (IllegalArgumentException reason) {
-      throw new IllegalArgumentException(
-          "an operation of " + type.name() + ": " + reason.getMessage(), reason);
+      HistoryFormatException refusal =
+          new HistoryFormatException(
+              file,
+              exchange.functionAt(),
+              Form.shorten(exchange.operation().toString()),
+              "an operation of " + type.name() + ": " + reason.getMessage());
+      if (refusesAtOnce) {
+        throw refusal;
+      }
+      refusals.put(type.name(), refusal);
+      return false;
     }
   }
 
@@ -59,5 +82,10 @@ final class CallSink implements Sink {
 
   History history() {
     return new History(calls.build());
+  }
+
+  /** By the name of a type, the error at the first operation that it lacks. */
+  Map<String, HistoryFormatException> refusals() {
+    return refusals;
   }
 }

@@ -6,6 +6,7 @@ import dev.synod.checker.isolation.UnfitOperationException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,20 +45,35 @@ final class ElleLines {
     this.builder = builder;
   }
 
-  /** The history; null if the content has another form, or a mistake. */
-  static @Nullable TransactionHistory read(InputStream in, TransactionHistoryBuilder builder)
-      throws IOException {
+  /** Whether this reader can read the whole lines among the first bytes of a content. */
+  static boolean begins(byte[] start) throws IOException {
+    int end = start.length;
+    while (start.length == HistoryFormat.BYTES && end > 0 && start[end - 1] != '\n') {
+      end--;
+    }
+    InputStream lines = new ByteArrayInputStream(start, 0, end);
+    return read(lines, OutputStream.nullOutputStream(), TransactionHistory.builder()) != null;
+  }
+
+  /**
+   * The history; null if the content has another form, or a mistake.
+   *
+   * @param copy gets all bytes that were taken from the stream
+   */
+  static @Nullable TransactionHistory read(
+      InputStream in, OutputStream copy, TransactionHistoryBuilder builder) throws IOException {
     try {
-      return new ElleLines(builder).readLines(in) ? builder.build() : null;
-    } catch (HistoryFormatException | UnfitOperationException explainedByTheOtherReader) {
+      return new ElleLines(builder).readLines(in, copy) ? builder.build() : null;
+    } catch (UnfitOperationException explainedByTheOtherReader) {
       return null;
     }
   }
 
-  private boolean readLines(InputStream in) throws IOException {
+  private boolean readLines(InputStream in, OutputStream copy) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     int kept = 0;
     for (int read; (read = in.readNBytes(buffer, kept, buffer.length - kept)) > 0; ) {
+      copy.write(buffer, kept, read);
       int limit = kept + read;
       int start = 0;
       for (int end = lineFeed(buffer, 0, limit);
@@ -106,10 +122,8 @@ final class ElleLines {
 
   /** Failures and the ops of the nemesis may have any values. */
   private boolean addOther(byte[] buffer, int start, int end) throws IOException {
-    FormReader reader =
-        new EdnReader(
-            CharacterSource.ofFile("", new ByteArrayInputStream(buffer, start, end - start)));
-    if (!(reader.next() instanceof Form.Mapping map) || reader.next() != null) {
+    Form.Mapping map = onlyMap(new ByteArrayInputStream(buffer, start, end - start));
+    if (map == null) {
       return false;
     }
     if (map.get("process") instanceof Form.Keyword process) {
@@ -131,6 +145,16 @@ final class ElleLines {
       return lost.add((int) process);
     }
     return false;
+  }
+
+  /** The map in a line; null if the line has anything else. */
+  private static Form.@Nullable Mapping onlyMap(InputStream line) throws IOException {
+    FormReader reader = new EdnReader(CharacterSource.ofFile("", line));
+    try {
+      return reader.next() instanceof Form.Mapping map && reader.next() == null ? map : null;
+    } catch (HistoryFormatException explainedByTheOtherReader) {
+      return null;
+    }
   }
 
   /** Adds the writes of a transaction whose reads are not known. */

@@ -146,11 +146,11 @@ final class EventPairing {
           event, "more than " + Limits.OPERATIONS + " operations", "no more than that in a file");
     }
     Operation operation = dialect.operation(event);
-    client.open = new Sink.Exchange(client.process, operation, instant, event.valueAt());
+    Position at = event.function() == null ? event.at() : event.function().at();
+    client.open = new Sink.Exchange(client.process, operation, instant, event.valueAt(), at);
     try {
       client.call = sink.invoke(client.open);
     } catch (IllegalArgumentException unfit) {
-      Position at = event.function() == null ? event.at() : event.function().at();
       throw unfit(at, operation, unfit);
     }
   }

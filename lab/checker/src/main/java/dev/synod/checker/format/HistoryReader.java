@@ -3,6 +3,7 @@ package dev.synod.checker.format;
 import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.History;
+import dev.synod.core.history.Value;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +46,8 @@ public record HistoryReader(ReadOptions options) {
    */
   public History read(String name, InputStream in, @Nullable Specification<?> type)
       throws IOException {
-    CallSink sink = new CallSink(type);
-    readInto(sink, name, in, new Remarks());
+    CallSink sink = new CallSink(name, type == null ? List.of() : List.of(type));
+    readInto(sink, name, PlainText.of(name, in), new Remarks());
     return sink.history();
   }
 
@@ -71,30 +73,13 @@ public record HistoryReader(ReadOptions options) {
    * @throws IOException if the stream cannot be read
    */
   public TransactionHistory readTransactions(String name, InputStream in) throws IOException {
-    TransactionSink sink = new TransactionSink(name);
-    readInto(sink, name, in, new Remarks());
+    TransactionSink sink = new TransactionSink(name, Value.NIL);
+    readInto(sink, name, PlainText.of(name, in), new Remarks());
     return sink.history();
   }
 
-  /**
-   * Reads the first calls of a stream.
-   *
-   * @throws IOException if the stream cannot be read
-   */
-  public History readBeginning(String name, InputStream in) throws IOException {
-    CallSink sink = new CallSink(null);
-    try {
-      byte[] start = PlainText.of(name, in).readNBytes(HistoryFormat.BYTES);
-      readInto(sink, name, new ByteArrayInputStream(start), new Remarks());
-    } catch (HistoryFormatException cutOff) {
-      // What was read before counts; who reads all of it will say what is wrong.
-    }
-    return sink.history();
-  }
-
-  /** Passes the calls of a stream to a sink, and what was skipped or assumed to the remarks. */
-  void readInto(Sink sink, String name, InputStream packed, Remarks remarks) throws IOException {
-    InputStream content = PlainText.of(name, packed);
+  /** Passes the calls of unpacked content to a sink, and what was skipped or assumed to remarks. */
+  void readInto(Sink sink, String name, InputStream content, Remarks remarks) throws IOException {
     byte[] start = content.readNBytes(HistoryFormat.BYTES);
     InputStream in = new SequenceInputStream(new ByteArrayInputStream(start), content);
     HistoryFormat format = HistoryFormat.of(name, start);

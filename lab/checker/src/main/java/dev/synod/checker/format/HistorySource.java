@@ -4,58 +4,106 @@ import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Value;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history that can be read several times. Where its clients wrote numbers and read them as text,
- * as from Redis, or the other way round, the results are taken for what was written. {@link
- * #remarks} tells of this, and of what was skipped.
+ * Reads one history from a stream, in one pass. If its clients wrote numbers and read them as text,
+ * as from Redis, or the other way round, the results are converted to the type that was written.
+ * {@link #remarks} reports this, and what was skipped.
+ *
+ * <p>Call either {@link #read} or {@link #readTransactions}, once. {@link #beginning} helps to
+ * choose.
  */
 public final class HistorySource {
 
-  /** Opens the content. */
+  /** Opens the content again. */
   public interface Content {
     InputStream open() throws IOException;
   }
 
   private final String name;
   private final HistoryReader reader;
-  private final Content content;
-  private Remarks remarks = new Remarks();
+  private final @Nullable Content again;
+  private final Remarks remarks = new Remarks();
+
+  /** The first bytes of the unpacked content. */
+  private final byte[] start;
+
+  /** The whole unpacked content. */
+  private final InputStream content;
 
   /**
-   * A source.
+   * Reads the first bytes of a stream, which the caller closes.
    *
    * @param name the name in errors
    * @param options what to assume where a format leaves something open
+   * @param again used only if a file begins as Elle's do and goes on differently; null for a pipe
+   * @throws IOException if the stream cannot be read
    */
-  public HistorySource(String name, ReadOptions options, Content content) {
+  public HistorySource(String name, ReadOptions options, InputStream in, @Nullable Content again)
+      throws IOException {
     this.name = name;
     this.reader = new HistoryReader(options);
-    this.content = content;
+    this.again = again;
+    InputStream plain = PlainText.of(name, in);
+    this.start = plain.readNBytes(HistoryFormat.BYTES);
+    this.content = new SequenceInputStream(new ByteArrayInputStream(start), plain);
+  }
+
+  /** The calls in the first bytes, up to the first mistake. */
+  public History beginning() throws IOException {
+    CallSink sink = new CallSink(name, List.of());
+    try {
+      reader.readInto(sink, name, new ByteArrayInputStream(start), new Remarks());
+    } catch (HistoryFormatException cutOff) {
+      // If this is a mistake in the file, reading the whole content reports it.
+    }
+    return sink.history();
   }
 
   /**
    * Reads the calls.
    *
-   * @param type the data type of the operations; null for any
-   * @throws HistoryFormatException if the content is not a history, or has an operation that the
-   *     type does not have
+   * @param types the data types that the calls may be of
+   * @throws HistoryFormatException if the content is not a history, or if there is only one type
+   *     and it lacks an operation
    * @throws IOException if the content cannot be read
    */
-  public History read(@Nullable Specification<?> type) throws IOException {
-    CallSink sink = new CallSink(type);
-    ResultTypes types = new ResultTypes(sink);
-    readInto(types);
-    if (types.differ()) {
-      sink = new CallSink(type);
-      readInto(types.converting(sink));
+  public Calls read(List<Specification<?>> types) throws IOException {
+    CallSink sink = new CallSink(name, types);
+    ResultTypes results = readInto(sink, content);
+    return new Calls(results.converted(sink.history()), sink.refusals());
+  }
+
+  /**
+   * The calls of a file.
+   *
+   * @param refusals by the name of a data type, the error at the first operation that it lacks
+   */
+  public record Calls(History history, Map<String, HistoryFormatException> refusals) {
+
+    /**
+     * The history, as one of a data type that it was read for.
+     *
+     * @throws HistoryFormatException if the type lacks an operation
+     */
+    public History of(Specification<?> type) {
+      HistoryFormatException refusal = refusals.get(type.name());
+      if (refusal != null) {
+        throw refusal;
+      }
+      return history;
     }
-    types.explain(remarks);
-    return sink.history();
   }
 
   /**
@@ -67,44 +115,48 @@ public final class HistorySource {
    * @throws IOException if the content cannot be read
    */
   public TransactionHistory readTransactions(@Nullable Value initial) throws IOException {
-    try (InputStream in = content.open()) {
-      TransactionHistory usual =
-          ElleLines.read(PlainText.of(name, in), TransactionSink.builder(initial));
-      if (usual != null) {
-        remarks = new Remarks();
-        return usual;
-      }
+    if (!ElleLines.begins(start)) {
+      return readAnyFormat(content, initial);
     }
+    if (again == null) {
+      return readElleFromPipe(initial);
+    }
+    TransactionHistory usual =
+        ElleLines.read(content, OutputStream.nullOutputStream(), TransactionSink.builder(initial));
+    if (usual != null) {
+      return usual;
+    }
+    try (InputStream in = again.open()) {
+      return readAnyFormat(PlainText.of(name, in), initial);
+    }
+  }
+
+  /** Keeps a temporary copy of what {@link ElleLines} reads, in case that it gives up. */
+  private TransactionHistory readElleFromPipe(@Nullable Value initial) throws IOException {
+    Path file = Files.createTempFile("synod", ".history");
+    try (OutputStream copy = Files.newOutputStream(file);
+        InputStream copied = Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE)) {
+      TransactionHistory usual = ElleLines.read(content, copy, TransactionSink.builder(initial));
+      return usual != null
+          ? usual
+          : readAnyFormat(new SequenceInputStream(copied, content), initial);
+    }
+  }
+
+  private TransactionHistory readAnyFormat(InputStream plain, @Nullable Value initial)
+      throws IOException {
     TransactionSink sink = new TransactionSink(name, initial);
-    ResultTypes types = new ResultTypes(sink);
-    readInto(types);
-    if (types.differ()) {
-      sink = new TransactionSink(name, initial);
-      readInto(types.converting(sink));
-    }
-    types.explain(remarks);
-    return sink.history();
+    return readInto(sink, plain).converted(sink.history());
   }
 
-  /**
-   * Reads the first calls.
-   *
-   * @throws IOException if the content cannot be read
-   */
-  public History readBeginning() throws IOException {
-    try (InputStream in = content.open()) {
-      return reader.readBeginning(name, in);
-    }
+  private ResultTypes readInto(Sink sink, InputStream plain) throws IOException {
+    ResultTypes results = new ResultTypes(sink);
+    reader.readInto(results, name, plain, remarks);
+    results.explain(remarks);
+    return results;
   }
 
-  private void readInto(Sink sink) throws IOException {
-    remarks = new Remarks();
-    try (InputStream in = content.open()) {
-      reader.readInto(sink, name, in, remarks);
-    }
-  }
-
-  /** What was skipped or assumed when the content was read last, in sentences. */
+  /** What was skipped or assumed, in sentences. */
   public List<String> remarks() {
     return remarks.all();
   }

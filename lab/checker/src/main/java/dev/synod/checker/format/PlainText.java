@@ -88,8 +88,16 @@ final class PlainText {
     }
 
     private static InputStream gzip(String file, InputStream packed) throws IOException {
+      // Before Java 23, gzip ends after one of several members if a pipe has no bytes ready.
+      InputStream ready =
+          new FilterInputStream(packed) {
+            @Override
+            public int available() {
+              return 1;
+            }
+          };
       try {
-        return new GZIPInputStream(packed, 1 << 14);
+        return new GZIPInputStream(ready, 1 << 14);
       } catch (ZipException | EOFException damaged) {
         throw damaged(file);
       }

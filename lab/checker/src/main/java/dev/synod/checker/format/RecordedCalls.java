@@ -150,7 +150,8 @@ final class RecordedCalls {
       }
       boolean open = call.outcome instanceof Outcome.Unknown;
       client.free = open ? Call.NEVER : completed;
-      pass(call, new Sink.Exchange(client.process, call.operation, invoked, call.at), sink);
+      pass(
+          call, new Sink.Exchange(client.process, call.operation, invoked, call.at, call.at), sink);
     }
   }
 

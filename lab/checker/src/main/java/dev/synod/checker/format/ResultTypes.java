@@ -1,10 +1,15 @@
 package dev.synod.checker.format;
 
+import dev.synod.checker.isolation.TransactionHistory;
+import dev.synod.core.history.Call;
+import dev.synod.core.history.CallTable;
+import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,24 +29,14 @@ final class ResultTypes implements Sink {
   }
 
   private final Sink sink;
-  private final Conversion conversion;
+
   private boolean wroteNumber;
   private boolean wroteDigits;
   private @Nullable Value readNumber;
   private @Nullable Value readDigits;
 
   ResultTypes(Sink sink) {
-    this(sink, Conversion.NONE);
-  }
-
-  private ResultTypes(Sink sink, Conversion conversion) {
     this.sink = sink;
-    this.conversion = conversion;
-  }
-
-  /** Whether results have another type than what was written, each time. */
-  boolean differ() {
-    return neededConversion() != Conversion.NONE;
   }
 
   private Conversion neededConversion() {
@@ -53,12 +48,29 @@ final class ResultTypes implements Sink {
         : Conversion.NONE;
   }
 
-  /** A sink that converts the results of the same file. */
-  Sink converting(Sink other) {
-    return new ResultTypes(other, neededConversion());
+  /** The calls that this sink has passed on, with results of the type that was written. */
+  History converted(History history) {
+    if (neededConversion() == Conversion.NONE) {
+      return history;
+    }
+    CallTable.Builder calls = new CallTable.Builder();
+    for (Call call : history.calls()) {
+      int number = calls.invoke(call.process(), call.operation(), call.invoked());
+      Outcome outcome =
+          call.outcome() instanceof Outcome.Ok(Value result)
+              ? new Outcome.Ok(withReads(call.operation(), result, this::convert))
+              : call.outcome();
+      calls.complete(number, outcome, call.completed());
+    }
+    return new History(calls.build());
   }
 
-  /** Tells of a conversion. */
+  /** The same for transactions. */
+  TransactionHistory converted(TransactionHistory history) {
+    return neededConversion() == Conversion.NONE ? history : history.withReads(this::convert);
+  }
+
+  /** Reports the conversion, if one is needed. */
   void explain(Remarks remarks) {
     switch (neededConversion()) {
       case NONE -> {}
@@ -86,14 +98,16 @@ final class ResultTypes implements Sink {
 
   @Override
   public void complete(int call, Exchange exchange, Outcome outcome, long instant) {
-    sink.complete(call, exchange, converted(exchange.operation(), outcome), instant);
+    observe(exchange.operation(), outcome);
+    sink.complete(call, exchange, outcome, instant);
   }
 
   @Override
   public void transaction(
       int session, Operation.Transaction transaction, Outcome outcome, List<Position> at) {
     write(transaction);
-    sink.transaction(session, transaction, converted(transaction, outcome), at);
+    observe(transaction, outcome);
+    sink.transaction(session, transaction, outcome, at);
   }
 
   private void write(Operation operation) {
@@ -120,68 +134,54 @@ final class ResultTypes implements Sink {
     }
   }
 
-  private Outcome converted(Operation operation, Outcome outcome) {
-    if (!(outcome instanceof Outcome.Ok(Value result))) {
-      return outcome;
+  private void observe(Operation operation, Outcome outcome) {
+    if (outcome instanceof Outcome.Ok(Value result)) {
+      withReads(operation, result, this::observe);
     }
-    Value converted = read(operation, result);
-    return conversion == Conversion.NONE ? outcome : new Outcome.Ok(converted);
   }
 
-  /** The result of an operation; that of a read in the type in which it was written. */
-  private Value read(Operation operation, Value result) {
+  private Value observe(Value found) {
+    switch (found) {
+      case Value.Text text when number(text.text()) != null -> readDigits = text;
+      case Value.Int number -> readNumber = number;
+      // All elements of a list have the same type.
+      case Value.Sequence(List<Value> elements) when !elements.isEmpty() ->
+          observe(elements.getFirst());
+      default -> {}
+    }
+    return found;
+  }
+
+  private Value convert(Value found) {
+    return switch (found) {
+      case Value.Text(String text) when wroteNumber -> {
+        Long number = number(text);
+        yield number == null ? found : Value.of(number);
+      }
+      case Value.Int(long number) when wroteDigits -> Value.of(Long.toString(number));
+      case Value.Sequence(List<Value> elements) ->
+          new Value.Sequence(elements.stream().map(this::convert).toList());
+      default -> found;
+    };
+  }
+
+  /** The result of an operation, with a function applied to each value that it read. */
+  private static Value withReads(Operation operation, Value result, UnaryOperator<Value> reads) {
     return switch (operation) {
-      case Operation.Read read -> read(result);
-      case Operation.Apply apply when readDigits(result) -> read(result);
+      case Operation.Read read -> reads.apply(result);
+      // Other operations than reads may well return a number where they were given a text.
+      case Operation.Apply apply when result instanceof Value.Text -> reads.apply(result);
       case Operation.Transaction(List<Operation> operations)
           when result instanceof Value.Sequence(List<Value> results)
-              && results.size() == operations.size() ->
-          readAll(operations, results);
+              && results.size() == operations.size() -> {
+        List<Value> all = new ArrayList<>(results.size());
+        for (int i = 0; i < results.size(); i++) {
+          all.add(withReads(operations.get(i), results.get(i), reads));
+        }
+        yield new Value.Sequence(all);
+      }
       default -> result;
     };
-  }
-
-  /** Other operations than reads may well return a number where they were given a text. */
-  private static boolean readDigits(Value result) {
-    return result instanceof Value.Text;
-  }
-
-  private Value readAll(List<Operation> operations, List<Value> results) {
-    List<Value> converted = new ArrayList<>(results.size());
-    for (int i = 0; i < results.size(); i++) {
-      converted.add(read(operations.get(i), results.get(i)));
-    }
-    return new Value.Sequence(converted);
-  }
-
-  private Value read(Value found) {
-    return switch (found) {
-      case Value.Text text -> readText(text);
-      case Value.Int number -> {
-        readNumber = number;
-        yield conversion == Conversion.TO_TEXTS ? Value.of(Long.toString(number.number())) : found;
-      }
-      case Value.Sequence(List<Value> elements) -> {
-        if (conversion != Conversion.NONE) {
-          yield new Value.Sequence(elements.stream().map(this::read).toList());
-        }
-        // All elements of a list have the same type.
-        if (!elements.isEmpty()) {
-          read(elements.getFirst());
-        }
-        yield found;
-      }
-      case Value.Nil nil -> found;
-      case Value.Bool bool -> found;
-    };
-  }
-
-  private Value readText(Value.Text text) {
-    Long number = number(text.text());
-    if (number != null) {
-      readDigits = text;
-    }
-    return number != null && conversion == Conversion.TO_NUMBERS ? Value.of(number) : text;
   }
 
   /** The number that a text shows in its usual form; null if it is none. */

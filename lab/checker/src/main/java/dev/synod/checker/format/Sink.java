@@ -29,6 +29,12 @@ interface Sink {
   void transaction(
       int session, Operation.Transaction transaction, Outcome outcome, List<Position> at);
 
-  /** What was asked when and where in the file, by which process. */
-  record Exchange(int process, Operation operation, long invoked, Position at) {}
+  /**
+   * An invocation in a file.
+   *
+   * @param at the position of its value
+   * @param functionAt the position of the name of its operation
+   */
+  record Exchange(
+      int process, Operation operation, long invoked, Position at, Position functionAt) {}
 }

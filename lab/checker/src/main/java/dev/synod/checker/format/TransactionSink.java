@@ -43,13 +43,8 @@ final class TransactionSink implements Sink {
   private final Map<Integer, Exchange> open = new TreeMap<>();
   private int calls;
 
-  TransactionSink(String file) {
-    this.file = file;
-    this.builder = TransactionHistory.builder();
-  }
-
   /**
-   * A sink for transactions on tables that were filled before.
+   * An empty sink.
    *
    * @param initial the value of registers before the first write; null for those that were read and
    *     that nobody wrote
@@ -59,7 +54,7 @@ final class TransactionSink implements Sink {
     this.builder = builder(initial);
   }
 
-  /** A builder for tables that were filled before, as above. */
+  /** A builder with the initial value, as in the constructor. */
   static TransactionHistoryBuilder builder(@Nullable Value initial) {
     TransactionHistoryBuilder builder = TransactionHistory.builder();
     return initial == null ? builder.initiallyAsRead() : builder.initially(builder.value(initial));

@@ -6,6 +6,8 @@ import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts calls to the columns of a history of transactions, and back. */
@@ -82,6 +84,48 @@ final class HistoryConversion {
 
   private static IllegalArgumentException unfit(Operation operation, String expected) {
     return new IllegalArgumentException("found " + operation + "; expected " + expected);
+  }
+
+  /** A history of some transactions, with a function applied to each value that was read. */
+  static TransactionHistory copy(
+      TransactionHistory history, IntStream transactions, UnaryOperator<Value> reads) {
+    TransactionHistoryBuilder builder = TransactionHistory.builder();
+    builder.initially(builder.value(history.value(history.initialValue)));
+    if (history.initiallyAsRead) {
+      builder.initiallyAsRead();
+    }
+    history.keyNames.forEach(builder::key);
+    transactions.forEach(transaction -> copy(history, transaction, reads, builder));
+    return builder.build();
+  }
+
+  private static void copy(
+      TransactionHistory history,
+      int transaction,
+      UnaryOperator<Value> reads,
+      TransactionHistoryBuilder builder) {
+    builder.begin(history.sessions[transaction], history.invoked[transaction]);
+    for (int i = history.firstOperations[transaction];
+        i < history.firstOperations[transaction + 1];
+        i++) {
+      int key = history.keys[i];
+      switch (history.kinds[i]) {
+        case TransactionHistory.WRITE ->
+            builder.write(key, builder.value(history.value(history.values[i])));
+        case TransactionHistory.APPEND ->
+            builder.append(key, builder.value(history.value(history.values[i])));
+        default -> addRead(builder, key, reads.apply(result(history, i)));
+      }
+    }
+    if (history.isAborted(transaction)) {
+      builder.abort();
+    } else if (history.isIndeterminate(transaction)) {
+      builder.indeterminate();
+    } else if (history.completed[transaction] == Long.MAX_VALUE) {
+      builder.commit();
+    } else {
+      builder.commit(history.completed[transaction]);
+    }
   }
 
   /** Replaces unknown instants by ones that keep the order of the transactions. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,46 +86,10 @@ final class SmallWitness {
 
   private boolean isViolated(BitSet kept) {
     attempts++;
-    TransactionHistory part = part(kept);
+    TransactionHistory part =
+        HistoryConversion.copy(history, kept.stream(), UnaryOperator.identity());
     Budget budget = Budget.STANDARD.withSteps(STEPS_OF_ATTEMPT);
     return LevelCheck.of(part, level, budget, false).judgement().verdict()
         instanceof Verdict.Violated;
-  }
-
-  private TransactionHistory part(BitSet kept) {
-    TransactionHistoryBuilder builder = TransactionHistory.builder();
-    builder.initially(history.initialValue);
-    if (history.initiallyAsRead) {
-      builder.initiallyAsRead();
-    }
-    for (int key = 0; key < history.keyNames.size(); key++) {
-      builder.key(history.keyName(key));
-    }
-    for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      copy(i, builder);
-    }
-    return builder.build();
-  }
-
-  private void copy(int transaction, TransactionHistoryBuilder builder) {
-    builder.begin(history.sessions[transaction], history.invoked[transaction]);
-    for (int i = history.firstOperations[transaction];
-        i < history.firstOperations[transaction + 1];
-        i++) {
-      int key = history.keys[i];
-      switch (history.kinds[i]) {
-        case TransactionHistory.READ -> builder.read(key, history.values[i]);
-        case TransactionHistory.WRITE -> builder.write(key, history.values[i]);
-        case TransactionHistory.APPEND -> builder.append(key, history.values[i]);
-        default -> builder.readList(key, history.list(i));
-      }
-    }
-    if (!history.isCommitted(transaction)) {
-      builder.indeterminate();
-    } else if (history.completed[transaction] == Long.MAX_VALUE) {
-      builder.commit();
-    } else {
-      builder.commit(history.completed[transaction]);
-    }
   }
 }

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +129,11 @@ public final class TransactionHistory {
     builder.initially(builder.value(initial));
     history.calls().forEach(builder::add);
     return builder.build();
+  }
+
+  /** The same transactions, with a function applied to each value or list that was read. */
+  public TransactionHistory withReads(UnaryOperator<Value> reads) {
+    return HistoryConversion.copy(this, IntStream.range(0, size()), reads);
   }
 
   /** The number of transactions. */

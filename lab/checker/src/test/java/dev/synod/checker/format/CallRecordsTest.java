@@ -16,15 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Histories with an object a call, as Porcupine's users write them. */
 class CallRecordsTest {
 
-  private static HistorySource source(String text) {
+  private static HistorySource source(String text) throws IOException {
     return new HistorySource(
         "h",
         ReadOptions.STANDARD,
-        () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+        null);
   }
 
   private static List<String> calls(String text) throws IOException {
-    return source(text).read(null).calls().stream().map(Call::toString).toList();
+    return source(text).read(List.of()).history().calls().stream().map(Call::toString).toList();
   }
 
   @Test
@@ -39,7 +40,7 @@ class CallRecordsTest {
              {"ClientId": 0, "Input": {"Op": 2, "Key": "x", "Value": "b"}, "Call": 4,
               "Output": {}, "Return": 6}]
             """);
-    History history = source.read(null);
+    History history = source.read(List.of()).history();
 
     assertThat(history.calls())
         .extracting(Call::toString)
@@ -131,7 +132,7 @@ class CallRecordsTest {
                 + call("'op': 'get'")
                 + call("'op': 'put', 'value': 1").replace("4", "-1")
                 + call("'op': 'put', 'value': 2, 'error': 'timeout'").replace("4", "0"));
-    source.read(null);
+    source.read(List.of()).history();
 
     assertThat(source.remarks())
         .containsExactly(
@@ -163,7 +164,8 @@ class CallRecordsTest {
                 {"client": 0, "op": "get", "start": 2, "end": 2.5, "result": 1}
                 {"client": 1, "op": "get", "start": 2.25, "end": 3.0, "result": 1}
                 """)
-            .read(null)
+            .read(List.of())
+            .history()
             .calls();
     assertThat(calls.get(0).completed()).isEqualTo(2_500_000_000L);
     assertThat(calls.get(1).invoked()).isEqualTo(2_250_000_000L);

@@ -7,6 +7,7 @@ import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.core.history.Call;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +53,10 @@ class ElleLinesPropertyTest {
   private static boolean isReadAlike(String file) throws IOException {
     byte[] bytes = file.getBytes(UTF_8);
     TransactionHistory fast =
-        ElleLines.read(new ByteArrayInputStream(bytes), TransactionHistory.builder());
+        ElleLines.read(
+            new ByteArrayInputStream(bytes),
+            OutputStream.nullOutputStream(),
+            TransactionHistory.builder());
     if (fast != null) {
       TransactionHistory general =
           new HistoryReader(ReadOptions.STANDARD)

@@ -38,6 +38,10 @@
  * has the durability of H2 and may be lost after a power failure, unless {@code CHECKPOINT SYNC}
  * follows it.
  *
+ * <p>Use H2 2.5 or newer. In 2.4, a query of the sessions can fail while another session commits
+ * (h2database, issue 4352). The store runs that query in the caller's transaction, and H2's driver
+ * runs it for each operation at a server.
+ *
  * <h2>Cost</h2>
  *
  * <p>No network. A read is one statement. So is a claim of an entry that has ended, and a put or

@@ -246,6 +246,24 @@ class LauncherTest {
   }
 
   @Test
+  void failedTestsAreNamedAtTheEndWithTheirCauses() throws IOException {
+    project.script(
+        project.tools().resolve("mvn"),
+        """
+        mkdir -p lab/checker/target/surefire-reports
+        cd lab/checker/target/surefire-reports
+        printf 'Tests run: 1, Failures: 0 -- in GoodTest\\n' >GoodTest.txt
+        printf 'BadTest.adds <<< FAILURE!\\n' >BadTest.txt
+        printf 'expected 2\\n1\\n2\\n3\\n4\\n5\\n6\\nfar down\\nCaused by: a race\\n' >>BadTest.txt
+        exit 1
+        """);
+
+    assertThat(project.run("test").output())
+        .contains("BadTest.adds <<< FAILURE!\nexpected 2\n", "Caused by: a race")
+        .doesNotContain("GoodTest", "far down");
+  }
+
+  @Test
   void theSoakRunsOnlyWhatBearsItsTag() throws IOException {
     project.script(project.tools().resolve("mvn"), "echo \"$@\" >>maven.log");
     project.run("test", "--soak", "-o");

@@ -146,10 +146,6 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-bench</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
     <dependency>
@@ -199,4 +195,16 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>bench</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.synod</groupId>
+          <artifactId>synod-bench</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

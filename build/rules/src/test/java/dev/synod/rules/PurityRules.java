@@ -32,7 +32,7 @@ final class PurityRules {
 
   /** Modules in which equal seeds have to give equal traces. */
   private static final List<String> REPEATABLE =
-      List.of("core", "protocols", "simulator", "patterns", "prover");
+      List.of("core", "protocols", "simulator", "patterns", "prover", "proof");
 
   /** Of these, the ones whose code runs in one thread that somebody else drives. */
   private static final List<String> SINGLE_THREADED = List.of("core", "protocols", "simulator");

@@ -3,7 +3,9 @@ package dev.synod.rules.tidy;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -13,7 +15,7 @@ import javax.xml.xpath.XPathFactory;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** A check of what the modules depend on at run time. */
+/** Checks of what the modules depend on at run time. */
 final class PomChecks {
 
   /** The modules that run wherever a JVM does, and the parent that they inherit from. */
@@ -30,13 +32,44 @@ final class PomChecks {
 
   private static final Set<String> ALLOWED = Set.of("dev.synod", "org.jspecify");
 
+  /** The folders of the products. Each may use only those before it. */
+  private static final List<String> FOLDERS = List.of("core", "library", "lab", "designer", "cli");
+
+  private static final String RUNTIME = "/project/dependencies/dependency[not(scope='test')]";
+
   private PomChecks() {}
+
+  /** Finds modules that use a module of a later folder. */
+  static List<Finding> upwardDependencies(SourceTree tree) throws Exception {
+    List<SourceText> poms =
+        tree.texts().stream()
+            .filter(text -> text.name().equals("pom.xml") && level(text) >= 0)
+            .toList();
+    Map<String, Integer> levels = new HashMap<>();
+    for (SourceText pom : poms) {
+      values(pom, "/project/artifactId").forEach(artifact -> levels.put(artifact, level(pom)));
+    }
+    List<Finding> findings = new ArrayList<>();
+    for (SourceText pom : poms) {
+      for (String used : values(pom, RUNTIME + "/artifactId")) {
+        int level = levels.getOrDefault(used, 0);
+        if (level > level(pom)) {
+          findings.add(new Finding(pom.path(), 0, "uses " + used + " of " + FOLDERS.get(level)));
+        }
+      }
+    }
+    return findings;
+  }
+
+  private static int level(SourceText pom) {
+    return FOLDERS.indexOf(pom.path().replaceFirst("/.*", ""));
+  }
 
   static List<Finding> foreignDependencies(SourceTree tree) throws Exception {
     List<Finding> findings = new ArrayList<>();
     for (SourceText text : tree.texts()) {
       if (BARE.contains(text.path())) {
-        for (String group : runtimeGroups(text)) {
+        for (String group : values(text, RUNTIME + "/groupId")) {
           if (!ALLOWED.contains(group)) {
             findings.add(new Finding(text.path(), 0, "depends on " + group + " at run time"));
           }
@@ -46,7 +79,7 @@ final class PomChecks {
     return findings;
   }
 
-  private static List<String> runtimeGroups(SourceText pom) throws Exception {
+  private static List<String> values(SourceText pom, String query) throws Exception {
     DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
     factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
     Document document =
@@ -54,12 +87,11 @@ final class PomChecks {
             .newDocumentBuilder()
             .parse(new ByteArrayInputStream(pom.text().getBytes(StandardCharsets.UTF_8)));
     XPath path = XPathFactory.newDefaultInstance().newXPath();
-    String runtime = "/project/dependencies/dependency[not(scope='test')]/groupId";
-    NodeList nodes = (NodeList) path.evaluate(runtime, document, XPathConstants.NODESET);
-    List<String> groups = new ArrayList<>();
+    NodeList nodes = (NodeList) path.evaluate(query, document, XPathConstants.NODESET);
+    List<String> values = new ArrayList<>();
     for (int index = 0; index < nodes.getLength(); index++) {
-      groups.add(nodes.item(index).getTextContent());
+      values.add(nodes.item(index).getTextContent());
     }
-    return groups;
+    return values;
   }
 }

@@ -35,6 +35,29 @@ class PomChecksTest {
     assertThat(findings("pom.xml", managed)).isEmpty();
   }
 
+  @Test
+  void aModuleOfTheLabThatUsesTheDesignerIsFound() throws Exception {
+    SourceTree tree =
+        SourceTree.of(
+            module("library/patterns", "checker", "<scope>test</scope>"),
+            module("lab/checker", "design", ""),
+            module("lab/prover", "checker", ""),
+            module("designer/design", "patterns", ""));
+
+    assertThat(PomChecks.upwardDependencies(tree))
+        .extracting(Finding::toString)
+        .containsExactly("lab/checker/pom.xml: uses design of designer");
+  }
+
+  private static SourceText module(String folder, String used, String scope) {
+    return SourceText.of(
+        folder + "/pom.xml",
+        "<project><artifactId>%s</artifactId>%s</project>"
+            .formatted(
+                folder.replaceFirst(".*/", ""),
+                dependency("dev.synod", "<artifactId>" + used + "</artifactId>" + scope)));
+  }
+
   private static String dependency(String group, String scope) {
     return "<dependencies><dependency><groupId>"
         + group

@@ -58,6 +58,11 @@ class TidyTest {
   }
 
   @Test
+  void eachProductUsesOnlyThoseBelowIt() throws Exception {
+    assertThat(PomChecks.upwardDependencies(tree)).isEmpty();
+  }
+
+  @Test
   void theModulesThatRunAnywhereBringNothingAlong() throws Exception {
     assertThat(PomChecks.foreignDependencies(tree)).isEmpty();
   }

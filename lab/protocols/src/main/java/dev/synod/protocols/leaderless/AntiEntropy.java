@@ -14,12 +14,12 @@ final class AntiEntropy {
   private final Leaderless config;
   private final NodeId self;
   private final DurableOutbox output;
-  private final Replica replica;
+  private final VersionStore replica;
 
   /** The number of comparisons so far. They go to the other members in turn. */
   private int begun;
 
-  AntiEntropy(Leaderless config, NodeId self, DurableOutbox output, Replica replica) {
+  AntiEntropy(Leaderless config, NodeId self, DurableOutbox output, VersionStore replica) {
     this.config = config;
     this.self = self;
     this.output = output;

@@ -18,11 +18,11 @@ final class LeaderlessNode implements Node {
   private final NodeId self;
   private final Leaderless config;
   private final DurableOutbox output;
-  private final Replica replica;
+  private final VersionStore replica;
   private final Hints hints;
   private final AntiEntropy antiEntropy;
   private TimestampGenerator stamps;
-  private Coordinator coordinator;
+  private QuorumCoordinator coordinator;
   private long incarnation;
 
   /**
@@ -35,7 +35,7 @@ final class LeaderlessNode implements Node {
     this.self = self;
     this.config = config;
     output = new DurableOutbox(this::records);
-    replica = new Replica(output, config.nothing(), this::isLongAgo);
+    replica = new VersionStore(output, config.nothing(), this::isLongAgo);
     hints = new Hints(output, config.nothing());
     antiEntropy = new AntiEntropy(config, self, output, replica);
     stamps = stamps(0);
@@ -47,8 +47,8 @@ final class LeaderlessNode implements Node {
         self.number(), life, config.options().conflicts() == Conflicts.HYBRID_CLOCKS);
   }
 
-  private Coordinator coordinator(long life, TimestampGenerator clock) {
-    return new Coordinator(
+  private QuorumCoordinator coordinator(long life, TimestampGenerator clock) {
+    return new QuorumCoordinator(
         config, self, life, output, new SiblingWriter(self, replica), hints, clock);
   }
 

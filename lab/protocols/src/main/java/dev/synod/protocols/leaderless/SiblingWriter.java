@@ -19,9 +19,9 @@ final class SiblingWriter {
   static final int MOST = 1_000;
 
   private final NodeId self;
-  private final Replica replica;
+  private final VersionStore replica;
 
-  SiblingWriter(NodeId self, Replica replica) {
+  SiblingWriter(NodeId self, VersionStore replica) {
     this.self = self;
     this.replica = replica;
   }

@@ -98,7 +98,7 @@ final class MultiLeaderInvariants implements Invariants {
   }
 
   @SuppressWarnings("ReferenceEquality") // a message is mostly the same object where it arrives
-  private @Nullable Breach stored(NodeId self, Replica replica, Update update) {
+  private @Nullable Breach stored(NodeId self, CausalReplica replica, Update update) {
     Update other = updates.putIfAbsent(update.dot(), update);
     if (other != null && other != update && !other.equals(update)) {
       return new Breach(

@@ -24,9 +24,9 @@ final class MultiLeaderNode implements Node {
   private final List<NodeId> others;
   private final List<NodeId> region;
   private final Outbox output = new Outbox();
-  private final Replica replica;
+  private final CausalReplica replica;
   private final PendingUpdates early = new PendingUpdates();
-  private Coordinator coordinator;
+  private RegionCoordinator coordinator;
 
   /** Whether the record of this start is durable. The names of updates depend on it. */
   private boolean ready;
@@ -46,8 +46,8 @@ final class MultiLeaderNode implements Node {
     others = new ArrayList<>(config.deployment().voters());
     others.remove(self);
     region = config.region(self);
-    replica = new Replica(config, output);
-    coordinator = new Coordinator(self, config, replica, output);
+    replica = new CausalReplica(config, output);
+    coordinator = new RegionCoordinator(self, config, replica, output);
     compared = self.number();
   }
 
@@ -78,7 +78,7 @@ final class MultiLeaderNode implements Node {
 
   private void start(List<JournalRecord> journal) {
     replica.restore(journal);
-    coordinator = new Coordinator(self, config, replica, output);
+    coordinator = new RegionCoordinator(self, config, replica, output);
     setTimer();
   }
 
@@ -160,11 +160,11 @@ final class MultiLeaderNode implements Node {
 
   // ---- for observers
 
-  Replica replica() {
+  CausalReplica replica() {
     return replica;
   }
 
-  Coordinator coordinator() {
+  RegionCoordinator coordinator() {
     return coordinator;
   }
 

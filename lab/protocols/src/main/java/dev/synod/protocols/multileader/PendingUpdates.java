@@ -25,7 +25,7 @@ final class PendingUpdates {
   }
 
   /** Removes and returns an update whose dependencies have arrived; null if there is none. */
-  @Nullable Update next(Replica replica) {
+  @Nullable Update next(CausalReplica replica) {
     for (Iterator<Held> all = held.values().iterator(); all.hasNext(); ) {
       Update update = all.next().update();
       if (replica.isNext(update)) {
@@ -37,7 +37,7 @@ final class PendingUpdates {
   }
 
   /** Drops updates that have arrived otherwise, and those whose dependencies are lost. */
-  void forget(Replica replica, long beforeNanos) {
+  void forget(CausalReplica replica, long beforeNanos) {
     held.values()
         .removeIf(one -> one.sinceNanos() < beforeNanos || replica.has(one.update().dot()));
   }

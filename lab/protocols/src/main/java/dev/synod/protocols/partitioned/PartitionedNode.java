@@ -29,7 +29,7 @@ final class PartitionedNode implements Node {
   private final StepOutbox outbox;
 
   /** By group; null if this node is not a member of the group. */
-  private final @Nullable Replica[] replicas;
+  private final @Nullable GroupReplica[] replicas;
 
   private final List<GroupClient> groups = new ArrayList<>();
   private final Mover mover;
@@ -43,7 +43,7 @@ final class PartitionedNode implements Node {
     this.self = self;
     this.config = config;
     outbox = new StepOutbox(self);
-    replicas = new Replica[config.groups().size()];
+    replicas = new GroupReplica[config.groups().size()];
     for (int group = 0; group < replicas.length; group++) {
       Raft raft = config.groups().get(group);
       List<NodeId> members = raft.config().deployment().voters();
@@ -53,7 +53,7 @@ final class PartitionedNode implements Node {
       if (members.contains(self)) {
         int firstTimer = PartitionedTimer.values().length + group * TIMERS_OF_A_GROUP;
         replicas[group] =
-            new Replica(group, firstTimer, raft.create(self), outbox, this::recordsOfOthers);
+            new GroupReplica(group, firstTimer, raft.create(self), outbox, this::recordsOfOthers);
       }
     }
     mover = new Mover(config, groups, outbox);
@@ -83,7 +83,7 @@ final class PartitionedNode implements Node {
     outbox.carryOut(new Effect.Append(new PartitionedRecord.Incarnation(incarnation)));
     outbox.carryOut(Effect.Sync.SYNC);
     router = new Router(config, groups, outbox, new LocalSessions(self, incarnation));
-    for (Replica replica : replicas) {
+    for (GroupReplica replica : replicas) {
       if (replica != null) {
         replica.start(journal);
       }
@@ -95,7 +95,7 @@ final class PartitionedNode implements Node {
     List<JournalRecord> records = new ArrayList<>();
     records.add(new PartitionedRecord.Incarnation(incarnation));
     for (int other = 0; other < replicas.length; other++) {
-      Replica replica = replicas[other];
+      GroupReplica replica = replicas[other];
       if (replica != null && other != group) {
         records.addAll(replica.journal());
       }
@@ -114,8 +114,8 @@ final class PartitionedNode implements Node {
     }
   }
 
-  private Replica replica(int group) {
-    Replica replica = replicas[group];
+  private GroupReplica replica(int group) {
+    GroupReplica replica = replicas[group];
     if (replica == null) {
       throw new IllegalArgumentException(self + " is not a member of group " + group);
     }
@@ -129,7 +129,7 @@ final class PartitionedNode implements Node {
     }
     groups.forEach(GroupClient::tick);
     router.tick();
-    Replica table = replicas[StoreKeys.TABLE];
+    GroupReplica table = replicas[StoreKeys.TABLE];
     mover.tick(ready && table != null && table.leads());
     setTimer();
   }
@@ -141,7 +141,7 @@ final class PartitionedNode implements Node {
 
   private void flushed(long writes) {
     ready = true;
-    for (Replica replica : replicas) {
+    for (GroupReplica replica : replicas) {
       if (replica != null) {
         replica.flushed(writes);
       }
@@ -174,7 +174,7 @@ final class PartitionedNode implements Node {
   public String summary() {
     List<Integer> leads = new ArrayList<>();
     for (int group = 0; group < replicas.length; group++) {
-      Replica replica = replicas[group];
+      GroupReplica replica = replicas[group];
       if (replica != null && replica.leads()) {
         leads.add(group);
       }

@@ -48,9 +48,9 @@ final class LeaderInvariants {
   /** The state of a node after its last step. */
   private static final class Watched {
     private final NodeId node;
-    private final Replica replica;
+    private final PaxosReplica replica;
     private long chosen;
-    private Configuration configuration;
+    private SlotConfiguration configuration;
     private long asked;
     private long confirmed;
 
@@ -62,7 +62,7 @@ final class LeaderInvariants {
 
     private @Nullable Ballot[] heardBallot = new Ballot[8];
 
-    Watched(NodeId node, Replica replica) {
+    Watched(NodeId node, PaxosReplica replica) {
       this.node = node;
       this.replica = replica;
       chosen = replica.state().chosen;
@@ -101,7 +101,7 @@ final class LeaderInvariants {
   }
 
   private final ObservedProposals chronicle;
-  private final NodeRecords<Replica, Watched> watched =
+  private final NodeRecords<PaxosReplica, Watched> watched =
       new NodeRecords<>((id, replica, before) -> new Watched(id, replica));
   private Ballot highestLed = Ballot.NONE;
   private long steps;
@@ -111,7 +111,7 @@ final class LeaderInvariants {
   }
 
   /** Checks a node after a step, before its chosen values are added to the observed proposals. */
-  @Nullable Breach after(NodeId self, Replica replica, Event event) {
+  @Nullable Breach after(NodeId self, PaxosReplica replica, Event event) {
     steps++;
     PaxosState state = replica.state();
     Watched node = watched.of(self, replica);
@@ -151,7 +151,7 @@ final class LeaderInvariants {
 
   private static @Nullable Breach checkProposed(Watched leader, PaxosState state) {
     Proposal last = state.log.news().getLast();
-    Configuration configuration = state.configurations.at(last.slot()).configuration();
+    SlotConfiguration configuration = state.configurations.at(last.slot()).configuration();
     return leader.replica.phase1().covers(configuration)
         ? null
         : new Breach(

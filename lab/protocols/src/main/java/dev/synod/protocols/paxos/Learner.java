@@ -90,7 +90,7 @@ final class Learner {
       }
       switch (proposal.value()) {
         case Proposal.Apply(var command) -> answer(store.apply(applied, command));
-        case Proposal.Configure(Configuration next) ->
+        case Proposal.Configure(SlotConfiguration next) ->
             state.configurations.add(applied + state.config.windowSlots(), next);
         case Proposal.Noop() -> {}
       }
@@ -122,7 +122,7 @@ final class Learner {
     store = restore(newer);
     applied = newer.slot();
     state.chosen = newer.slot();
-    state.configurations = new Configurations(newer.configurations());
+    state.configurations = new ConfigurationSchedule(newer.configurations());
     state.log.compactTo(newer.slot());
     checkpoint();
     state.outbox.announce(new PaxosMilestone.SnapshotInstalled(applied));

@@ -68,13 +68,13 @@ public final class Paxos implements Protocol {
   /** Each member applies what the leader has. */
   @Override
   public @Nullable String unfinished(SortedMap<NodeId, Node> running) {
-    List<Replica> replicas = new ArrayList<>();
+    List<PaxosReplica> replicas = new ArrayList<>();
     for (Node node : running.values()) {
-      if (((JournaledNode<?>) node).member() instanceof Replica replica) {
+      if (((JournaledNode<?>) node).member() instanceof PaxosReplica replica) {
         replicas.add(replica);
       }
     }
-    Replica leader =
+    PaxosReplica leader =
         replicas.stream()
             .filter(replica -> replica.state().isLeader())
             .max(Comparator.comparing(replica -> replica.state().promised()))
@@ -82,7 +82,7 @@ public final class Paxos implements Protocol {
     if (leader == null) {
       return "there is no leader";
     }
-    for (Replica replica : replicas) {
+    for (PaxosReplica replica : replicas) {
       NodeId member = replica.state().self;
       if (leader.state().configuration().isMember(member)
           && replica.learner().applied() < leader.learner().applied()) {
@@ -97,7 +97,7 @@ public final class Paxos implements Protocol {
   public Node create(NodeId self) {
     return new JournaledNode<>(
         self,
-        (outbox, journal) -> new Replica(self, config, outbox, new Recovery(config, journal)));
+        (outbox, journal) -> new PaxosReplica(self, config, outbox, new Recovery(config, journal)));
   }
 
   @Override

@@ -100,7 +100,7 @@ final class PaxosInvariants implements Invariants {
     private long chosen;
     private long applied;
 
-    View(NodeId node, Replica replica, Word word) {
+    View(NodeId node, PaxosReplica replica, Word word) {
       this.node = node;
       this.word = word;
       promised = replica.state().promised();
@@ -115,7 +115,7 @@ final class PaxosInvariants implements Invariants {
 
   private final ObservedProposals chronicle;
   private final LeaderInvariants ofLeaders;
-  private final NodeRecords<Replica, View> views =
+  private final NodeRecords<PaxosReplica, View> views =
       new NodeRecords<>((id, replica, before) ->
           new View(id, replica, before == null ? new Word() : before.word));
   private long phase1Messages;
@@ -130,7 +130,7 @@ final class PaxosInvariants implements Invariants {
 
   @Override
   public @Nullable Breach after(NodeId self, Node node, Event event) {
-    Replica replica = (Replica) ((JournaledNode<?>) node).member();
+    PaxosReplica replica = (PaxosReplica) ((JournaledNode<?>) node).member();
     if (replica == null) {
       return null;
     }
@@ -204,7 +204,7 @@ final class PaxosInvariants implements Invariants {
     }
   }
 
-  private @Nullable Breach checkBallots(View view, Replica replica, Event event) {
+  private @Nullable Breach checkBallots(View view, PaxosReplica replica, Event event) {
     Ballot begun = replica.phase1().ballot();
     if (!begun.is(view.begun)) {
       view.begun = begun;

@@ -89,7 +89,7 @@ public sealed interface PaxosMilestone extends Milestone {
   }
 
   /** A configuration was chosen, and is in force from this slot on. */
-  record ConfigurationChosen(long from, Configuration configuration) implements PaxosMilestone {
+  record ConfigurationChosen(long from, SlotConfiguration configuration) implements PaxosMilestone {
     @Override
     public String kind() {
       return "configuration-chosen";
@@ -97,7 +97,8 @@ public sealed interface PaxosMilestone extends Milestone {
   }
 
   /** A configuration has chosen its first slot. */
-  record ConfigurationInForce(long from, Configuration configuration) implements PaxosMilestone {
+  record ConfigurationInForce(long from, SlotConfiguration configuration)
+      implements PaxosMilestone {
     @Override
     public String kind() {
       return "configuration-in-force";

@@ -10,7 +10,8 @@ import java.util.List;
  * @param configurations the one of this slot, and all that were chosen since
  * @param store values and sessions
  */
-record PaxosSnapshot(long slot, List<Configurations.InForce> configurations, StoreSnapshot store) {
+record PaxosSnapshot(
+    long slot, List<ConfigurationSchedule.InForce> configurations, StoreSnapshot store) {
 
   PaxosSnapshot {
     configurations = List.copyOf(configurations);

@@ -11,7 +11,7 @@ final class PaxosState {
   final PaxosConfig config;
   final Outbox outbox;
   final AcceptedLog log;
-  Configurations configurations;
+  ConfigurationSchedule configurations;
 
   /** The clock at the start of this step. */
   long nowNanos;
@@ -43,7 +43,7 @@ final class PaxosState {
     this.config = config;
     this.outbox = outbox;
     log = new AcceptedLog(outbox, recovery.snapshot().slot(), recovery.accepted());
-    configurations = new Configurations(recovery.snapshot().configurations());
+    configurations = new ConfigurationSchedule(recovery.snapshot().configurations());
     tried = recovery.tried();
     promised = recovery.promised();
     heardOf = promised;
@@ -107,7 +107,7 @@ final class PaxosState {
   }
 
   /** The configuration of the next slot. */
-  Configuration configuration() {
+  SlotConfiguration configuration() {
     return configurations.at(chosen + 1).configuration();
   }
 
@@ -122,7 +122,7 @@ final class PaxosState {
       return true;
     }
     for (Proposal proposal : log.after(Math.max(chosen, log.base()))) {
-      if (proposal.value() instanceof Proposal.Configure(Configuration next)
+      if (proposal.value() instanceof Proposal.Configure(SlotConfiguration next)
           && next.isVoter(self)) {
         return true;
       }

@@ -14,7 +14,7 @@ final class Peers {
   private Ballot ballot = Ballot.NONE;
 
   /** A configuration that will be proposed once a quorum of it answers. */
-  private @Nullable Configuration invited;
+  private @Nullable SlotConfiguration invited;
 
   private long round;
 
@@ -30,13 +30,13 @@ final class Peers {
   }
 
   /** Starts to track the members of a proposed configuration; null to stop. */
-  void invite(@Nullable Configuration configuration) {
+  void invite(@Nullable SlotConfiguration configuration) {
     invited = configuration;
     followConfigurations();
   }
 
   /** Whether a quorum of a configuration has answered recently. */
-  boolean isAnswering(Configuration configuration) {
+  boolean isAnswering(SlotConfiguration configuration) {
     long since = state.nowNanos - state.config.electionNanos();
     return configuration.isQuorum(voter -> {
       Peer peer = peer(voter);
@@ -50,7 +50,7 @@ final class Peers {
    */
   void followConfigurations() {
     TreeSet<NodeId> members = new TreeSet<>();
-    for (Configurations.InForce inForce : state.configurations.since(state.chosen)) {
+    for (ConfigurationSchedule.InForce inForce : state.configurations.since(state.chosen)) {
       members.addAll(inForce.configuration().voters());
       members.addAll(inForce.configuration().learners());
     }
@@ -135,7 +135,7 @@ final class Peers {
   }
 
   /** Whether a quorum durably knows the chosen values up to a slot. */
-  boolean isStable(Configuration configuration, long slot, long ownStable) {
+  boolean isStable(SlotConfiguration configuration, long slot, long ownStable) {
     return configuration.isQuorum(voter -> {
       Peer peer = peer(voter);
       return (peer == null ? ownOr(voter, ownStable) : peer.stable()) >= slot;

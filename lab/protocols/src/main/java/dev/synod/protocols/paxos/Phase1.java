@@ -53,7 +53,7 @@ final class Phase1 {
   /** Asks the voters that have not promised yet, in each configuration without a quorum. */
   void ask() {
     List<NodeId> asked = new ArrayList<>();
-    for (Configurations.InForce inForce : state.configurations.since(state.chosen + 1)) {
+    for (ConfigurationSchedule.InForce inForce : state.configurations.since(state.chosen + 1)) {
       if (!covers(inForce.configuration())) {
         for (NodeId voter : inForce.configuration().voters()) {
           if (!promised.contains(voter) && !voter.equals(state.self) && !asked.contains(voter)) {
@@ -83,7 +83,7 @@ final class Phase1 {
   }
 
   /** Whether a quorum of the configuration has promised. */
-  boolean covers(Configuration configuration) {
+  boolean covers(SlotConfiguration configuration) {
     return configuration.isQuorum(promised::contains);
   }
 

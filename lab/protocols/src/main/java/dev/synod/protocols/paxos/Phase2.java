@@ -25,7 +25,7 @@ final class Phase2 {
   /** Proposals of one message. */
   private static final class Batch {
     private final PaxosMessage.Accept message;
-    private final Configuration configuration;
+    private final SlotConfiguration configuration;
     private final BitSet accepted = new BitSet();
 
     /** The leader's own write with these proposals. */
@@ -34,7 +34,7 @@ final class Phase2 {
     private long sentNanos;
     private int repeats;
 
-    Batch(PaxosMessage.Accept message, Configuration configuration, long write, long nowNanos) {
+    Batch(PaxosMessage.Accept message, SlotConfiguration configuration, long write, long nowNanos) {
       this.message = message;
       this.configuration = configuration;
       this.write = write;
@@ -115,7 +115,7 @@ final class Phase2 {
   /** Proposes as much as is allowed now. */
   void advance() {
     while (underWay.size() < state.config.pipelineMessages()) {
-      Configurations.InForce inForce = state.configurations.at(next);
+      ConfigurationSchedule.InForce inForce = state.configurations.at(next);
       List<Proposal> proposals = nextProposals(inForce);
       if (proposals.isEmpty()) {
         return;
@@ -129,7 +129,7 @@ final class Phase2 {
     }
   }
 
-  private List<Proposal> nextProposals(Configurations.InForce inForce) {
+  private List<Proposal> nextProposals(ConfigurationSchedule.InForce inForce) {
     long window = state.chosen + state.config.windowSlots();
     if (next > window || !isNeeded() || !isReady(inForce)) {
       return List.of();
@@ -178,7 +178,7 @@ final class Phase2 {
    * Whether a configuration may vote: a quorum of it has promised the ballot and has all earlier
    * chosen values on disk, so that the previous voters are not needed any more.
    */
-  private boolean isReady(Configurations.InForce inForce) {
+  private boolean isReady(ConfigurationSchedule.InForce inForce) {
     if (inForce.from() != readyFrom
         && phase1.covers(inForce.configuration())
         && (inForce.from() <= state.chosen

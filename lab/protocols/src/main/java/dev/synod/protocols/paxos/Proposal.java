@@ -38,7 +38,7 @@ public record Proposal(long slot, Ballot ballot, Value value) {
   }
 
   /** A configuration, in force a window of slots later. */
-  record Configure(Configuration configuration) implements Value {
+  record Configure(SlotConfiguration configuration) implements Value {
     @Override
     public String toString() {
       return "configuration " + configuration;

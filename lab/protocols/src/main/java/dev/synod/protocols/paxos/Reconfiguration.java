@@ -14,7 +14,7 @@ final class Reconfiguration {
   private final PaxosState state;
   private final Peers peers;
   private final Phase2 phase2;
-  private @Nullable Configuration goal;
+  private @Nullable SlotConfiguration goal;
   private boolean proposed;
   private long ticket;
 
@@ -46,7 +46,7 @@ final class Reconfiguration {
       state.outbox.reply(requestTicket, new Response.Refused(objection));
       return;
     }
-    Configuration wanted = new Configuration(request.voters(), request.learners());
+    SlotConfiguration wanted = new SlotConfiguration(request.voters(), request.learners());
     if (wanted.equals(state.configurations.last().configuration())) {
       state.outbox.reply(requestTicket, new Response.Done());
       return;
@@ -89,7 +89,7 @@ final class Reconfiguration {
   /** Takes the next step. Answers the client once the configuration has chosen a slot. */
   void advance() {
     propose();
-    Configurations.InForce last = state.configurations.last();
+    ConfigurationSchedule.InForce last = state.configurations.last();
     if (last.from() != announced) {
       announced = last.from();
       state.outbox.announce(
@@ -109,7 +109,7 @@ final class Reconfiguration {
 
   /** Whether the change has removed this node. */
   boolean isOut() {
-    Configurations.InForce last = state.configurations.last();
+    ConfigurationSchedule.InForce last = state.configurations.last();
     return last.from() <= state.chosen && !last.configuration().isVoter(state.self);
   }
 }

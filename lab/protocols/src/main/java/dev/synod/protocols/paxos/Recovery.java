@@ -20,10 +20,11 @@ final class Recovery {
    * @throws IllegalStateException if a record is not of Paxos
    */
   Recovery(PaxosConfig config, List<JournalRecord> journal) {
-    Configuration first =
-        new Configuration(config.deployment().voters(), config.deployment().learners());
+    SlotConfiguration first =
+        new SlotConfiguration(config.deployment().voters(), config.deployment().learners());
     snapshot =
-        new PaxosSnapshot(0, List.of(new Configurations.InForce(0, first)), StoreSnapshot.EMPTY);
+        new PaxosSnapshot(
+            0, List.of(new ConfigurationSchedule.InForce(0, first)), StoreSnapshot.EMPTY);
     for (JournalRecord record : journal) {
       if (!(record instanceof PaxosRecord ours)) {
         throw new IllegalStateException("the journal holds " + record + ", which is not of Paxos");

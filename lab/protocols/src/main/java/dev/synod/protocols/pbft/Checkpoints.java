@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 final class Checkpoints {
 
-  private final Replica replica;
+  private final PbftState replica;
 
   /** The stored states: of the last stable checkpoint, and of later ones. */
   private final NavigableMap<Long, Saved> saved = new TreeMap<>();
@@ -33,7 +33,7 @@ final class Checkpoints {
 
   private int asked;
 
-  Checkpoints(Replica replica) {
+  Checkpoints(PbftState replica) {
     this.replica = replica;
     saved.put(0L, new Saved(PbftSnapshot.EMPTY, replica.service.digest()));
   }

@@ -12,14 +12,14 @@ final class Ordering {
 
   private static final int MOST_SENT_AGAIN = 32;
 
-  private final Replica replica;
+  private final PbftState replica;
   private final Requests requests;
   private final Checkpoints checkpoints;
 
   /** The last sequence number that the primary assigned. */
   private long lastGiven;
 
-  Ordering(Replica replica, Requests requests, Checkpoints checkpoints) {
+  Ordering(PbftState replica, Requests requests, Checkpoints checkpoints) {
     this.replica = replica;
     this.requests = requests;
     this.checkpoints = checkpoints;

@@ -77,7 +77,7 @@ final class Pbft implements Protocol {
   public @Nullable String unfinished(SortedMap<NodeId, Node> running) {
     long last = running.values().stream().mapToLong(node -> replica(node).executed).max().orElse(0);
     for (var each : running.entrySet()) {
-      Replica replica = replica(each.getValue());
+      PbftState replica = replica(each.getValue());
       if (replica.active && replica.executed < last) {
         return "%s has executed %d of %d batches".formatted(each.getKey(), replica.executed, last);
       }
@@ -85,7 +85,7 @@ final class Pbft implements Protocol {
     return null;
   }
 
-  private static Replica replica(Node node) {
+  private static PbftState replica(Node node) {
     return ((PbftNode) node).replica();
   }
 

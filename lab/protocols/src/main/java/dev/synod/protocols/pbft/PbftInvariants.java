@@ -81,7 +81,7 @@ final class PbftInvariants implements Invariants {
   public @Nullable Breach after(NodeId self, Node node, Event event) {
     count(self, event);
     PbftNode member = (PbftNode) node;
-    Replica replica = member.replica();
+    PbftState replica = member.replica();
     Seen last = seen.computeIfAbsent(self, any -> new Seen());
     if (event instanceof Event.Started) {
       last.executed = replica.executed;
@@ -130,7 +130,7 @@ final class PbftInvariants implements Invariants {
   }
 
   /** The primary of a view that other members have already left may propose different batches. */
-  private @Nullable Breach survival(NodeId self, Replica replica) {
+  private @Nullable Breach survival(NodeId self, PbftState replica) {
     for (Map.Entry<Long, Slot> entry : replica.log.entrySet()) {
       Slot slot = entry.getValue();
       PrePrepare before = committed.get(entry.getKey());

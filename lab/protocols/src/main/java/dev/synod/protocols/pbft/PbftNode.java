@@ -21,7 +21,7 @@ final class PbftNode implements Node {
 
   private static final int STATUSES_A_TIMEOUT = 4;
 
-  private final Replica replica;
+  private final PbftState replica;
   private final Requests requests;
   private final Checkpoints checkpoints;
   private final Ordering ordering;
@@ -36,7 +36,7 @@ final class PbftNode implements Node {
   private record Report(long executed, long helpedNanos) {}
 
   PbftNode(NodeId self, PbftConfig config) {
-    replica = new Replica(self, config);
+    replica = new PbftState(self, config);
     requests = new Requests(replica);
     checkpoints = new Checkpoints(replica);
     ordering = new Ordering(replica, requests, checkpoints);
@@ -206,7 +206,7 @@ final class PbftNode implements Node {
     return slot == null ? null : slot.committed;
   }
 
-  Replica replica() {
+  PbftState replica() {
     return replica;
   }
 

@@ -15,14 +15,14 @@ final class Requests {
   /** A request is dropped after this number of status intervals, when its client has given up. */
   private static final int MOST_STATUSES = 32;
 
-  private final Replica replica;
+  private final PbftState replica;
 
   /** By ticket, the oldest first. */
   private final SequencedMap<Long, Waiting> waiting = new LinkedHashMap<>();
 
   private long statuses;
 
-  Requests(Replica replica) {
+  Requests(PbftState replica) {
     this.replica = replica;
   }
 

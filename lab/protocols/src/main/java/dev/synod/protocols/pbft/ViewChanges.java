@@ -14,7 +14,7 @@ final class ViewChanges {
 
   private static final int MOST_DOUBLINGS = 4;
 
-  private final Replica replica;
+  private final PbftState replica;
   private final Requests requests;
   private final Checkpoints checkpoints;
 
@@ -32,7 +32,7 @@ final class ViewChanges {
   /** This member's own view change, while it waits for the next view. */
   private @Nullable ViewChange own;
 
-  ViewChanges(Replica replica, Requests requests, Checkpoints checkpoints) {
+  ViewChanges(PbftState replica, Requests requests, Checkpoints checkpoints) {
     this.replica = replica;
     this.requests = requests;
     this.checkpoints = checkpoints;

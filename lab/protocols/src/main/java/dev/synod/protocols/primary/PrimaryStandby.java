@@ -295,7 +295,7 @@ public record PrimaryStandby(
   public Node create(NodeId self) {
     if (coordinators.contains(self)) {
       return new JournaledNode<>(
-          self, (outbox, journal) -> new Coordinator(self, this, outbox, journal));
+          self, (outbox, journal) -> new LeaseCoordinator(self, this, outbox, journal));
     }
     return new JournaledNode<>(self, (outbox, journal) -> new Member(self, this, outbox, journal));
   }

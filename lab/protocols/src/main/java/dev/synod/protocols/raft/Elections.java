@@ -130,7 +130,7 @@ final class Elections {
   }
 
   private Standing standing() {
-    Configuration configuration = state.log.configuration();
+    ClusterConfiguration configuration = state.log.configuration();
     if (configuration.reached(voter -> granted.contains(voter) ? 1 : 0) == 1) {
       return Standing.WON;
     }

@@ -34,7 +34,7 @@ public record Entry(long index, long term, Payload payload) {
   }
 
   /** A configuration, in force as soon as the entry is appended. */
-  record Configure(Configuration configuration) implements Payload {
+  record Configure(ClusterConfiguration configuration) implements Payload {
     @Override
     public String toString() {
       return "configuration " + configuration;

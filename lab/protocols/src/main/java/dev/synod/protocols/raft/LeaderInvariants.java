@@ -51,7 +51,7 @@ final class LeaderInvariants {
     private final NodeId node;
     private final Server server;
     private long commit;
-    private Configuration inForce;
+    private ClusterConfiguration inForce;
     private long roundsBegun;
     private long roundsConfirmed;
     private long roundBegunStep;
@@ -177,7 +177,7 @@ final class LeaderInvariants {
     return isQuorum(leader.inForce, agrees) || isQuorum(state.log.configuration(), agrees);
   }
 
-  private static boolean isQuorum(Configuration configuration, Predicate<NodeId> agrees) {
+  private static boolean isQuorum(ClusterConfiguration configuration, Predicate<NodeId> agrees) {
     return configuration.reached(voter -> agrees.test(voter) ? 1 : 0) == 1;
   }
 

@@ -19,7 +19,7 @@ final class ObservedLog {
   private final @Nullable Entry[] committed = new Entry[WINDOW];
   private final long[] commitTerms = new long[WINDOW];
   private final StoreComparison stores;
-  private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+  private final TreeMap<Long, ClusterConfiguration> configurations = new TreeMap<>();
   private long lastCommitted;
 
   ObservedLog(RaftConfig config) {
@@ -92,14 +92,14 @@ final class ObservedLog {
         entry.index(),
         entry.index(),
         entry.payload() instanceof Entry.Apply(var command) ? command : null);
-    if (entry.payload() instanceof Entry.Configure(Configuration configuration)) {
+    if (entry.payload() instanceof Entry.Configure(ClusterConfiguration configuration)) {
       configurations.put(entry.index(), configuration);
     }
     lastCommitted = entry.index();
   }
 
   /** The configuration in force at a committed index; null before the first change. */
-  @Nullable Configuration configurationAt(long index) {
+  @Nullable ClusterConfiguration configurationAt(long index) {
     var last = configurations.floorEntry(index);
     return last == null ? null : last.getValue();
   }

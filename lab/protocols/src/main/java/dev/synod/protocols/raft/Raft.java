@@ -88,7 +88,7 @@ public final class Raft implements Protocol {
   }
 
   private static @Nullable String unfinished(RaftState leader, SortedMap<NodeId, Server> servers) {
-    Configuration configuration = leader.log.configuration();
+    ClusterConfiguration configuration = leader.log.configuration();
     if (configuration.isJoint()) {
       return "the configuration is still joint";
     }

@@ -201,7 +201,7 @@ final class RaftInvariants implements Invariants {
   }
 
   private @Nullable Breach checkSnapshot(NodeId from, RaftSnapshot snapshot) {
-    Configuration committed = ledger.configurationAt(snapshot.index());
+    ClusterConfiguration committed = ledger.configurationAt(snapshot.index());
     return committed == null || committed.equals(snapshot.configuration())
         ? null
         : new Breach(

@@ -19,7 +19,7 @@ final class RaftLog {
   private int size;
   private long baseIndex;
   private long baseTerm;
-  private Configurations configurations;
+  private ConfigurationHistory configurations;
   private Durability durability;
   private long truncations;
   private long truncatedFrom;
@@ -29,7 +29,7 @@ final class RaftLog {
     this.outbox = outbox;
     baseIndex = snapshot.index();
     baseTerm = snapshot.term();
-    configurations = new Configurations(snapshot.index(), snapshot.configuration());
+    configurations = new ConfigurationHistory(snapshot.index(), snapshot.configuration());
     for (Entry entry : followers) {
       add(entry);
     }
@@ -151,7 +151,7 @@ final class RaftLog {
     size = 0;
     baseIndex = snapshot.index();
     baseTerm = snapshot.term();
-    configurations = new Configurations(snapshot.index(), snapshot.configuration());
+    configurations = new ConfigurationHistory(snapshot.index(), snapshot.configuration());
     durability.truncated(1);
     truncations++;
     truncatedFrom = 1;
@@ -172,7 +172,7 @@ final class RaftLog {
   }
 
   /** The configuration in force: the last one in the log, committed or not. */
-  Configuration configuration() {
+  ClusterConfiguration configuration() {
     return configurations.current();
   }
 
@@ -181,7 +181,7 @@ final class RaftLog {
     return configurations.currentIndex();
   }
 
-  Configuration configurationAt(long index) {
+  ClusterConfiguration configurationAt(long index) {
     return configurations.at(index);
   }
 

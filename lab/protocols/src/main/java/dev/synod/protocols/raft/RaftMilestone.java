@@ -89,7 +89,8 @@ public sealed interface RaftMilestone extends Milestone {
   }
 
   /** A configuration is in force at the leader. */
-  record ConfigurationAppended(long index, Configuration configuration) implements RaftMilestone {
+  record ConfigurationAppended(long index, ClusterConfiguration configuration)
+      implements RaftMilestone {
     @Override
     public String kind() {
       return "configuration-appended";
@@ -97,7 +98,8 @@ public sealed interface RaftMilestone extends Milestone {
   }
 
   /** The leader committed a configuration. */
-  record ConfigurationCommitted(long index, Configuration configuration) implements RaftMilestone {
+  record ConfigurationCommitted(long index, ClusterConfiguration configuration)
+      implements RaftMilestone {
     @Override
     public String kind() {
       return "configuration-committed";

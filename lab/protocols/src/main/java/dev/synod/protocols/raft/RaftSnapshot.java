@@ -11,7 +11,7 @@ import dev.synod.protocols.store.StoreSnapshot;
  * @param store values and sessions
  */
 public record RaftSnapshot(
-    long index, long term, Configuration configuration, StoreSnapshot store) {
+    long index, long term, ClusterConfiguration configuration, StoreSnapshot store) {
 
   /** The approximate size in bytes. */
   int bytes() {

@@ -18,7 +18,7 @@ final class Reconfiguration {
   private final RaftState state;
   private final Replication replication;
   private final Reads reads;
-  private @Nullable Configuration goal;
+  private @Nullable ClusterConfiguration goal;
   private long ticket;
 
   /** The index of the last configuration that is known to be committed. */
@@ -49,7 +49,7 @@ final class Reconfiguration {
     }
     // While new voters catch up a second request takes the place of the first, which may wait for a
     // server that is gone. It gets no answer, since learners were added for it.
-    goal = Configuration.of(voters, learners);
+    goal = ClusterConfiguration.of(voters, learners);
     ticket = requestTicket;
   }
 
@@ -84,8 +84,8 @@ final class Reconfiguration {
    * committed an entry of its term. Otherwise two leaders could use configurations whose quorums do
    * not intersect (Ongaro, "bug in single-server membership changes", raft-dev, 2015).
    */
-  @Nullable Configuration next() {
-    Configuration current = state.log.configuration();
+  @Nullable ClusterConfiguration next() {
+    ClusterConfiguration current = state.log.configuration();
     if (goal == null && !current.isJoint() && announced == state.log.configurationIndex()) {
       return null;
     }
@@ -99,7 +99,8 @@ final class Reconfiguration {
     return goal == null ? null : towards(goal, current);
   }
 
-  private @Nullable Configuration towards(Configuration target, Configuration current) {
+  private @Nullable ClusterConfiguration towards(
+      ClusterConfiguration target, ClusterConfiguration current) {
     if (current.equals(target)) {
       goal = null;
       state.outbox.reply(ticket, new Response.Done());
@@ -135,7 +136,7 @@ final class Reconfiguration {
                 state.config.electionNanos());
   }
 
-  private void announceCommitted(Configuration current) {
+  private void announceCommitted(ClusterConfiguration current) {
     if (announced != state.log.configurationIndex()) {
       announced = state.log.configurationIndex();
       state.outbox.announce(new RaftMilestone.ConfigurationCommitted(announced, current));

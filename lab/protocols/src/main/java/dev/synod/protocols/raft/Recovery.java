@@ -26,7 +26,7 @@ final class Recovery {
         new RaftSnapshot(
             0,
             0,
-            Configuration.of(config.deployment().voters(), config.deployment().learners()),
+            ClusterConfiguration.of(config.deployment().voters(), config.deployment().learners()),
             StoreSnapshot.EMPTY);
     for (JournalRecord record : journal) {
       if (!(record instanceof RaftRecord ours)) {

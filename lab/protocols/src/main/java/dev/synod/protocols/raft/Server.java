@@ -22,8 +22,8 @@ final class Server implements JournaledNode.Member {
   private final RaftState state;
   private final Applier applier;
   private final Elections elections;
-  private final Following following;
-  private final Leadership leadership;
+  private final RaftFollower following;
+  private final RaftLeader leadership;
   private final FollowerReads followerReads;
   private final long incarnation;
 
@@ -32,8 +32,8 @@ final class Server implements JournaledNode.Member {
     state = new RaftState(self, config, outbox, recovery);
     applier = new Applier(state, incarnation, recovery.snapshot());
     elections = new Elections(state);
-    following = new Following(state, applier);
-    leadership = new Leadership(state, applier);
+    following = new RaftFollower(state, applier);
+    leadership = new RaftLeader(state, applier);
     followerReads = new FollowerReads(state, applier, incarnation);
   }
 
@@ -360,7 +360,7 @@ final class Server implements JournaledNode.Member {
     return leadership.reads();
   }
 
-  Leadership leadership() {
+  RaftLeader leadership() {
     return leadership;
   }
 

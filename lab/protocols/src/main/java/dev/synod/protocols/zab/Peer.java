@@ -13,16 +13,16 @@ final class Peer implements JournaledNode.Member {
   private final PeerState state;
   private final Delivery delivery;
   private final Election election;
-  private final Following following;
-  private final Leadership leading;
+  private final ZabFollower following;
+  private final ZabLeader leading;
   private final Requests requests;
 
   Peer(NodeId self, ZabConfig config, Outbox outbox, Recovery recovery) {
     state = new PeerState(self, config, outbox, recovery);
     delivery = new Delivery(state, recovery.snapshot());
     election = new Election(state);
-    following = new Following(state, delivery);
-    leading = new Leadership(state, delivery);
+    following = new ZabFollower(state, delivery);
+    leading = new ZabLeader(state, delivery);
     requests = new Requests(state, leading, delivery);
     delivery.tell(requests::delivered);
   }

@@ -21,7 +21,7 @@ final class Requests {
   private record Read(long ticket, String key, long zxid, long sinceNanos) {}
 
   private final PeerState state;
-  private final Leadership leading;
+  private final ZabLeader leading;
   private final Delivery delivery;
   private long number;
 
@@ -34,7 +34,7 @@ final class Requests {
   /** Reads that wait for a transaction, the oldest first. */
   private final List<Read> waiting = new ArrayList<>();
 
-  Requests(PeerState state, Leadership leading, Delivery delivery) {
+  Requests(PeerState state, ZabLeader leading, Delivery delivery) {
     this.state = state;
     this.leading = leading;
     this.delivery = delivery;

@@ -11,13 +11,13 @@ import java.util.List;
 final class SyncRequests {
 
   private final PeerState state;
-  private final Leadership leading;
+  private final ZabLeader leading;
   private List<RequestOrigin> waiting = new ArrayList<>();
   private List<RequestOrigin> confirming = new ArrayList<>();
   private long confirmingRound;
   private long zxid;
 
-  SyncRequests(PeerState state, Leadership leading) {
+  SyncRequests(PeerState state, ZabLeader leading) {
     this.state = state;
     this.leading = leading;
   }

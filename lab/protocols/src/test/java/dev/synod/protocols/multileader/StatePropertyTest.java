@@ -32,7 +32,7 @@ class StatePropertyTest {
   private static final int MEMBERS = 3;
   private static final List<String> KEYS = List.of("a", "b");
 
-  private final List<Replica> replicas = new ArrayList<>();
+  private final List<CausalReplica> replicas = new ArrayList<>();
   private final List<HybridLogicalClock> clocks = new ArrayList<>();
   private final List<SessionContext> sessions = new ArrayList<>();
   private final List<Update> updates = new ArrayList<>();
@@ -50,7 +50,7 @@ class StatePropertyTest {
     sessions.clear();
     updates.clear();
     for (int number = 0; number < MEMBERS; number++) {
-      Replica replica = new Replica(config, new Outbox());
+      CausalReplica replica = new CausalReplica(config, new Outbox());
       replica.restore(List.of());
       replicas.add(replica);
       int skew = 3 * number;
@@ -70,7 +70,7 @@ class StatePropertyTest {
   }
 
   private void write(int member, Operation operation) {
-    Replica replica = replicas.get(member);
+    CausalReplica replica = replicas.get(member);
     State state = replica.written(operation.key());
     Change change = state.change(operation, sessions.get(member), clocks.get(member));
     assertThat(change).isNotNull();
@@ -84,8 +84,8 @@ class StatePropertyTest {
     sessions.set(member, sessions.get(member).then(state.seen(update)));
   }
 
-  private void compare(int member, Replica other) {
-    Replica replica = replicas.get(member);
+  private void compare(int member, CausalReplica other) {
+    CausalReplica replica = replicas.get(member);
     replica.learn(other.changedSince(replica.known()), other.known());
   }
 
@@ -98,7 +98,7 @@ class StatePropertyTest {
       for (int step = 0; step < STEPS; step++) {
         now += random.nextInt(3);
         int member = random.nextInt(MEMBERS);
-        Replica replica = replicas.get(member);
+        CausalReplica replica = replicas.get(member);
         switch (random.nextInt(6)) {
           case 0, 1 -> write(member, operation(conflicts, random));
           case 2 -> compare(member, replicas.get(random.nextInt(MEMBERS)));

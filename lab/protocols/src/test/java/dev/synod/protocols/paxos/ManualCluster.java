@@ -212,8 +212,8 @@ final class ManualCluster {
     assertThat(state(node).isLeader()).as("n" + node + " leads").isTrue();
   }
 
-  Replica replica(int node) {
-    Replica replica = (Replica) machines.get(node).node().member();
+  PaxosReplica replica(int node) {
+    PaxosReplica replica = (PaxosReplica) machines.get(node).node().member();
     if (replica == null) {
       throw new IllegalStateException("n" + node + " has not started");
     }

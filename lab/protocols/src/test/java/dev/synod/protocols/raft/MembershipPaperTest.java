@@ -53,7 +53,7 @@ class MembershipPaperTest {
     cluster.fire(1, RaftTimer.HEARTBEAT);
     cluster.settle();
     assertThat(cluster.state(0).log.configuration())
-        .isEqualTo(Configuration.of(nodes(0, 1, 2), List.of()));
+        .isEqualTo(ClusterConfiguration.of(nodes(0, 1, 2), List.of()));
   }
 
   /**
@@ -68,7 +68,7 @@ class MembershipPaperTest {
     long ticket = cluster.request(0, change(nodes(0, 1, 2, 3, 4), List.of()));
     cluster.settle();
     assertThat(cluster.state(0).log.configuration())
-        .isEqualTo(Configuration.of(nodes(0, 1, 2), nodes(3, 4)));
+        .isEqualTo(ClusterConfiguration.of(nodes(0, 1, 2), nodes(3, 4)));
     long open = cluster.request(0, new Request.OpenSession());
     cluster.settle();
     assertThat(cluster.reply(open)).as("without the new ones").isNotNull();
@@ -78,7 +78,7 @@ class MembershipPaperTest {
     cluster.settle();
     assertThat(cluster.reply(ticket)).isEqualTo(new Response.Done());
     assertThat(cluster.state(3).log.configuration())
-        .isEqualTo(Configuration.of(nodes(0, 1, 2, 3, 4), List.of()));
+        .isEqualTo(ClusterConfiguration.of(nodes(0, 1, 2, 3, 4), List.of()));
   }
 
   /** 4.2.1: a server that takes longer than an election timeout for a round begins another. */
@@ -130,7 +130,7 @@ class MembershipPaperTest {
     cluster.crash(0);
     cluster.elect(1);
     assertThat(cluster.state(1).log.configuration())
-        .isEqualTo(Configuration.of(nodes(1, 2), List.of()));
+        .isEqualTo(ClusterConfiguration.of(nodes(1, 2), List.of()));
     assertThat(cluster.state(1).commit).isEqualTo(cluster.state(1).log.lastIndex());
   }
 
@@ -175,7 +175,7 @@ class MembershipPaperTest {
     cluster.fire(0, RaftTimer.ELECTION);
     cluster.settle();
     assertThat(cluster.state(1).log.configuration())
-        .isEqualTo(Configuration.of(nodes(1), List.of()));
+        .isEqualTo(ClusterConfiguration.of(nodes(1), List.of()));
     cluster.elect(1);
   }
 

@@ -25,7 +25,7 @@ class QuorumPropertyTest {
   }
 
   /** Tries all values, from the largest down. */
-  private static long naive(Configuration configuration, Map<NodeId, Long> values) {
+  private static long naive(ClusterConfiguration configuration, Map<NodeId, Long> values) {
     return values.values().stream()
         .sorted((one, other) -> Long.compare(other, one))
         .filter(value ->
@@ -53,7 +53,8 @@ class QuorumPropertyTest {
     for (long seed = 0; seed < CASES; seed++) {
       SeededRandom random = new SeededRandom(seed);
       List<NodeId> old = random.perMille(500) ? some(random, 1) : List.of();
-      Configuration configuration = new Configuration(some(random, 1), old, some(random, 0));
+      ClusterConfiguration configuration =
+          new ClusterConfiguration(some(random, 1), old, some(random, 0));
       Map<NodeId, Long> values = new TreeMap<>();
       for (int i = 0; i < 10; i++) {
         values.put(new NodeId(i), random.between(0, random.perMille(500) ? 3 : 1000));
@@ -65,7 +66,7 @@ class QuorumPropertyTest {
     }
   }
 
-  private static List<NodeId> votersOf(Configuration configuration) {
+  private static List<NodeId> votersOf(ClusterConfiguration configuration) {
     List<NodeId> voters = new ArrayList<>(configuration.voters());
     voters.addAll(configuration.oldVoters());
     return voters;

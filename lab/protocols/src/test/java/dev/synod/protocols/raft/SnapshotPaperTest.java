@@ -166,10 +166,10 @@ class SnapshotPaperTest {
     cluster.settle();
     write(cluster, 1, 6);
     assertThat(cluster.server(0).applier().snapshot().configuration())
-        .isEqualTo(Configuration.of(nodes(0, 1), nodes(2)));
+        .isEqualTo(ClusterConfiguration.of(nodes(0, 1), nodes(2)));
     cluster.restart(0);
     assertThat(cluster.state(0).log.configuration())
-        .isEqualTo(Configuration.of(nodes(0, 1), nodes(2)));
+        .isEqualTo(ClusterConfiguration.of(nodes(0, 1), nodes(2)));
   }
 
   /** 5.3 and 6.3: what sessions remember is part of the state. */

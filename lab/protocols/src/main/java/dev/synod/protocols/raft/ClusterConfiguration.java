@@ -14,18 +14,19 @@ import java.util.function.ToLongFunction;
  * @param learners members that replicate without voting, ascending. A voter that becomes a learner
  *     is in {@code oldVoters} too while the configuration is joint.
  */
-public record Configuration(List<NodeId> voters, List<NodeId> oldVoters, List<NodeId> learners) {
+public record ClusterConfiguration(
+    List<NodeId> voters, List<NodeId> oldVoters, List<NodeId> learners) {
 
   /** Sorts the members. */
-  public Configuration {
+  public ClusterConfiguration {
     voters = ascending(voters);
     oldVoters = ascending(oldVoters);
     learners = ascending(learners);
   }
 
   /** A configuration that is not joint. */
-  public static Configuration of(List<NodeId> voters, List<NodeId> learners) {
-    return new Configuration(voters, List.of(), learners);
+  public static ClusterConfiguration of(List<NodeId> voters, List<NodeId> learners) {
+    return new ClusterConfiguration(voters, List.of(), learners);
   }
 
   private static List<NodeId> ascending(List<NodeId> nodes) {
@@ -38,20 +39,20 @@ public record Configuration(List<NodeId> voters, List<NodeId> oldVoters, List<No
   }
 
   /** The joint configuration between this one and the target. */
-  Configuration jointWith(Configuration target) {
-    return new Configuration(target.voters, voters, target.learners);
+  ClusterConfiguration jointWith(ClusterConfiguration target) {
+    return new ClusterConfiguration(target.voters, voters, target.learners);
   }
 
   /** The configuration after this joint one. */
-  Configuration leaveJoint() {
-    return Configuration.of(voters, learners);
+  ClusterConfiguration leaveJoint() {
+    return ClusterConfiguration.of(voters, learners);
   }
 
   /** This configuration with more learners. */
-  Configuration withLearners(List<NodeId> further) {
+  ClusterConfiguration withLearners(List<NodeId> further) {
     TreeSet<NodeId> all = new TreeSet<>(learners);
     all.addAll(further);
-    return new Configuration(voters, oldVoters, List.copyOf(all));
+    return new ClusterConfiguration(voters, oldVoters, List.copyOf(all));
   }
 
   /** Whether the node is a voter. */

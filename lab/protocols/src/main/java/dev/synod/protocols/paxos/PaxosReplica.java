@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * A Paxos node: passes each event to the responsible part, and changes roles. The interaction of
  * the parts is defined here.
  */
-final class Replica implements JournaledNode.Member {
+final class PaxosReplica implements JournaledNode.Member {
 
   private final PaxosState state;
   private final Learner learner;
   private final Phase1 phase1;
-  private final Leadership leadership;
-  private final Following following;
+  private final PaxosLeader leadership;
+  private final PaxosFollower following;
   private final LocalReads localReads;
 
-  Replica(NodeId self, PaxosConfig config, Outbox outbox, Recovery recovery) {
+  PaxosReplica(NodeId self, PaxosConfig config, Outbox outbox, Recovery recovery) {
     state = new PaxosState(self, config, outbox, recovery);
     learner = new Learner(state, recovery.snapshot());
     phase1 = new Phase1(state);
-    leadership = new Leadership(state, learner, phase1);
-    following = new Following(state, learner);
+    leadership = new PaxosLeader(state, learner, phase1);
+    following = new PaxosFollower(state, learner);
     localReads = new LocalReads(state, learner);
   }
 

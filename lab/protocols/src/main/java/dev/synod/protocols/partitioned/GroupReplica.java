@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** This member's copy of a group: its Raft node, and the requests of other nodes to it. */
-final class Replica implements InnerNode.Outer {
+final class GroupReplica implements InnerNode.Outer {
 
   /** The number for internal reads of the own copy, which are answered immediately. */
   private static final long OWN = Long.MIN_VALUE;
@@ -47,7 +47,7 @@ final class Replica implements InnerNode.Outer {
    * @param firstTimer the position of its first timer among those of this node
    * @param others all records of the journal except those of a group
    */
-  Replica(
+  GroupReplica(
       int group,
       int firstTimer,
       Node raft,

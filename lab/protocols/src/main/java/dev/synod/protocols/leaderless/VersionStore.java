@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The versions that a member stores. Other members see a version only when it is on disk, so that a
  * crash removes nothing that was read.
  */
-final class Replica {
+final class VersionStore {
 
   private final DurableOutbox output;
   private final Version nothing;
@@ -62,7 +62,7 @@ final class Replica {
    * @param nothing the version of a key that was never written
    * @param isLongAgo whether every replica must know of a deletion by now
    */
-  Replica(DurableOutbox output, Version nothing, Predicate<Timestamp> isLongAgo) {
+  VersionStore(DurableOutbox output, Version nothing, Predicate<Timestamp> isLongAgo) {
     this.output = output;
     this.nothing = nothing;
     this.isLongAgo = isLongAgo;

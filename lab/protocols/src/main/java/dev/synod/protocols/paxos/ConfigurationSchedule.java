@@ -9,25 +9,25 @@ import java.util.List;
  * slots later, so a node that knows all chosen values up to a slot knows the configurations of a
  * window of slots after it.
  */
-final class Configurations {
+final class ConfigurationSchedule {
 
   /**
    * A configuration in force.
    *
    * @param from its first slot
    */
-  record InForce(long from, Configuration configuration) {}
+  record InForce(long from, SlotConfiguration configuration) {}
 
   private final List<InForce> all;
   private InForce last;
 
-  Configurations(List<InForce> all) {
+  ConfigurationSchedule(List<InForce> all) {
     this.all = new ArrayList<>(all);
     last = this.all.getLast();
   }
 
-  static Configurations initially(Configuration first) {
-    return new Configurations(List.of(new InForce(0, first)));
+  static ConfigurationSchedule initially(SlotConfiguration first) {
+    return new ConfigurationSchedule(List.of(new InForce(0, first)));
   }
 
   /** The configuration of a slot. */
@@ -47,7 +47,7 @@ final class Configurations {
     return last;
   }
 
-  void add(long from, Configuration configuration) {
+  void add(long from, SlotConfiguration configuration) {
     last = new InForce(from, configuration);
     all.add(last);
   }

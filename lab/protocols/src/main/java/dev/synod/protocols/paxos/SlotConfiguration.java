@@ -13,10 +13,10 @@ import java.util.function.ToLongFunction;
  * @param voters the acceptors, ascending
  * @param learners members that do not vote, ascending
  */
-public record Configuration(List<NodeId> voters, List<NodeId> learners) {
+public record SlotConfiguration(List<NodeId> voters, List<NodeId> learners) {
 
   /** Sorts the members. */
-  public Configuration {
+  public SlotConfiguration {
     voters = List.copyOf(new TreeSet<>(voters));
     learners = List.copyOf(new TreeSet<>(learners));
   }

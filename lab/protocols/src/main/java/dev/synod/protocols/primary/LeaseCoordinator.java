@@ -11,7 +11,7 @@ import dev.synod.protocols.inner.InnerTimer;
 import java.util.List;
 
 /** A machine beside the members that only has a part of the consensus store, like one with etcd. */
-final class Coordinator implements JournaledNode.Member {
+final class LeaseCoordinator implements JournaledNode.Member {
 
   private final ConsensusStore store;
   private long requests;
@@ -19,7 +19,7 @@ final class Coordinator implements JournaledNode.Member {
   /** The journal, until the start. */
   private List<JournalRecord> journal;
 
-  Coordinator(NodeId self, PrimaryStandby config, Outbox outbox, List<JournalRecord> journal) {
+  LeaseCoordinator(NodeId self, PrimaryStandby config, Outbox outbox, List<JournalRecord> journal) {
     this.journal = journal;
     store =
         new ConsensusStore(

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The leader's part of a node: proposes values, announces chosen ones, and serves clients. */
-final class Leadership {
+final class PaxosLeader {
 
   /** The maximum number of slots in an answer to a node that has missed some. */
   private static final int LESSON = 256;
@@ -28,7 +28,7 @@ final class Leadership {
 
   private long followedLast;
 
-  Leadership(PaxosState state, Learner learner, Phase1 phase1) {
+  PaxosLeader(PaxosState state, Learner learner, Phase1 phase1) {
     this.state = state;
     this.learner = learner;
     this.phase1 = phase1;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the operations of a member's clients: sends them to the replicas, and counts answers.
  */
-final class Coordinator {
+final class QuorumCoordinator {
 
   private static final int MOST_PHASES = 10_000;
   private static final int MOST_ELECTIONS = 10;
@@ -49,7 +49,7 @@ final class Coordinator {
    *
    * @param incarnation the number of earlier starts of the member; answers to those do not count
    */
-  Coordinator(
+  QuorumCoordinator(
       Leaderless config,
       NodeId self,
       long incarnation,

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the parts of a member share. */
-final class Replica {
+final class PbftState {
 
   final NodeId self;
   final PbftConfig config;
@@ -38,7 +38,7 @@ final class Replica {
 
   private long recentSequence;
 
-  Replica(NodeId self, PbftConfig config) {
+  PbftState(NodeId self, PbftConfig config) {
     this.self = self;
     this.config = config;
     outbox = new Outbox();

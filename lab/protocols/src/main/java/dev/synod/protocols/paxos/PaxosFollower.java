@@ -3,7 +3,7 @@ package dev.synod.protocols.paxos;
 import dev.synod.core.protocol.NodeId;
 
 /** A node's reactions to the messages of its leader, as an acceptor and learner. */
-final class Following {
+final class PaxosFollower {
 
   /** A node that is further behind gets a snapshot before it accepts proposals. */
   private static final long MOST_AHEAD = 1 << 16;
@@ -24,7 +24,7 @@ final class Following {
   /** The number of heartbeats since then. Unlike a clock, they do not stand still. */
   private int heartbeats;
 
-  Following(PaxosState state, Learner learner) {
+  PaxosFollower(PaxosState state, Learner learner) {
     this.state = state;
     this.learner = learner;
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** The follower's part of a peer (DSN 2011, section 4; Medeiros 2012, algorithms 1 to 3). */
-final class Following {
+final class ZabFollower {
 
   private final PeerState state;
   private final Delivery delivery;
@@ -21,7 +21,7 @@ final class Following {
 
   private long heardNanos;
 
-  Following(PeerState state, Delivery delivery) {
+  ZabFollower(PeerState state, Delivery delivery) {
     this.state = state;
     this.delivery = delivery;
     leader = state.self;

@@ -17,7 +17,7 @@ import java.util.Map;
  * those on disk, which are visible. Both sets are causally closed: they contain no update without
  * those on which it depends.
  */
-final class Replica {
+final class CausalReplica {
 
   private final State nothing;
   private final int mostRecords;
@@ -43,7 +43,7 @@ final class Replica {
   /** States that become visible when a number of writes is durable. */
   private record Unflushed(long writes, List<Entry> entries, VectorClock logged) {}
 
-  Replica(MultiLeader config, Outbox output) {
+  CausalReplica(MultiLeader config, Outbox output) {
     nothing = config.nothing();
     mostRecords = config.mostRecords();
     this.output = output;

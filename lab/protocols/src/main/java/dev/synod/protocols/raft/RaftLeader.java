@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The leader's part of a server: appends, replicates, commits, and serves clients. Answers of
  * followers count only in the term of their request.
  */
-final class Leadership {
+final class RaftLeader {
 
   private final RaftState state;
   private final Applier applier;
@@ -20,7 +20,7 @@ final class Leadership {
   private final Reconfiguration reconfiguration;
   private final Transfer transfer;
 
-  Leadership(RaftState state, Applier applier) {
+  RaftLeader(RaftState state, Applier applier) {
     this.state = state;
     this.applier = applier;
     replication = new Replication(state, applier);
@@ -210,7 +210,7 @@ final class Leadership {
    * removes them, once.
    */
   private void reconfigure() {
-    Configuration next = reconfiguration.next();
+    ClusterConfiguration next = reconfiguration.next();
     if (next != null) {
       append(new Entry.Configure(next));
       replication.followConfiguration();

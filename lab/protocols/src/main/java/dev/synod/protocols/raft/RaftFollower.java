@@ -4,12 +4,12 @@ import dev.synod.core.protocol.NodeId;
 import java.util.List;
 
 /** A follower's side of replication (section 3.5). The leader's term is the current one. */
-final class Following {
+final class RaftFollower {
 
   private final RaftState state;
   private final Applier applier;
 
-  Following(RaftState state, Applier applier) {
+  RaftFollower(RaftState state, Applier applier) {
     this.state = state;
     this.applier = applier;
   }

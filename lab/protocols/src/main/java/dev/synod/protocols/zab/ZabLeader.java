@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * also follows itself: its own acknowledgements are messages, which are sent when its disk has the
  * writes.
  */
-final class Leadership {
+final class ZabLeader {
 
   private final PeerState state;
   private final Delivery delivery;
@@ -37,7 +37,7 @@ final class Leadership {
 
   private boolean over;
 
-  Leadership(PeerState state, Delivery delivery) {
+  ZabLeader(PeerState state, Delivery delivery) {
     this.state = state;
     this.delivery = delivery;
     syncs = new SyncRequests(state, this);

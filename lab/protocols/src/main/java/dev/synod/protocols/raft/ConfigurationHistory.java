@@ -8,19 +8,19 @@ import java.util.List;
  * The configurations in a log. The last one is in force, whether it is committed or not (section
  * 4.1). If its entry is truncated, the previous one is in force again.
  */
-final class Configurations {
+final class ConfigurationHistory {
 
-  private record At(long index, Configuration configuration) {}
+  private record At(long index, ClusterConfiguration configuration) {}
 
   private final List<At> history = new ArrayList<>();
   private At last;
 
-  Configurations(long index, Configuration configuration) {
+  ConfigurationHistory(long index, ClusterConfiguration configuration) {
     last = new At(index, configuration);
     history.add(last);
   }
 
-  Configuration current() {
+  ClusterConfiguration current() {
     return last.configuration;
   }
 
@@ -30,7 +30,7 @@ final class Configurations {
   }
 
   /** The configuration that was in force at an index after the log's base. */
-  Configuration at(long index) {
+  ClusterConfiguration at(long index) {
     int i = history.size() - 1;
     while (i > 0 && history.get(i).index > index) {
       i--;

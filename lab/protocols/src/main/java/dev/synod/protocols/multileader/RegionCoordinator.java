@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the requests of this member's clients, together with the other members of its region.
  */
-final class Coordinator {
+final class RegionCoordinator {
 
   private static final int MOST_OPERATIONS = 10_000;
 
@@ -33,7 +33,7 @@ final class Coordinator {
   private static final long MILLI = 1_000_000;
 
   private final NodeId self;
-  private final Replica replica;
+  private final CausalReplica replica;
   private final Outbox output;
   private final State nothing;
   private final List<NodeId> region;
@@ -65,7 +65,7 @@ final class Coordinator {
   private @Nullable Update answered;
 
   /** The coordinator of a member that has just started. Its numbers are new. */
-  Coordinator(NodeId self, MultiLeader config, Replica replica, Outbox output) {
+  RegionCoordinator(NodeId self, MultiLeader config, CausalReplica replica, Outbox output) {
     this.self = self;
     this.replica = replica;
     this.output = output;

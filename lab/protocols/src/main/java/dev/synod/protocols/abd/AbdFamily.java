@@ -3,6 +3,7 @@ package dev.synod.protocols.abd;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.NamedMilestone;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,7 +17,7 @@ public final class AbdFamily implements Family {
 
   @Override
   public List<String> milestones() {
-    return AbdMilestone.KINDS;
+    return NamedMilestone.kinds(AbdMilestone.class);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.synod.core.protocol.Protocol;
 import dev.synod.protocols.leaderless.Options.Conflicts;
 import dev.synod.protocols.leaderless.Options.Reach;
 import dev.synod.protocols.leaderless.Options.ReadRepair;
+import dev.synod.protocols.replication.NamedMilestone;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,7 @@ public final class LeaderlessFamily implements Family {
 
   @Override
   public List<String> milestones() {
-    return LeaderlessMilestone.KINDS;
+    return NamedMilestone.kinds(LeaderlessMilestone.class);
   }
 
   @Override

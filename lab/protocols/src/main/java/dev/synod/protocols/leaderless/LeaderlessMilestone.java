@@ -1,12 +1,9 @@
 package dev.synod.protocols.leaderless;
 
-import dev.synod.core.protocol.Milestone;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
+import dev.synod.protocols.replication.NamedMilestone;
 
 /** Events that faults can wait for. */
-enum LeaderlessMilestone implements Milestone {
+enum LeaderlessMilestone implements NamedMilestone {
   /** A write was sent to its replicas. */
   WRITE_BEGINS,
   /** A write was acknowledged. */
@@ -14,14 +11,5 @@ enum LeaderlessMilestone implements Milestone {
   /** A read found different versions. */
   COPIES_DIFFER,
   /** A member keeps a hint for an unavailable replica. */
-  HINT_KEPT;
-
-  static final List<String> KINDS = Arrays.stream(values()).map(LeaderlessMilestone::kind).toList();
-
-  private final String kind = name().toLowerCase(Locale.ROOT).replace('_', '-');
-
-  @Override
-  public String kind() {
-    return kind;
-  }
+  HINT_KEPT
 }

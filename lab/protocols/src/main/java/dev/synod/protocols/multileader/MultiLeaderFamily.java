@@ -4,6 +4,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
 import dev.synod.protocols.multileader.MultiLeader.Conflicts;
+import dev.synod.protocols.replication.NamedMilestone;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,7 +22,7 @@ public final class MultiLeaderFamily implements Family {
 
   @Override
   public List<String> milestones() {
-    return MultiLeaderMilestone.KINDS;
+    return NamedMilestone.kinds(MultiLeaderMilestone.class);
   }
 
   @Override

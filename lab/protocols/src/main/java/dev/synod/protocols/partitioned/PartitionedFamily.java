@@ -8,6 +8,7 @@ import dev.synod.partitioning.key.HashPartitioner;
 import dev.synod.protocols.raft.Raft;
 import dev.synod.protocols.raft.RaftConfig;
 import dev.synod.protocols.raft.RaftFamily;
+import dev.synod.protocols.replication.NamedMilestone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,7 +26,7 @@ public final class PartitionedFamily implements Family {
 
   @Override
   public List<String> milestones() {
-    return PartitionedMilestone.KINDS;
+    return NamedMilestone.kinds(PartitionedMilestone.class);
   }
 
   @Override

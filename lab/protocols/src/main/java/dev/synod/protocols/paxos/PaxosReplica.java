@@ -169,7 +169,7 @@ final class PaxosReplica implements JournaledNode.Member {
       }
       state.promise(message.ballot());
       state.setElectionTimer(0);
-      state.outbox.announce(new PaxosMilestone.PromiseMade(message.ballot()));
+      state.outbox.announce(new PaxosMilestone.Promised(message.ballot()));
     }
     boolean compacted = message.after() < state.log.base();
     long after = compacted ? learner.snapshot().slot() : message.after();

@@ -3,6 +3,7 @@ package dev.synod.protocols.pbft;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.NamedMilestone;
 import java.util.List;
 
 /** Creates PBFT clusters with various configurations. */
@@ -15,7 +16,7 @@ public final class PbftFamily implements Family {
 
   @Override
   public List<String> milestones() {
-    return PbftMilestone.KINDS;
+    return NamedMilestone.kinds(PbftMilestone.class);
   }
 
   @Override

@@ -1,12 +1,9 @@
 package dev.synod.protocols.pbft;
 
-import dev.synod.core.protocol.Milestone;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
+import dev.synod.protocols.replication.NamedMilestone;
 
 /** Events that faults can wait for. */
-enum PbftMilestone implements Milestone {
+enum PbftMilestone implements NamedMilestone {
   /** The primary assigned a number to a batch. No backup knows it yet. */
   PRE_PREPARED,
   /** A member has a prepared certificate that is not durable yet. */
@@ -22,14 +19,5 @@ enum PbftMilestone implements Milestone {
   /** A member enters the next view. */
   NEW_VIEW,
   /** A member installed the state of another. */
-  STATE_TRANSFERRED;
-
-  static final List<String> KINDS = Arrays.stream(values()).map(PbftMilestone::kind).toList();
-
-  private final String kind = name().toLowerCase(Locale.ROOT).replace('_', '-');
-
-  @Override
-  public String kind() {
-    return kind;
-  }
+  STATE_TRANSFERRED
 }

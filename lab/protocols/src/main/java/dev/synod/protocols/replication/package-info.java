@@ -1,0 +1,9 @@
+/**
+ * The parts that several replication protocols share, apart from the {@linkplain
+ * dev.synod.protocols.store store}: majorities, leader leases, checks of configurations, a journal
+ * that compacts itself, and the names of milestones.
+ */
+@NullMarked
+package dev.synod.protocols.replication;
+
+import org.jspecify.annotations.NullMarked;

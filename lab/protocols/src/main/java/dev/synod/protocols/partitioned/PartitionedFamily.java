@@ -7,7 +7,7 @@ import dev.synod.core.protocol.Protocol;
 import dev.synod.partitioning.key.HashPartitioner;
 import dev.synod.protocols.raft.Raft;
 import dev.synod.protocols.raft.RaftConfig;
-import dev.synod.protocols.raft.RaftFamily;
+import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.replication.NamedMilestone;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class PartitionedFamily implements Family {
     return new Raft(
         usual
             .withPreVote(choices.either("pre-vote", usual.preVote()))
-            .withLeaseReads(RaftFamily.leaseReads(usual, choices))
+            .withLeaseReads(LeaderLeases.chosen(whole, choices))
             .withCompaction(
                 (int) choices.between("compaction-entries", 4, 128, usual.compactionEntries()),
                 (int) choices.between("retained-entries", 0, 64, usual.retainedEntries())));

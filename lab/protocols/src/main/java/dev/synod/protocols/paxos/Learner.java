@@ -31,13 +31,9 @@ final class Learner {
   Learner(PaxosState state, PaxosSnapshot snapshot) {
     this.state = state;
     this.snapshot = snapshot;
-    store = restore(snapshot);
+    store = state.config.sessions().restore(snapshot.store());
     applied = snapshot.slot();
     stable = applied;
-  }
-
-  private Store restore(PaxosSnapshot from) {
-    return Store.restore(from.store(), state.config.sessionLimit(), state.config.answerLimit());
   }
 
   long applied() {
@@ -119,7 +115,7 @@ final class Learner {
   /** Replaces the state by a newer snapshot. Accepted proposals after it stay. */
   void install(PaxosSnapshot newer) {
     snapshot = newer;
-    store = restore(newer);
+    store = state.config.sessions().restore(newer.store());
     applied = newer.slot();
     state.chosen = newer.slot();
     state.configurations = new ConfigurationSchedule(newer.configurations());

@@ -20,7 +20,7 @@ final class ObservedProposals {
   private long lastChosen;
 
   ObservedProposals(PaxosConfig config) {
-    stores = new StoreComparison(config.sessionLimit(), config.answerLimit());
+    stores = new StoreComparison(config.sessions());
   }
 
   private static int index(long slot) {

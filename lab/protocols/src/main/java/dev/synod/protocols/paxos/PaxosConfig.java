@@ -1,7 +1,8 @@
 package dev.synod.protocols.paxos;
 
 import dev.synod.core.protocol.Deployment;
-import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.ConfigChecks;
+import dev.synod.protocols.store.SessionLimits;
 
 /**
  * The configuration of a cluster, equal for all nodes.
@@ -22,8 +23,7 @@ import dev.synod.core.protocol.NodeId;
  * @param compactionSlots the number of slots between snapshots, from 1. Usual: 10,000.
  * @param retainedSlots how many slots before the snapshot stay in memory, from 0, so that a node
  *     slightly behind needs no snapshot. Usual: 1,000.
- * @param sessionLimit the maximum number of client sessions, from 1. Usual: 10,000.
- * @param answerLimit the maximum number of unacknowledged answers of a session, from 1. Usual: 64.
+ * @param sessions the limits of the store
  */
 public record PaxosConfig(
     Deployment deployment,
@@ -35,16 +35,10 @@ public record PaxosConfig(
     int queuedCommands,
     int compactionSlots,
     int retainedSlots,
-    int sessionLimit,
-    int answerLimit) {
+    SessionLimits sessions) {
 
   /** The maximum number of waiting reads at a node; it refuses others. */
   static final int WAITING_READS = 10_000;
-
-  /** The maximum clock drift with which leases are useful. */
-  static final long DRIFT_LIMIT = 500_000;
-
-  private static final long HOUR_NANOS = 3_600_000_000_000L;
 
   /**
    * Checks the limits.
@@ -52,37 +46,13 @@ public record PaxosConfig(
    * @throws IllegalArgumentException naming the field, what was found and what was expected
    */
   public PaxosConfig {
-    long electionNanos = deployment.electionTimeoutNanos();
-    check("electionTimeoutNanos", electionNanos, 2, HOUR_NANOS);
-    check("heartbeatNanos", heartbeatNanos, 1, electionNanos / 2);
-    check("windowSlots", windowSlots, 1, 1 << 16);
-    check("batchSlots", batchSlots, 1, Integer.MAX_VALUE);
-    check("pipelineMessages", pipelineMessages, 1, 1 << 16);
-    check("queuedCommands", queuedCommands, 1, Integer.MAX_VALUE);
-    check("compactionSlots", compactionSlots, 1, Integer.MAX_VALUE);
-    check("retainedSlots", retainedSlots, 0, Integer.MAX_VALUE);
-    check("sessionLimit", sessionLimit, 1, Integer.MAX_VALUE);
-    check("answerLimit", answerLimit, 1, Integer.MAX_VALUE);
-    for (NodeId learner : deployment.learners()) {
-      if (deployment.voters().contains(learner)) {
-        throw new IllegalArgumentException(
-            "learners: found " + learner + ", which is a voter, expected others");
-      }
-    }
-    if (leaseReads) {
-      check(
-          "clockDriftPerMillion, for lease reads",
-          deployment.clockDriftPerMillion(),
-          0,
-          DRIFT_LIMIT);
-    }
-  }
-
-  private static void check(String field, long found, long low, long high) {
-    if (found < low || found > high) {
-      throw new IllegalArgumentException(
-          field + ": found " + found + ", expected " + low + " to " + high);
-    }
+    ConfigChecks.cluster(deployment, heartbeatNanos, leaseReads);
+    ConfigChecks.between("windowSlots", windowSlots, 1, 1 << 16);
+    ConfigChecks.atLeast("batchSlots", batchSlots, 1);
+    ConfigChecks.between("pipelineMessages", pipelineMessages, 1, 1 << 16);
+    ConfigChecks.atLeast("queuedCommands", queuedCommands, 1);
+    ConfigChecks.atLeast("compactionSlots", compactionSlots, 1);
+    ConfigChecks.atLeast("retainedSlots", retainedSlots, 0);
   }
 
   /** The usual configuration for a deployment. */
@@ -97,23 +67,11 @@ public record PaxosConfig(
         10_000,
         10_000,
         1_000,
-        10_000,
-        64);
+        SessionLimits.USUAL);
   }
 
   /** The minimum time without a leader after which a node promises or begins another ballot. */
   long electionNanos() {
     return deployment.electionTimeoutNanos();
-  }
-
-  /**
-   * The duration of a lease on the leader's clock, from the sending of the heartbeats that a quorum
-   * answered. Nodes that answered promise no other ballot for an election timeout of their own
-   * clocks. Even if their clocks are fast and the leader's is slow by the maximum drift, the lease
-   * ends first.
-   */
-  long leaseNanos() {
-    long drift = deployment.clockDriftPerMillion();
-    return electionNanos() * (1_000_000 - drift) / (1_000_000 + drift);
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.protocols.paxos;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.LeaderLeases;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,8 @@ final class Reads {
     return state.config.leaseReads()
         && !leaseForfeited
         && knowsChosen()
-        && state.nowNanos - peers.quorumHeardNanos() < state.config.leaseNanos();
+        && state.nowNanos - peers.quorumHeardNanos()
+            < LeaderLeases.nanos(state.config.deployment());
   }
 
   /**

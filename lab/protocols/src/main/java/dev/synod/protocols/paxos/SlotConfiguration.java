@@ -1,7 +1,7 @@
 package dev.synod.protocols.paxos;
 
 import dev.synod.core.protocol.NodeId;
-import java.util.Arrays;
+import dev.synod.protocols.replication.Majority;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,25 +31,16 @@ public record SlotConfiguration(List<NodeId> voters, List<NodeId> learners) {
 
   /** The size of a quorum. Any two quorums intersect. */
   int quorum() {
-    return voters.size() / 2 + 1;
+    return Majority.size(voters.size());
   }
 
   boolean isQuorum(Predicate<NodeId> agrees) {
-    int agreed = 0;
-    for (NodeId voter : voters) {
-      agreed += agrees.test(voter) ? 1 : 0;
-    }
-    return agreed >= quorum();
+    return Majority.agrees(voters, agrees);
   }
 
   /** The greatest value that a quorum has reached, given the value of each voter. */
   long reached(ToLongFunction<NodeId> byVoter) {
-    long[] values = new long[voters.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = byVoter.applyAsLong(voters.get(i));
-    }
-    Arrays.sort(values);
-    return values[values.length - quorum()];
+    return Majority.reached(voters, byVoter);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.synod.protocols.pbft;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 
 /**
@@ -13,8 +14,7 @@ import java.util.List;
  * @param checkpointInterval the number of sequence numbers between checkpoints
  * @param timeoutNanos how long a backup waits for the execution of a request before a view change;
  *     it doubles after each view without progress
- * @param sessionLimit the maximum number of client sessions
- * @param answerLimit the maximum number of remembered answers of a session
+ * @param sessions the limits of the store
  */
 record PbftConfig(
     List<NodeId> members,
@@ -22,8 +22,7 @@ record PbftConfig(
     int parallelBatches,
     int checkpointInterval,
     long timeoutNanos,
-    int sessionLimit,
-    int answerLimit) {
+    SessionLimits sessions) {
 
   PbftConfig {
     members = List.copyOf(members);

@@ -4,6 +4,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
 import dev.synod.protocols.replication.NamedMilestone;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 
 /** Creates PBFT clusters with various configurations. */
@@ -29,8 +30,7 @@ public final class PbftFamily implements Family {
             (int) choices.between("parallel-batches", 4, 16, 256),
             (int) choices.between("checkpoint-interval", 4, 64, 128),
             choices.between("timeout-nanos", election, 2 * election, election),
-            (int) choices.between("session-limit", 16, 64, 10_000),
-            (int) choices.between("answer-limit", 8, 64, 64));
+            SessionLimits.chosen(choices));
     int members = config.members().size();
     return new Pbft(config, (int) choices.number("byzantine", 0, members, config.faulty()));
   }

@@ -24,8 +24,8 @@ final class Service {
   private final LinkedHashMap<Long, Long> opened = new LinkedHashMap<>();
 
   Service(PbftSnapshot snapshot, PbftConfig config) {
-    sessionLimit = config.sessionLimit();
-    store = Store.restore(snapshot.store(), sessionLimit, config.answerLimit());
+    sessionLimit = config.sessions().sessions();
+    store = config.sessions().restore(snapshot.store());
     snapshot.opened().forEach(each -> opened.put(each.ticket(), each.session()));
   }
 

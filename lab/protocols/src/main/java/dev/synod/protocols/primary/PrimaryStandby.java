@@ -8,6 +8,8 @@ import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.LeaderLeases;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -86,8 +88,7 @@ public record PrimaryStandby(
    * @param waitingWrites the maximum number of writes that wait at the primary
    * @param backupEntries the number of entries between base backups of a member
    * @param retainedEntries how many entries before the backup are kept for standbys
-   * @param sessionLimit the maximum number of client sessions
-   * @param answerLimit the maximum number of remembered answers of a session
+   * @param sessions the limits of the store
    */
   public record Tuning(
       long loopNanos,
@@ -96,10 +97,7 @@ public record PrimaryStandby(
       int waitingWrites,
       int backupEntries,
       int retainedEntries,
-      int sessionLimit,
-      int answerLimit) {}
-
-  private static final long DRIFT_LIMIT = 500_000;
+      SessionLimits sessions) {}
 
   /** A lease lasts longer than the election of a new leader of the consensus store. */
   private static final int ELECTIONS_OF_A_LEASE = 3;
@@ -184,8 +182,7 @@ public record PrimaryStandby(
   }
 
   private boolean clocksAreBounded() {
-    long drift = deployment.clockDriftPerMillion();
-    return drift >= 0 && drift <= DRIFT_LIMIT;
+    return LeaderLeases.arePossible(deployment);
   }
 
   /** After how long an unchanged lease has expired for other members, by their own clocks. */

@@ -9,6 +9,7 @@ import dev.synod.protocols.primary.PrimaryStandby.Shown;
 import dev.synod.protocols.primary.PrimaryStandby.Synchrony;
 import dev.synod.protocols.primary.PrimaryStandby.Tuning;
 import dev.synod.protocols.primary.PrimaryStandby.WhenAlone;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -93,7 +94,6 @@ public final class PrimaryStandbyFamily implements Family {
         (int) choices.between("waiting-writes", 64, 512, 10_000),
         (int) choices.between("backup-entries", 4, 128, 10_000),
         (int) choices.between("retained-entries", 0, 64, 1_000),
-        (int) choices.between("session-limit", 16, 64, 10_000),
-        (int) choices.between("answer-limit", 8, 64, 64));
+        SessionLimits.chosen(choices));
   }
 }

@@ -38,13 +38,8 @@ final class Replay {
     this.log = log;
     this.others = others;
     this.backup = backup;
-    store = restored();
+    store = config.tuning().sessions().restore(backup.store());
     applied = backup.index();
-  }
-
-  private Store restored() {
-    PrimaryStandby.Tuning tuning = config.tuning();
-    return Store.restore(backup.store(), tuning.sessionLimit(), tuning.answerLimit());
   }
 
   Store store() {
@@ -94,7 +89,7 @@ final class Replay {
   /** Undoes all entries after this one. It is not before the end of the latest backup. */
   void rewindTo(long index) {
     if (applied > index) {
-      store = restored();
+      store = config.tuning().sessions().restore(backup.store());
       applied = backup.index();
       upTo(index, (replayed, response) -> {});
     }
@@ -104,7 +99,7 @@ final class Replay {
   /** Replaces the store and the log by the primary's backup. */
   void restore(BaseBackup other) {
     backup = other;
-    store = restored();
+    store = config.tuning().sessions().restore(backup.store());
     applied = other.index();
     log.replaceBy(other);
     checkpoint();

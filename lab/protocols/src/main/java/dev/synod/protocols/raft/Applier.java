@@ -27,12 +27,8 @@ final class Applier {
     this.state = state;
     this.incarnation = incarnation;
     this.snapshot = snapshot;
-    this.store = restore(snapshot);
+    this.store = state.config.sessions().restore(snapshot.store());
     this.applied = snapshot.index();
-  }
-
-  private Store restore(RaftSnapshot from) {
-    return Store.restore(from.store(), state.config.sessionLimit(), state.config.answerLimit());
   }
 
   long applied() {
@@ -101,7 +97,7 @@ final class Applier {
   /** Replaces the store and the log by a newer snapshot. */
   void install(RaftSnapshot newer) {
     snapshot = newer;
-    store = restore(newer);
+    store = state.config.sessions().restore(newer.store());
     applied = newer.index();
     state.commit = newer.index();
     state.log.replaceBy(newer);

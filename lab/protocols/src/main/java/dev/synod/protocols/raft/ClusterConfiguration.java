@@ -1,6 +1,7 @@
 package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.Majority;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
@@ -78,16 +79,8 @@ public record ClusterConfiguration(
    * of each voter.
    */
   long reached(ToLongFunction<NodeId> byVoter) {
-    long reached = reached(voters, byVoter);
-    return isJoint() ? Math.min(reached, reached(oldVoters, byVoter)) : reached;
-  }
-
-  private static long reached(List<NodeId> voters, ToLongFunction<NodeId> byVoter) {
-    long[] values = new long[voters.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = byVoter.applyAsLong(voters.get(i));
-    }
-    return Majority.reached(values, values.length);
+    long reached = Majority.reached(voters, byVoter);
+    return isJoint() ? Math.min(reached, Majority.reached(oldVoters, byVoter)) : reached;
   }
 
   @Override

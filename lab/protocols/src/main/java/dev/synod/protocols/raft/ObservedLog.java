@@ -23,7 +23,7 @@ final class ObservedLog {
   private long lastCommitted;
 
   ObservedLog(RaftConfig config) {
-    stores = new StoreComparison(config.sessionLimit(), config.answerLimit());
+    stores = new StoreComparison(config.sessions());
   }
 
   private static int slot(long index) {

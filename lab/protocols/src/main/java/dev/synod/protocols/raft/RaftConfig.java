@@ -1,7 +1,8 @@
 package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.Deployment;
-import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.ConfigChecks;
+import dev.synod.protocols.store.SessionLimits;
 
 /**
  * The configuration of a Raft cluster, equal for all nodes.
@@ -22,16 +23,13 @@ import dev.synod.core.protocol.NodeId;
  *     few: many messages; too many: a follower that catches up blocks the link.
  * @param pipelineMessages the maximum number of AppendEntries in flight to a follower, from 1.
  *     Usual: 64. One means stop and wait: a batch per round trip.
+ * @param uncommittedEntries the maximum number of uncommitted entries of a leader, from 1; it
+ *     refuses requests beyond it. Usual: 10,000. Limits memory while no quorum answers.
  * @param compactionEntries the number of applied entries between snapshots, from 1. Usual: 10,000.
  *     Too few: copying; too many: memory, and slow restarts.
  * @param retainedEntries how many entries before the snapshot stay in memory, from 0, so that a
  *     follower slightly behind needs no snapshot. Usual: 1,000.
- * @param uncommittedEntries the maximum number of uncommitted entries of a leader, from 1; it
- *     refuses requests beyond it. Usual: 10,000. Limits memory while no quorum answers.
- * @param sessionLimit the maximum number of client sessions, from 1. Usual: 10,000. Further clients
- *     expire the sessions of others.
- * @param answerLimit the maximum number of unacknowledged answers of a session, from 1. Usual: 64.
- *     A client must not have more concurrent operations.
+ * @param sessions the limits of the store
  */
 public record RaftConfig(
     Deployment deployment,
@@ -40,11 +38,10 @@ public record RaftConfig(
     boolean leaseReads,
     int batchEntries,
     int pipelineMessages,
+    int uncommittedEntries,
     int compactionEntries,
     int retainedEntries,
-    int uncommittedEntries,
-    int sessionLimit,
-    int answerLimit) {
+    SessionLimits sessions) {
 
   /**
    * The maximum number of waiting reads at a node, as a leader and as a follower each; it refuses
@@ -52,40 +49,18 @@ public record RaftConfig(
    */
   public static final int WAITING_READS = 10_000;
 
-  private static final long HOUR_NANOS = 3_600_000_000_000L;
-
   /**
    * Checks the limits.
    *
    * @throws IllegalArgumentException naming the field, what was found and what was expected
    */
   public RaftConfig {
-    long electionNanos = deployment.electionTimeoutNanos();
-    check("electionTimeoutNanos", electionNanos, 2, HOUR_NANOS);
-    check("heartbeatNanos", heartbeatNanos, 1, electionNanos / 2);
-    check("batchEntries", batchEntries, 1, Integer.MAX_VALUE);
-    check("pipelineMessages", pipelineMessages, 1, 1 << 16);
-    check("compactionEntries", compactionEntries, 1, Integer.MAX_VALUE);
-    check("retainedEntries", retainedEntries, 0, Integer.MAX_VALUE);
-    check("uncommittedEntries", uncommittedEntries, 1, Integer.MAX_VALUE);
-    check("sessionLimit", sessionLimit, 1, Integer.MAX_VALUE);
-    check("answerLimit", answerLimit, 1, Integer.MAX_VALUE);
-    for (NodeId learner : deployment.learners()) {
-      if (deployment.voters().contains(learner)) {
-        throw new IllegalArgumentException(
-            "learners: found " + learner + ", which is a voter, expected others");
-      }
-    }
-    if (leaseReads) {
-      check("clockDriftPerMillion, for lease reads", deployment.clockDriftPerMillion(), 0, 500_000);
-    }
-  }
-
-  private static void check(String field, long found, long low, long high) {
-    if (found < low || found > high) {
-      throw new IllegalArgumentException(
-          field + ": found " + found + ", expected " + low + " to " + high);
-    }
+    ConfigChecks.cluster(deployment, heartbeatNanos, leaseReads);
+    ConfigChecks.atLeast("batchEntries", batchEntries, 1);
+    ConfigChecks.between("pipelineMessages", pipelineMessages, 1, 1 << 16);
+    ConfigChecks.atLeast("compactionEntries", compactionEntries, 1);
+    ConfigChecks.atLeast("retainedEntries", retainedEntries, 0);
+    ConfigChecks.atLeast("uncommittedEntries", uncommittedEntries, 1);
   }
 
   /** The usual configuration for a deployment. */
@@ -98,10 +73,9 @@ public record RaftConfig(
         64,
         64,
         10_000,
+        10_000,
         1_000,
-        10_000,
-        10_000,
-        64);
+        SessionLimits.USUAL);
   }
 
   /** This configuration with or without pre-votes. */
@@ -113,11 +87,10 @@ public record RaftConfig(
         leaseReads,
         batchEntries,
         pipelineMessages,
+        uncommittedEntries,
         compactionEntries,
         retainedEntries,
-        uncommittedEntries,
-        sessionLimit,
-        answerLimit);
+        sessions);
   }
 
   /** This configuration with or without lease reads. */
@@ -129,11 +102,10 @@ public record RaftConfig(
         lease,
         batchEntries,
         pipelineMessages,
+        uncommittedEntries,
         compactionEntries,
         retainedEntries,
-        uncommittedEntries,
-        sessionLimit,
-        answerLimit);
+        sessions);
   }
 
   /** This configuration with another heartbeat interval. */
@@ -145,11 +117,10 @@ public record RaftConfig(
         leaseReads,
         batchEntries,
         pipelineMessages,
+        uncommittedEntries,
         compactionEntries,
         retainedEntries,
-        uncommittedEntries,
-        sessionLimit,
-        answerLimit);
+        sessions);
   }
 
   /** This configuration with other limits of replication. */
@@ -161,11 +132,10 @@ public record RaftConfig(
         leaseReads,
         batch,
         pipeline,
+        uncommitted,
         compactionEntries,
         retainedEntries,
-        uncommitted,
-        sessionLimit,
-        answerLimit);
+        sessions);
   }
 
   /** This configuration with other times of compaction. */
@@ -177,15 +147,14 @@ public record RaftConfig(
         leaseReads,
         batchEntries,
         pipelineMessages,
+        uncommittedEntries,
         every,
         retained,
-        uncommittedEntries,
-        sessionLimit,
-        answerLimit);
+        sessions);
   }
 
   /** This configuration with other limits of sessions. */
-  public RaftConfig withSessions(int sessions, int answers) {
+  public RaftConfig withSessions(int sessionLimit, int answerLimit) {
     return new RaftConfig(
         deployment,
         heartbeatNanos,
@@ -193,25 +162,19 @@ public record RaftConfig(
         leaseReads,
         batchEntries,
         pipelineMessages,
+        uncommittedEntries,
         compactionEntries,
         retainedEntries,
-        uncommittedEntries,
-        sessions,
-        answers);
+        new SessionLimits(sessionLimit, answerLimit));
+  }
+
+  /** How many operations a client may have in progress. */
+  public int answerLimit() {
+    return sessions.answers();
   }
 
   /** The minimum time without a leader after which a node may vote or start an election. */
   long electionNanos() {
     return deployment.electionTimeoutNanos();
-  }
-
-  /**
-   * The duration of a lease on the leader's clock, from the sending of the heartbeats that a quorum
-   * answered. Nodes that answered do not vote for an election timeout of their own clocks. Even if
-   * their clocks are fast and the leader's is slow by the maximum drift, the lease ends first.
-   */
-  long leaseNanos() {
-    long drift = deployment.clockDriftPerMillion();
-    return electionNanos() * (1_000_000 - drift) / (1_000_000 + drift);
   }
 }

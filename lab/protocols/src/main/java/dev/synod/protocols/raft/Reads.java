@@ -2,6 +2,7 @@ package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.LeaderLeases;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,8 @@ final class Reads {
     return state.config.leaseReads()
         && !leaseForfeited
         && knowsCommit()
-        && state.nowNanos - replication.quorumHeardNanos() < state.config.leaseNanos();
+        && state.nowNanos - replication.quorumHeardNanos()
+            < LeaderLeases.nanos(state.config.deployment());
   }
 
   /**

@@ -22,8 +22,8 @@ public final class StoreComparison {
   private long last;
 
   /** Compares empty stores with these limits. */
-  public StoreComparison(int sessionLimit, int answerLimit) {
-    reference = new ReferenceStore(sessionLimit, answerLimit);
+  public StoreComparison(SessionLimits limits) {
+    reference = new ReferenceStore(limits.sessions(), limits.answers());
   }
 
   private static int slot(long index) {

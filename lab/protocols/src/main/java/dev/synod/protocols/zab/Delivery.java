@@ -25,12 +25,8 @@ final class Delivery {
   Delivery(PeerState state, ZabSnapshot snapshot) {
     this.state = state;
     this.snapshot = snapshot;
-    store = restore(snapshot);
+    store = state.config.sessions().restore(snapshot.store());
     delivered = snapshot.zxid();
-  }
-
-  private Store restore(ZabSnapshot from) {
-    return Store.restore(from.store(), state.config.sessionLimit(), state.config.answerLimit());
   }
 
   /** Sets the listener. */
@@ -92,7 +88,7 @@ final class Delivery {
   /** Replaces the store and the history by those of the epoch's leader. */
   void install(long epoch, Difference.Snap leader) {
     snapshot = leader.snapshot();
-    store = restore(snapshot);
+    store = state.config.sessions().restore(snapshot.store());
     delivered = snapshot.zxid();
     sinceSnapshot = 0;
     state.history.replaceBy(snapshot, leader.transactions());

@@ -16,7 +16,7 @@ final class DeliveryOrder {
   private long size;
 
   DeliveryOrder(ZabConfig config) {
-    stores = new StoreComparison(config.sessionLimit(), config.answerLimit());
+    stores = new StoreComparison(config.sessions());
   }
 
   private static int slot(long place) {

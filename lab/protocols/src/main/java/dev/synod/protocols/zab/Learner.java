@@ -6,7 +6,6 @@ import dev.synod.core.protocol.NodeId;
 final class Learner {
 
   final NodeId node;
-  final boolean votes;
 
   /** Whether the peer has connected. */
   boolean connected;
@@ -38,8 +37,7 @@ final class Learner {
   /** The leader's clock when the peer last answered. */
   long heardNanos;
 
-  Learner(NodeId node, boolean votes) {
+  Learner(NodeId node) {
     this.node = node;
-    this.votes = votes;
   }
 }

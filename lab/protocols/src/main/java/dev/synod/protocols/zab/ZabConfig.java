@@ -2,6 +2,9 @@ package dev.synod.protocols.zab;
 
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.ConfigChecks;
+import dev.synod.protocols.replication.Majority;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,8 +23,7 @@ import java.util.stream.Stream;
  *     that a follower slightly behind needs no snapshot. Usual: 500, as in ZooKeeper.
  * @param outstandingTransactions the maximum number of uncommitted transactions, from 1; more are
  *     refused. Usual: 1,000, as in ZooKeeper.
- * @param sessionLimit the maximum number of client sessions, from 1. Usual: 10,000.
- * @param answerLimit the maximum number of unacknowledged answers of a session, from 1. Usual: 64.
+ * @param sessions the limits of the store
  */
 record ZabConfig(
     Deployment deployment,
@@ -30,8 +32,7 @@ record ZabConfig(
     int compactionTransactions,
     int retainedTransactions,
     int outstandingTransactions,
-    int sessionLimit,
-    int answerLimit) {
+    SessionLimits sessions) {
 
   /** The maximum number of waiting reads at a peer; it refuses others. */
   static final int WAITING_READS = 10_000;
@@ -48,19 +49,11 @@ record ZabConfig(
    * @throws IllegalArgumentException naming the field, what was found and what was expected
    */
   ZabConfig {
-    check("heartbeatNanos", heartbeatNanos, 1, deployment.electionTimeoutNanos() / 2);
-    check("compactionTransactions", compactionTransactions, 1, Integer.MAX_VALUE);
-    check("retainedTransactions", retainedTransactions, 0, Integer.MAX_VALUE);
-    check("outstandingTransactions", outstandingTransactions, 1, Integer.MAX_VALUE);
-    check("sessionLimit", sessionLimit, 1, Integer.MAX_VALUE);
-    check("answerLimit", answerLimit, 1, Integer.MAX_VALUE);
-  }
-
-  private static void check(String field, long found, long low, long high) {
-    if (found < low || found > high) {
-      throw new IllegalArgumentException(
-          field + ": found " + found + ", expected " + low + " to " + high);
-    }
+    ConfigChecks.between(
+        "heartbeatNanos", heartbeatNanos, 1, deployment.electionTimeoutNanos() / 2);
+    ConfigChecks.atLeast("compactionTransactions", compactionTransactions, 1);
+    ConfigChecks.atLeast("retainedTransactions", retainedTransactions, 0);
+    ConfigChecks.atLeast("outstandingTransactions", outstandingTransactions, 1);
   }
 
   List<NodeId> voters() {
@@ -80,7 +73,7 @@ record ZabConfig(
 
   /** A majority of the voters. */
   int quorum() {
-    return voters().size() / 2 + 1;
+    return Majority.size(voters().size());
   }
 
   /** The timeout while clients are served; syncLimit in ZooKeeper. */

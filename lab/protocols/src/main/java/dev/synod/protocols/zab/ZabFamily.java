@@ -4,6 +4,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,8 +44,7 @@ public final class ZabFamily implements Family {
             (int) choices.between("compaction-transactions", 4, 128, 10_000),
             (int) choices.between("retained-transactions", 0, 64, 500),
             (int) choices.between("outstanding-transactions", 64, 512, 1_000),
-            (int) choices.between("session-limit", 16, 64, 10_000),
-            (int) choices.between("answer-limit", 8, 64, 64)));
+            SessionLimits.chosen(choices)));
   }
 
   /** The last of the voters may be observers instead, as long as three are left. */

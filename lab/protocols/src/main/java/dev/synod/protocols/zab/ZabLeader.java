@@ -1,8 +1,8 @@
 package dev.synod.protocols.zab;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.Majority;
 import dev.synod.protocols.store.Command;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -17,7 +17,10 @@ final class ZabLeader {
   private final PeerState state;
   private final Delivery delivery;
   private final SyncRequests syncs;
-  private final List<Learner> learners = new ArrayList<>();
+  private List<Learner> learners = List.of();
+
+  /** The learners that count in quorums. */
+  private List<Learner> voters = List.of();
 
   /** The latest epoch that a follower had accepted before it connected. */
   private long accepted;
@@ -47,10 +50,8 @@ final class ZabLeader {
   void begin() {
     state.leader = state.self;
     state.phase = Phase.DISCOVERY;
-    learners.clear();
-    for (NodeId member : state.members) {
-      learners.add(new Learner(member, state.config.isVoter(member)));
-    }
+    learners = state.members.stream().map(Learner::new).toList();
+    voters = learners.stream().filter(each -> state.config.isVoter(each.node)).toList();
     accepted = 0;
     epoch = 0;
     committed = Zxid.NONE;
@@ -104,25 +105,12 @@ final class ZabLeader {
   }
 
   private boolean isQuorum(Predicate<Learner> condition) {
-    return reached(learner -> condition.test(learner) ? 1 : 0) == 1;
+    return Majority.agrees(voters, condition);
   }
 
   /** The greatest value that a quorum of the voters has reached. */
   private long reached(ToLongFunction<Learner> value) {
-    long[] values = new long[state.config.voters().size()];
-    int size = 0;
-    for (Learner learner : learners) {
-      if (learner.votes) {
-        long next = value.applyAsLong(learner);
-        int place = size++;
-        while (place > 0 && values[place - 1] < next) {
-          values[place] = values[place - 1];
-          place--;
-        }
-        values[place] = next;
-      }
-    }
-    return values[state.config.quorum() - 1];
+    return Majority.reached(voters, value);
   }
 
   // Discovery

@@ -73,8 +73,7 @@ final class ManualCluster {
         usual.queuedCommands(),
         compaction,
         0,
-        usual.sessionLimit(),
-        usual.answerLimit());
+        usual.sessions());
   }
 
   static List<NodeId> nodes(int count) {

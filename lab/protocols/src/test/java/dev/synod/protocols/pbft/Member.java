@@ -8,6 +8,7 @@ import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.protocols.store.Command;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ final class Member {
 
   static PbftConfig config() {
     List<NodeId> members = IntStream.range(0, 4).mapToObj(NodeId::new).toList();
-    return new PbftConfig(members, 8, 4, INTERVAL, 100, 16, 16);
+    return new PbftConfig(members, 8, 4, INTERVAL, 100, new SessionLimits(16, 16));
   }
 
   static Signature by(int member) {

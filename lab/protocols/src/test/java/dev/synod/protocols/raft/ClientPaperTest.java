@@ -12,6 +12,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.LeaderLeases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -300,7 +301,7 @@ class ClientPaperTest {
   @Test
   void aLeaseLastsFromTheSendingOfHeartbeatsForLessThanAnElectionTimeout() {
     ManualCluster cluster = cluster(RaftConfigs.tested(3).withLeaseReads(true));
-    assertThat(RaftConfigs.tested(3).leaseNanos()).isEqualTo(98_019_801);
+    assertThat(LeaderLeases.nanos(RaftConfigs.tested(3).deployment())).isEqualTo(98_019_801);
     cluster.advance(98);
     long inside = cluster.request(0, read("x"));
     assertThat(cluster.reply(inside)).isNotNull();

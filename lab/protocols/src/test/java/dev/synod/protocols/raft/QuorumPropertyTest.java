@@ -3,6 +3,7 @@ package dev.synod.protocols.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.Majority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,6 @@ class QuorumPropertyTest {
 
   @Test
   void noVotersObjectToNothing() {
-    assertThat(Majority.reached(new long[0], 0)).isEqualTo(Long.MAX_VALUE);
+    assertThat(Majority.reached(List.of(), voter -> 0)).isEqualTo(Long.MAX_VALUE);
   }
 }

@@ -16,6 +16,7 @@ import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
+import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -89,7 +90,13 @@ final class Ensemble {
             Deployment.NO_CLOCK_BOUND);
     return new Ensemble(
         new ZabConfig(
-            deployment, ELECTION_MILLIS * MILLI / 10, true, compaction, retained, 100, 100, 10));
+            deployment,
+            ELECTION_MILLIS * MILLI / 10,
+            true,
+            compaction,
+            retained,
+            100,
+            new SessionLimits(100, 10)));
   }
 
   /** So many voters that serve clients, the last of them as leader. */

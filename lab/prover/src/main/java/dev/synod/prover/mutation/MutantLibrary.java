@@ -52,15 +52,16 @@ public final class MutantLibrary {
   }
 
   /**
-   * The compiler for the mutants of a protocol and of its replicated store.
+   * The compiler for the mutants of a protocol and of the packages that protocols share.
    *
    * @throws IllegalArgumentException if the protocol is not part of this project
    */
   public static MutantCompiler compiler(Family family, String classPath) {
     String folder = family.getClass().getPackageName().replace('.', '/');
     Map<String, String> sources = new TreeMap<>(read(SOURCES + "store", ".java"));
+    sources.putAll(read(SOURCES + "replication", ".java"));
     sources.putAll(read("/mutants-sources/" + folder, ".java"));
-    sources.remove("package-info.java"); // both packages have one, and neither is ever mutated
+    sources.remove("package-info.java"); // each package has one, and no mutant edits it
     return new MutantCompiler(sources, family.getClass().getName(), classPath);
   }
 

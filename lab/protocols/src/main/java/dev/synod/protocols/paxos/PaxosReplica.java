@@ -8,8 +8,8 @@ import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
-import dev.synod.core.protocol.SessionToken;
 import dev.synod.protocols.store.Command;
+import dev.synod.protocols.store.WaitingReads;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -333,24 +333,13 @@ final class PaxosReplica implements JournaledNode.Member {
 
   private void operate(long ticket, Request.Operate request) {
     if (!(request.operation() instanceof Operation.Read(String key))) {
-      propose(
-          ticket,
-          new Command.Operate(
-              request.session(), request.sequence(), request.acknowledged(), request.operation()));
+      propose(ticket, Command.of(request));
     } else if (request.level() != Consistency.LINEARIZABLE
         && request.maximumAgeNanos() == Request.Operate.ANY_AGE) {
-      localReads.request(ticket, key, seen(request));
+      localReads.request(ticket, key, WaitingReads.seen(request));
     } else if (leadsFor(ticket)) {
       leadership.read(ticket, key);
     }
-  }
-
-  /** The slot that must be applied before a read below linearizable. */
-  private static long seen(Request.Operate request) {
-    return request.level() != Consistency.EVENTUAL
-            && request.seen() instanceof SessionToken.Position(long slot)
-        ? slot
-        : 0;
   }
 
   private void propose(long ticket, Command command) {

@@ -91,15 +91,7 @@ final class PbftNode implements Node {
       case Request.OpenSession open ->
           requests.add(new ClientRequest(ticket, new Command.OpenSession(), true));
       case Request.Operate operate ->
-          requests.add(
-              new ClientRequest(
-                  ticket,
-                  new Command.Operate(
-                      operate.session(),
-                      operate.sequence(),
-                      operate.acknowledged(),
-                      operate.operation()),
-                  true));
+          requests.add(new ClientRequest(ticket, Command.of(operate), true));
       case Request.Reconfigure reconfigure -> refuse(ticket);
       case Request.TransferLeadership transfer -> refuse(ticket);
     }

@@ -47,13 +47,7 @@ final class Requests {
         if (operate.operation() instanceof Operation.Read(String key)) {
           read(ticket, key, operate);
         } else {
-          order(
-              ticket,
-              new Command.Operate(
-                  operate.session(),
-                  operate.sequence(),
-                  operate.acknowledged(),
-                  operate.operation()));
+          order(ticket, Command.of(operate));
         }
       }
       case Request.Reconfigure other -> refuse(ticket, "members do not change");

@@ -2,6 +2,7 @@ package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.store.WaitingReads;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerReads {
 
-  private record Read(long ticket, String key, long position) {}
-
-  private record Waiting(Read read, long sinceNanos) {}
+  private record Read(long ticket, String key) {}
 
   private final RaftState state;
   private final Applier applier;
@@ -28,8 +27,8 @@ final class FollowerReads {
   /** Linearizable reads of the request in flight. */
   private List<Read> asked = new ArrayList<>();
 
-  /** Reads that wait for an entry to be applied, the oldest first. */
-  private final List<Waiting> waiting = new ArrayList<>();
+  /** Reads that wait for an entry to be applied. */
+  private final WaitingReads waiting;
 
   private long number;
 
@@ -56,6 +55,7 @@ final class FollowerReads {
     this.state = state;
     this.applier = applier;
     this.incarnation = incarnation;
+    waiting = new WaitingReads(state.outbox, applier::store, applier::applied);
   }
 
   /** Answers a read once everything that the session has seen is applied. */
@@ -66,12 +66,7 @@ final class FollowerReads {
   }
 
   private void whenApplied(long ticket, String key, long position) {
-    Read read = new Read(ticket, key, position);
-    if (position <= applier.applied()) {
-      answer(read);
-    } else {
-      waiting.add(new Waiting(read, state.nowNanos));
-    }
+    waiting.add(new WaitingReads.Read(ticket, key, position, state.nowNanos));
   }
 
   /** Whether the store contains everything that was committed before this span. */
@@ -94,7 +89,7 @@ final class FollowerReads {
     if (state.leader == null) {
       state.outbox.reply(ticket, new Response.NotLeader(null));
     } else if (hasRoom(ticket)) {
-      unasked.add(new Read(ticket, key, 0));
+      unasked.add(new Read(ticket, key));
       askNext();
     }
   }
@@ -168,19 +163,7 @@ final class FollowerReads {
       freshNanos = toldNanos;
       toldIndex = Long.MAX_VALUE;
     }
-    if (waiting.isEmpty()) {
-      return;
-    }
-    int kept = 0;
-    for (int i = 0; i < waiting.size(); i++) {
-      Waiting next = waiting.get(i);
-      if (next.read.position <= applier.applied()) {
-        answer(next.read);
-      } else {
-        waiting.set(kept++, next);
-      }
-    }
-    waiting.subList(kept, waiting.size()).clear();
+    waiting.advance();
   }
 
   /**
@@ -189,25 +172,12 @@ final class FollowerReads {
    * has more than the leader.
    */
   void expire() {
-    int expired = 0;
-    while (expired < waiting.size() && isOverdue(waiting.get(expired))) {
-      Read read = waiting.get(expired++).read;
-      state.outbox.reply(
-          read.ticket,
-          state.isLeader()
-              ? new Response.Refused("entry " + read.position + " is not committed")
-              : new Response.NotLeader(state.leader));
-    }
-    waiting.subList(0, expired).clear();
-  }
-
-  private boolean isOverdue(Waiting read) {
-    return state.nowNanos - read.sinceNanos >= state.config.electionNanos();
-  }
-
-  private void answer(Read read) {
-    state.outbox.reply(
-        read.ticket, new Response.Answered(applier.store().read(read.key), applier.applied()));
+    waiting.expire(
+        state.nowNanos - state.config.electionNanos(),
+        read ->
+            state.isLeader()
+                ? new Response.Refused("entry " + read.position() + " is not committed")
+                : new Response.NotLeader(state.leader));
   }
 
   /** The leader has changed. */

@@ -1,9 +1,16 @@
 package dev.synod.protocols.store;
 
 import dev.synod.core.history.Operation;
+import dev.synod.core.protocol.Request;
 
 /** A command that a protocol orders and a store applies. */
 public sealed interface Command {
+
+  /** The command for a client's operation. */
+  static Command of(Request.Operate request) {
+    return new Operate(
+        request.session(), request.sequence(), request.acknowledged(), request.operation());
+  }
 
   /** Opens a session. Its id is the position of this command. */
   record OpenSession() implements Command {

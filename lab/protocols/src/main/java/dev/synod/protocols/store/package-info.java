@@ -23,6 +23,11 @@
  * <p>A command whose session or answer is forgotten has no effect, and gets the answer {@link
  * dev.synod.core.protocol.Response.SessionExpired}.
  *
+ * <h2>Reads</h2>
+ *
+ * <p>A read needs no command. {@link dev.synod.protocols.store.WaitingReads} answers it from a
+ * node's own store, once that has applied what the read has to see.
+ *
  * <h2>Moving parts of a store</h2>
  *
  * <p>{@link dev.synod.protocols.store.PrefixOperations} has operations on all keys with a common

@@ -5,11 +5,10 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
-import dev.synod.core.protocol.SessionToken;
 import dev.synod.protocols.store.Command;
-import java.util.ArrayList;
+import dev.synod.protocols.store.WaitingReads;
+import dev.synod.protocols.store.WaitingReads.Read;
 import java.util.LinkedHashMap;
-import java.util.List;
 
 /**
  * Serves the clients of this peer (USENIX ATC 2010, section 4). Writes go to the leader, and are
@@ -17,12 +16,11 @@ import java.util.List;
  */
 final class Requests {
 
-  /** A read, and the transaction that must be delivered before it. */
-  private record Read(long ticket, String key, long zxid, long sinceNanos) {}
+  /** Sends a client to another peer. */
+  private static final Response ELSEWHERE = new Response.NotLeader(null);
 
   private final PeerState state;
   private final ZabLeader leading;
-  private final Delivery delivery;
   private long number;
 
   /** The tickets of writes that were sent to the leader, by the number of the request. */
@@ -31,18 +29,18 @@ final class Requests {
   /** Reads that wait for a sync with the leader. */
   private final LinkedHashMap<Long, Read> syncing = new LinkedHashMap<>();
 
-  /** Reads that wait for a transaction, the oldest first. */
-  private final List<Read> waiting = new ArrayList<>();
+  /** Reads that wait for a transaction. */
+  private final WaitingReads waiting;
 
   Requests(PeerState state, ZabLeader leading, Delivery delivery) {
     this.state = state;
     this.leading = leading;
-    this.delivery = delivery;
+    waiting = new WaitingReads(state.outbox, delivery::store, delivery::delivered);
   }
 
   void requested(long ticket, Request request) {
     if (!state.serves()) {
-      state.outbox.reply(ticket, new Response.NotLeader(null));
+      state.outbox.reply(ticket, ELSEWHERE);
       return;
     }
     switch (request) {
@@ -59,26 +57,15 @@ final class Requests {
 
   private void operate(long ticket, Request.Operate request) {
     if (!(request.operation() instanceof Operation.Read(String key))) {
-      write(
-          ticket,
-          new Command.Operate(
-              request.session(), request.sequence(), request.acknowledged(), request.operation()));
+      write(ticket, Command.of(request));
     } else if (waiting.size() + syncing.size() >= ZabConfig.WAITING_READS) {
       refuse(ticket, "too many reads wait at this peer");
     } else if (request.level() == Consistency.LINEARIZABLE
         || request.maximumAgeNanos() != Request.Operate.ANY_AGE) {
       sync(ticket, key);
     } else {
-      read(new Read(ticket, key, seen(request), state.nowNanos));
+      waiting.add(new Read(ticket, key, WaitingReads.seen(request), state.nowNanos));
     }
-  }
-
-  /** The last transaction that the session has seen, if the requested level depends on it. */
-  private static long seen(Request.Operate request) {
-    return request.level() != Consistency.EVENTUAL
-            && request.seen() instanceof SessionToken.Position(long zxid)
-        ? zxid
-        : Zxid.NONE;
   }
 
   private RequestOrigin nextCaller() {
@@ -141,30 +128,13 @@ final class Requests {
     RequestOrigin caller = message.caller();
     Read read = caller.incarnation() == state.incarnation ? syncing.remove(caller.number()) : null;
     if (read != null) {
-      read(new Read(read.ticket, read.key, message.zxid(), read.sinceNanos));
+      waiting.add(new Read(read.ticket(), read.key(), message.zxid(), read.sinceNanos()));
     }
-  }
-
-  private void read(Read read) {
-    if (read.zxid <= delivery.delivered()) {
-      answer(read);
-    } else {
-      waiting.add(read);
-    }
-  }
-
-  private void answer(Read read) {
-    state.outbox.reply(
-        read.ticket, new Response.Answered(delivery.store().read(read.key), delivery.delivered()));
   }
 
   /** Answers the reads whose transaction is delivered. */
   void advance() {
-    if (!waiting.isEmpty()) {
-      List<Read> all = List.copyOf(waiting);
-      waiting.clear();
-      all.forEach(this::read);
-    }
+    waiting.advance();
   }
 
   /**
@@ -173,16 +143,14 @@ final class Requests {
    */
   void expire() {
     long since = state.nowNanos - state.config.electionNanos();
-    while (!syncing.isEmpty() && syncing.firstEntry().getValue().sinceNanos <= since) {
+    while (!syncing.isEmpty() && syncing.firstEntry().getValue().sinceNanos() <= since) {
       decline(syncing.pollFirstEntry().getValue());
     }
-    while (!waiting.isEmpty() && waiting.getFirst().sinceNanos <= since) {
-      decline(waiting.removeFirst());
-    }
+    waiting.expire(since, read -> ELSEWHERE);
   }
 
   private void decline(Read read) {
-    state.outbox.reply(read.ticket, new Response.NotLeader(null));
+    state.outbox.reply(read.ticket(), ELSEWHERE);
   }
 
   /**
@@ -191,9 +159,8 @@ final class Requests {
    */
   void abandon() {
     syncing.values().forEach(this::decline);
-    waiting.forEach(this::decline);
     syncing.clear();
-    waiting.clear();
+    waiting.expire(Long.MAX_VALUE, read -> ELSEWHERE);
     writes.clear();
   }
 }

@@ -7,9 +7,11 @@ import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
+import dev.synod.protocols.replication.CompactingJournal;
 import dev.synod.protocols.store.LocalSessions;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -35,14 +37,15 @@ final class AbdNode implements Node {
   /** The operations in progress, by the number of their phase. */
   private final SortedMap<Long, PendingOperation> phases = new TreeMap<>();
 
+  private final Outbox outbox = new Outbox();
+  private final CompactingJournal disk =
+      new CompactingJournal(outbox, this::records, last -> MOST_RECORDS + 2L * versions.size());
   private LocalSessions sessions;
-  private Consumer<? super Effect> effects = effect -> {};
   private long incarnation;
 
   /** Whether the record of this start is durable. Sessions and timestamps depend on it. */
   private boolean serves;
 
-  private long records;
   private long lastPhase;
   private long lastCounter;
 
@@ -53,8 +56,8 @@ final class AbdNode implements Node {
   }
 
   @Override
-  public void on(long nowNanos, Event event, Consumer<? super Effect> receiver) {
-    effects = receiver;
+  public void on(long nowNanos, Event event, Consumer<? super Effect> effects) {
+    outbox.beginStep(effects);
     switch (event) {
       case Event.Started(List<JournalRecord> journal) -> start(journal);
       case Event.Requested(long ticket, Request request) -> requested(nowNanos, ticket, request);
@@ -75,7 +78,7 @@ final class AbdNode implements Node {
     incarnation++;
     sessions = new LocalSessions(self, incarnation);
     lastPhase = incarnation << PHASE_BITS; // an answer may come that was meant for an earlier life
-    append(new AbdRecord.Incarnation(incarnation));
+    disk.append(new AbdRecord.Incarnation(incarnation));
     setTimer();
   }
 
@@ -84,27 +87,28 @@ final class AbdNode implements Node {
   private void requested(long nowNanos, long ticket, Request request) {
     switch (request) {
       case Request.OpenSession open ->
-          reply(ticket, serves ? sessions.open() : new Response.Refused("it has just started"));
+          outbox.reply(
+              ticket, serves ? sessions.open() : new Response.Refused("it has just started"));
       case Request.Operate operate -> operate(nowNanos, ticket, operate);
-      case Request.Reconfigure other -> refuse(ticket, "members do not change");
-      case Request.TransferLeadership other -> refuse(ticket, "nobody leads");
+      case Request.Reconfigure other -> outbox.refuse(ticket, "members do not change");
+      case Request.TransferLeadership other -> outbox.refuse(ticket, "nobody leads");
     }
   }
 
   private void operate(long nowNanos, long ticket, Request.Operate request) {
     boolean read = request.operation() instanceof Operation.Read;
     if (!serves) {
-      refuse(ticket, "this node has just started");
+      outbox.refuse(ticket, "this node has just started");
     } else if (!read && !(request.operation() instanceof Operation.Write)) {
-      refuse(ticket, "a register is read and written");
+      outbox.refuse(ticket, "a register is read and written");
     } else if (phases.size() >= MOST_PHASES) {
-      refuse(ticket, phases.size() + " operations wait at this node");
+      outbox.refuse(ticket, phases.size() + " operations wait at this node");
     } else if (read || sessions.begin(request)) {
       begin(new PendingOperation(nowNanos, ticket, request));
     } else {
       Response answer = sessions.answer(request);
       if (answer != null) {
-        reply(ticket, answer);
+        outbox.reply(ticket, answer);
       }
     }
   }
@@ -118,7 +122,7 @@ final class AbdNode implements Node {
 
   private void ask(NodeId member, long number, PendingOperation phase) {
     String key = phase.request.operation().key();
-    send(
+    outbox.send(
         member,
         phase.stores
             ? new AbdMessage.Store(number, key, phase.newest)
@@ -128,10 +132,10 @@ final class AbdNode implements Node {
   private void received(NodeId from, AbdMessage message) {
     switch (message) {
       case AbdMessage.Query(long number, String key) ->
-          send(from, new AbdMessage.QueryReply(number, version(key)));
+          outbox.send(from, new AbdMessage.QueryReply(number, version(key)));
       case AbdMessage.Store(long number, String key, Version version) -> {
         hold(key, version);
-        send(from, new AbdMessage.StoreReply(number));
+        outbox.send(from, new AbdMessage.StoreReply(number));
       }
       case AbdMessage.QueryReply(long number, Version version) -> {
         PendingOperation phase = phases.get(number);
@@ -144,7 +148,7 @@ final class AbdNode implements Node {
         PendingOperation phase = phases.get(number);
         if (phase != null && phase.stored(from) == config.writeQuorum()) {
           phases.remove(number);
-          effects.accept(new Effect.Announce(AbdMilestone.QUORUM_HOLDS));
+          outbox.announce(AbdMilestone.QUORUM_HOLDS);
           finish(phase);
         }
       }
@@ -158,7 +162,7 @@ final class AbdNode implements Node {
       Timestamp timestamp = new Timestamp(lastCounter, self.number(), incarnation);
       phase.store(new Version(timestamp, value));
       begin(phase);
-      effects.accept(new Effect.Announce(AbdMilestone.WRITE_BEGINS));
+      outbox.announce(AbdMilestone.WRITE_BEGINS);
     } else if (isDone(phase)) {
       finish(phase);
     } else {
@@ -180,7 +184,7 @@ final class AbdNode implements Node {
     Response answer =
         new Response.Answered(read ? phase.newest.value() : Value.TRUE, SessionToken.NOTHING);
     sessions.answered(phase.request, answer);
-    reply(phase.ticket, answer);
+    outbox.reply(phase.ticket, answer);
   }
 
   // ---- the store
@@ -198,30 +202,23 @@ final class AbdNode implements Node {
   private void hold(String key, Version version) {
     if (version.timestamp().compareTo(version(key).timestamp()) > 0) {
       versions.put(key, version);
-      append(new AbdRecord.Stored(key, version));
+      disk.append(new AbdRecord.Stored(key, version));
     }
   }
 
-  /** Appends a record. After many records a checkpoint replaces the journal. */
-  private void append(AbdRecord record) {
-    records++;
-    if (records < MOST_RECORDS + 2L * versions.size()) {
-      effects.accept(new Effect.Append(record));
-    } else {
-      List<JournalRecord> all = new ArrayList<>();
-      all.add(new AbdRecord.Incarnation(incarnation));
-      versions.forEach((key, version) -> all.add(new AbdRecord.Stored(key, version)));
-      effects.accept(new Effect.Checkpoint(all));
-      records = all.size();
-    }
-    effects.accept(Effect.Sync.SYNC);
+  /** The records that replace the journal at a checkpoint. */
+  private List<JournalRecord> records() {
+    List<JournalRecord> all = new ArrayList<>();
+    all.add(new AbdRecord.Incarnation(incarnation));
+    versions.forEach((key, version) -> all.add(new AbdRecord.Stored(key, version)));
+    return all;
   }
 
   // ---- lost messages
 
   private void setTimer() {
     long span = config.deployment().electionTimeoutNanos() / 4;
-    effects.accept(new Effect.SetTimer(AbdTimer.RETRY, span, span));
+    outbox.setTimer(AbdTimer.RETRY, span);
   }
 
   /** Repeats unanswered requests, and gives up operations without a waiting client. */
@@ -239,18 +236,6 @@ final class AbdNode implements Node {
       }
     }
     setTimer();
-  }
-
-  private void send(NodeId to, AbdMessage message) {
-    effects.accept(new Effect.Send(to, message));
-  }
-
-  private void reply(long ticket, Response response) {
-    effects.accept(new Effect.Reply(ticket, response));
-  }
-
-  private void refuse(long ticket, String reason) {
-    reply(ticket, new Response.Refused(reason));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.synod.protocols.leaderless;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,13 +14,13 @@ final class AntiEntropy {
 
   private final Leaderless config;
   private final NodeId self;
-  private final DurableOutbox output;
+  private final Outbox output;
   private final VersionStore replica;
 
   /** The number of comparisons so far. They go to the other members in turn. */
   private int begun;
 
-  AntiEntropy(Leaderless config, NodeId self, DurableOutbox output, VersionStore replica) {
+  AntiEntropy(Leaderless config, NodeId self, Outbox output, VersionStore replica) {
     this.config = config;
     this.self = self;
     this.output = output;

@@ -2,6 +2,8 @@ package dev.synod.protocols.leaderless;
 
 import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
+import dev.synod.protocols.replication.CompactingJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +16,14 @@ final class Hints {
   static final int MOST_KEYS = 10_000;
   private static final int MOST_AT_ONCE = 100;
 
-  private final DurableOutbox output;
+  private final Outbox output;
+  private final CompactingJournal disk;
   private final Version nothing;
   private final SortedMap<NodeId, SortedMap<String, Version>> byTarget = new TreeMap<>();
 
-  Hints(DurableOutbox output, Version nothing) {
+  Hints(Outbox output, CompactingJournal disk, Version nothing) {
     this.output = output;
+    this.disk = disk;
     this.nothing = nothing;
   }
 
@@ -39,7 +43,7 @@ final class Hints {
     }
     Version now = before.merge(version);
     hints.put(key, now);
-    output.append(new LeaderlessRecord.Hinted(target, key, now));
+    disk.append(new LeaderlessRecord.Hinted(target, key, now));
     output.announce(LeaderlessMilestone.HINT_KEPT);
     return true;
   }
@@ -61,7 +65,7 @@ final class Hints {
     Version kept = hints == null ? null : hints.get(key);
     if (hints != null && kept != null && version.covers(kept)) {
       forget(target, key);
-      output.append(new LeaderlessRecord.HandedOff(target, key));
+      disk.append(new LeaderlessRecord.HandedOff(target, key));
     }
   }
 

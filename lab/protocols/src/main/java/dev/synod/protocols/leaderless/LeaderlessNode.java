@@ -5,8 +5,10 @@ import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.protocols.leaderless.Options.Conflicts;
+import dev.synod.protocols.replication.CompactingJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,9 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** A member: stores its share of the keys, and coordinates the operations of its own clients. */
 final class LeaderlessNode implements Node {
 
+  /** The journal may have so many records, and twice those of its last checkpoint. */
+  private static final int LEAST_RECORDS = 1_000;
+
   private final NodeId self;
   private final Leaderless config;
-  private final DurableOutbox output;
+  private final Outbox output = new Outbox();
+  private final CompactingJournal disk;
   private final VersionStore replica;
   private final Hints hints;
   private final AntiEntropy antiEntropy;
@@ -34,9 +40,9 @@ final class LeaderlessNode implements Node {
   LeaderlessNode(NodeId self, Leaderless config) {
     this.self = self;
     this.config = config;
-    output = new DurableOutbox(this::records);
-    replica = new VersionStore(output, config.nothing(), this::isLongAgo);
-    hints = new Hints(output, config.nothing());
+    disk = new CompactingJournal(output, this::records, last -> LEAST_RECORDS + 2 * last + 1);
+    replica = new VersionStore(disk, config.nothing(), this::isLongAgo);
+    hints = new Hints(output, disk, config.nothing());
     antiEntropy = new AntiEntropy(config, self, output, replica);
     stamps = stamps(0);
     coordinator = coordinator(0, stamps);
@@ -54,7 +60,7 @@ final class LeaderlessNode implements Node {
 
   @Override
   public void on(long nowNanos, Event event, Consumer<? super Effect> effects) {
-    output.to(effects);
+    output.beginStep(effects);
     stamps.at(nowNanos);
     coordinator.at(nowNanos);
     switch (event) {
@@ -86,7 +92,7 @@ final class LeaderlessNode implements Node {
     incarnation++;
     stamps = stamps(incarnation);
     coordinator = coordinator(incarnation, stamps);
-    output.append(new LeaderlessRecord.Incarnation(incarnation));
+    disk.append(new LeaderlessRecord.Incarnation(incarnation));
     setRetry();
     setAntiEntropy();
   }
@@ -196,12 +202,12 @@ final class LeaderlessNode implements Node {
   }
 
   private void setRetry() {
-    output.accept(new Effect.SetTimer(LeaderlessTimer.RETRY, retryNanos(), retryNanos()));
+    output.setTimer(LeaderlessTimer.RETRY, retryNanos());
   }
 
   private void setAntiEntropy() {
     long span = config.options().antiEntropyNanos();
-    output.accept(new Effect.SetTimer(LeaderlessTimer.ANTI_ENTROPY, span / 2, span));
+    output.setTimer(LeaderlessTimer.ANTI_ENTROPY, span / 2, span);
   }
 
   // ---- for observers

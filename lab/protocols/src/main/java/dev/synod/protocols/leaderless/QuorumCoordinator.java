@@ -4,6 +4,7 @@ import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
@@ -27,7 +28,7 @@ final class QuorumCoordinator {
 
   private final Leaderless config;
   private final NodeId self;
-  private final DurableOutbox output;
+  private final Outbox output;
   private final SiblingWriter issuer;
   private final Hints hints;
   private final TimestampGenerator stamps;
@@ -53,7 +54,7 @@ final class QuorumCoordinator {
       Leaderless config,
       NodeId self,
       long incarnation,
-      DurableOutbox output,
+      Outbox output,
       SiblingWriter issuer,
       Hints hints,
       TimestampGenerator stamps) {

@@ -2,6 +2,7 @@ package dev.synod.protocols.leaderless;
 
 import dev.synod.core.history.Value;
 import dev.synod.core.protocol.JournalRecord;
+import dev.synod.protocols.replication.CompactingJournal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VersionStore {
 
-  private final DurableOutbox output;
+  private final CompactingJournal disk;
   private final Version nothing;
   private final Predicate<Timestamp> isLongAgo;
 
@@ -62,8 +63,8 @@ final class VersionStore {
    * @param nothing the version of a key that was never written
    * @param isLongAgo whether every replica must know of a deletion by now
    */
-  VersionStore(DurableOutbox output, Version nothing, Predicate<Timestamp> isLongAgo) {
-    this.output = output;
+  VersionStore(CompactingJournal disk, Version nothing, Predicate<Timestamp> isLongAgo) {
+    this.disk = disk;
     this.nothing = nothing;
     this.isLongAgo = isLongAgo;
   }
@@ -90,7 +91,7 @@ final class VersionStore {
     }
     Row row = known == null ? row(key) : known;
     row.latest = row.latest.merge(version);
-    long writes = output.append(new LeaderlessRecord.Held(key, row.latest));
+    long writes = disk.append(new LeaderlessRecord.Held(key, row.latest));
     unflushed.add(new Unflushed(writes, row, row.latest));
   }
 
@@ -181,7 +182,7 @@ final class VersionStore {
   void forgetDeleted() {
     for (String key : deletedLongAgo()) {
       forget(key);
-      output.append(new LeaderlessRecord.Forgotten(key));
+      disk.append(new LeaderlessRecord.Forgotten(key));
     }
   }
 

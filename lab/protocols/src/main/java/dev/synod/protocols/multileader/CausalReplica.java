@@ -1,8 +1,8 @@
 package dev.synod.protocols.multileader;
 
-import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Outbox;
+import dev.synod.protocols.replication.CompactingJournal;
 import dev.synod.protocols.store.Digests;
 import dev.synod.time.vector.Dot;
 import dev.synod.time.vector.VectorClock;
@@ -20,8 +20,7 @@ import java.util.Map;
 final class CausalReplica {
 
   private final State nothing;
-  private final int mostRecords;
-  private final Outbox output;
+  private final CompactingJournal disk;
 
   private final Map<String, State> written = new LinkedHashMap<>();
   private VectorClock logged = VectorClock.empty();
@@ -34,8 +33,6 @@ final class CausalReplica {
 
   private final ArrayDeque<Unflushed> unflushed = new ArrayDeque<>();
   private long start;
-  private long writes;
-  private long records;
 
   /** The state of a key, and all known updates when it last changed. */
   private record Shown(State state, VectorClock known) {}
@@ -45,8 +42,9 @@ final class CausalReplica {
 
   CausalReplica(MultiLeader config, Outbox output) {
     nothing = config.nothing();
-    mostRecords = config.mostRecords();
-    this.output = output;
+    disk =
+        new CompactingJournal(
+            output, this::records, last -> config.mostRecords() + 2L * written.size());
   }
 
   /** Restores the state from the journal, and counts this start. */
@@ -66,7 +64,7 @@ final class CausalReplica {
     }
     known = logged;
     written.forEach((key, state) -> show(new Entry(key, state)));
-    records = journal.size();
+    disk.recovered(journal);
     start++;
     write(new MultiLeaderRecord.Started(start), List.of());
   }
@@ -106,25 +104,18 @@ final class CausalReplica {
     return joined;
   }
 
-  /** Appends a record. After many records a checkpoint replaces the journal. */
+  /** Appends a record. Its states become visible when it is durable. */
   private void write(MultiLeaderRecord record, List<Entry> entries) {
     entries.forEach(entry -> written.put(entry.key(), entry.state()));
-    writes++;
-    records++;
+    long writes = disk.append(record);
     unflushed.add(new Unflushed(writes, entries, logged));
-    if (records < mostRecords + 2L * written.size()) {
-      output.emit(new Effect.Append(record));
-    } else {
-      List<Entry> all = new ArrayList<>(written.size());
-      written.forEach((key, state) -> all.add(new Entry(key, state)));
-      output.emit(
-          new Effect.Checkpoint(
-              List.of(
-                  new MultiLeaderRecord.Started(start),
-                  new MultiLeaderRecord.Learnt(all, logged))));
-      records = 2;
-    }
-    output.emit(Effect.Sync.SYNC);
+  }
+
+  /** The records that replace the journal at a checkpoint. */
+  private List<JournalRecord> records() {
+    List<Entry> all = new ArrayList<>(written.size());
+    written.forEach((key, state) -> all.add(new Entry(key, state)));
+    return List.of(new MultiLeaderRecord.Started(start), new MultiLeaderRecord.Learnt(all, logged));
   }
 
   /** This number of writes is durable. */

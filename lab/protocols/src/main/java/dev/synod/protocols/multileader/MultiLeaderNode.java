@@ -140,8 +140,7 @@ final class MultiLeaderNode implements Node {
   // ---- lost messages
 
   private void setTimer() {
-    long span = config.roundNanos();
-    output.emit(new Effect.SetTimer(MultiLeaderTimer.ROUND, span, span));
+    output.setTimer(MultiLeaderTimer.ROUND, config.roundNanos());
   }
 
   /** Sends this member's clock to the next member, or to all if updates are missing. */

@@ -152,7 +152,7 @@ final class Primary {
       } else {
         List<Entry> entries =
             state.log.from(
-                standby.sent + 1, Math.min(tuning.batchEntries(), durable - standby.sent));
+                standby.sent + 1, (int) Math.min(tuning.batchEntries(), durable - standby.sent));
         send(standby, standby.sent, entries);
         standby.sent += entries.size();
       }

@@ -2,7 +2,6 @@ package dev.synod.protocols.primary;
 
 import dev.synod.core.protocol.Outbox;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -15,8 +14,7 @@ final class WriteAheadLog {
   static final long UNKNOWN = -1;
 
   private final Outbox outbox;
-  private Entry[] entries = new Entry[16];
-  private int size;
+  private final List<Entry> entries = new ArrayList<>();
   private long baseIndex;
   private long baseEpoch;
 
@@ -43,11 +41,11 @@ final class WriteAheadLog {
   }
 
   long lastIndex() {
-    return baseIndex + size;
+    return baseIndex + entries.size();
   }
 
   long lastEpoch() {
-    return size == 0 ? baseEpoch : entries[size - 1].epoch();
+    return entries.isEmpty() ? baseEpoch : entries.getLast().epoch();
   }
 
   /** The epoch of an entry; {@link #UNKNOWN} if it is forgotten or does not exist yet. */
@@ -55,7 +53,7 @@ final class WriteAheadLog {
     if (index < baseIndex || index > lastIndex()) {
       return UNKNOWN;
     }
-    return index == baseIndex ? baseEpoch : entries[slot(index)].epoch();
+    return index == baseIndex ? baseEpoch : entries.get(slot(index)).epoch();
   }
 
   /** The entry at an index between the base and the end. */
@@ -64,7 +62,7 @@ final class WriteAheadLog {
       throw new IndexOutOfBoundsException(
           "entry " + index + ": the log has " + (baseIndex + 1) + " to " + lastIndex());
     }
-    return entries[slot(index)];
+    return entries.get(slot(index));
   }
 
   private int slot(long index) {
@@ -76,15 +74,10 @@ final class WriteAheadLog {
    *
    * @param most the maximum number
    */
-  List<Entry> from(long index, long most) {
+  List<Entry> from(long index, int most) {
     int first = slot(index);
-    int count = (int) Math.min(most, size - first);
-    if (count <= 0) {
-      return List.of();
-    }
-    return count == 1
-        ? List.of(entries[first])
-        : List.of(Arrays.copyOfRange(entries, first, first + count));
+    int count = Math.min(most, entries.size() - first);
+    return count <= 0 ? List.of() : List.copyOf(entries.subList(first, first + count));
   }
 
   /** The starts of epochs from an index on. It is not before the base. */
@@ -113,17 +106,12 @@ final class WriteAheadLog {
     if (entry.epoch() != lastEpoch()) {
       starts.add(new TimelineHistory.Start(entry.index(), entry.epoch()));
     }
-    if (size == entries.length) {
-      entries = Arrays.copyOf(entries, 2 * size);
-    }
-    entries[size++] = entry;
+    entries.add(entry);
   }
 
   /** Removes all entries after this one. It is not before the base. */
   void rewindTo(long lastKept) {
-    int kept = slot(lastKept + 1);
-    Arrays.fill(entries, kept, size, null);
-    size = kept;
+    entries.subList(slot(lastKept + 1), entries.size()).clear();
     starts.removeIf(start -> start.index() > lastKept);
     outbox.append(new PrimaryRecord.Rewound(lastKept + 1));
   }
@@ -132,18 +120,14 @@ final class WriteAheadLog {
   void forgetTo(long index) {
     if (index > baseIndex) {
       long epoch = epochAt(index);
-      int dropped = (int) (index - baseIndex);
-      size -= dropped;
-      System.arraycopy(entries, dropped, entries, 0, size);
-      Arrays.fill(entries, size, size + dropped, null);
+      entries.subList(0, slot(index + 1)).clear();
       rebase(index, epoch);
     }
   }
 
   /** Replaces the whole log by a backup. */
   void replaceBy(BaseBackup backup) {
-    Arrays.fill(entries, 0, size, null);
-    size = 0;
+    entries.clear();
     starts.clear();
     rebase(backup.index(), backup.epoch());
   }

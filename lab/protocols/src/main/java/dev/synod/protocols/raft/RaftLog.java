@@ -2,7 +2,7 @@ package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,8 +15,7 @@ final class RaftLog {
   static final long UNKNOWN = -1;
 
   private final Outbox outbox;
-  private Entry[] entries = new Entry[16];
-  private int size;
+  private final List<Entry> entries = new ArrayList<>();
   private long baseIndex;
   private long baseTerm;
   private ConfigurationHistory configurations;
@@ -42,11 +41,11 @@ final class RaftLog {
   }
 
   long lastIndex() {
-    return baseIndex + size;
+    return baseIndex + entries.size();
   }
 
   long lastTerm() {
-    return size == 0 ? baseTerm : entries[size - 1].term();
+    return entries.isEmpty() ? baseTerm : entries.getLast().term();
   }
 
   /** The term of an entry; {@link #UNKNOWN} if it is compacted or does not exist yet. */
@@ -54,7 +53,7 @@ final class RaftLog {
     if (index < baseIndex || index > lastIndex()) {
       return UNKNOWN;
     }
-    return index == baseIndex ? baseTerm : entries[slot(index)].term();
+    return index == baseIndex ? baseTerm : entries.get(slot(index)).term();
   }
 
   /** The entry at an index between the base and the end. */
@@ -63,7 +62,7 @@ final class RaftLog {
       throw new IndexOutOfBoundsException(
           "entry " + index + ": the log has " + (baseIndex + 1) + " to " + lastIndex());
     }
-    return entries[slot(index)];
+    return entries.get(slot(index));
   }
 
   private int slot(long index) {
@@ -77,13 +76,8 @@ final class RaftLog {
    */
   List<Entry> from(long index, int most) {
     int first = slot(index);
-    int count = Math.min(most, size - first);
-    if (count <= 0) {
-      return List.of();
-    }
-    return count == 1
-        ? List.of(entries[first])
-        : List.of(Arrays.copyOfRange(entries, first, first + count));
+    int count = Math.min(most, entries.size() - first);
+    return count <= 0 ? List.of() : List.copyOf(entries.subList(first, first + count));
   }
 
   /**
@@ -113,18 +107,13 @@ final class RaftLog {
       throw new IllegalStateException(
           "entry " + entry.index() + " does not follow entry " + lastIndex());
     }
-    if (size == entries.length) {
-      entries = Arrays.copyOf(entries, 2 * size);
-    }
-    entries[size++] = entry;
+    entries.add(entry);
     configurations.appended(entry);
   }
 
   /** Removes all entries from this index on. It is after the base. */
   void truncateFrom(long index) {
-    int kept = slot(index);
-    Arrays.fill(entries, kept, size, null);
-    size = kept;
+    entries.subList(slot(index), entries.size()).clear();
     configurations.truncated(index);
     durability.truncated(index);
     truncations++;
@@ -135,11 +124,8 @@ final class RaftLog {
   /** Removes entries up to this index from memory. A checkpoint compacts the journal. */
   void compactTo(long index, long snapshotIndex) {
     if (index > baseIndex) {
-      int dropped = (int) (index - baseIndex);
       baseTerm = termAt(index);
-      size -= dropped;
-      System.arraycopy(entries, dropped, entries, 0, size);
-      Arrays.fill(entries, size, size + dropped, null);
+      entries.subList(0, slot(index + 1)).clear();
       baseIndex = index;
     }
     configurations.compacted(snapshotIndex);
@@ -147,8 +133,7 @@ final class RaftLog {
 
   /** Replaces the whole log by a snapshot. */
   void replaceBy(RaftSnapshot snapshot) {
-    Arrays.fill(entries, 0, size, null);
-    size = 0;
+    entries.clear();
     baseIndex = snapshot.index();
     baseTerm = snapshot.term();
     configurations = new ConfigurationHistory(snapshot.index(), snapshot.configuration());

@@ -1,7 +1,7 @@
 package dev.synod.protocols.zab;
 
 import dev.synod.core.protocol.Outbox;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,8 +11,7 @@ import java.util.List;
 final class History {
 
   private final Outbox outbox;
-  private Transaction[] transactions = new Transaction[16];
-  private int size;
+  private final List<Transaction> transactions = new ArrayList<>();
   private long base;
   private long truncations;
   private long truncatedAfter;
@@ -31,7 +30,7 @@ final class History {
 
   /** The last transaction. */
   long last() {
-    return size == 0 ? base : transactions[size - 1].zxid();
+    return transactions.isEmpty() ? base : transactions.getLast().zxid();
   }
 
   /** The last transaction that is not after this one; unknown if it is before the base. */
@@ -40,19 +39,19 @@ final class History {
       return Zxid.UNKNOWN;
     }
     int count = countUpTo(zxid);
-    return count == 0 ? base : transactions[count - 1].zxid();
+    return count == 0 ? base : transactions.get(count - 1).zxid();
   }
 
   /** The number of transactions in memory that are not after this one. */
   private int countUpTo(long zxid) {
     if (zxid >= last()) {
-      return size;
+      return transactions.size();
     }
     int low = 0;
-    int high = size;
+    int high = transactions.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (transactions[middle].zxid() <= zxid) {
+      if (transactions.get(middle).zxid() <= zxid) {
         low = middle + 1;
       } else {
         high = middle;
@@ -68,13 +67,13 @@ final class History {
    */
   List<Transaction> after(long zxid, int most) {
     int first = countUpTo(zxid);
-    int count = Math.min(most, size - first);
-    return count <= 0 ? List.of() : List.of(Arrays.copyOfRange(transactions, first, first + count));
+    int count = Math.min(most, transactions.size() - first);
+    return count <= 0 ? List.of() : List.copyOf(transactions.subList(first, first + count));
   }
 
   /** The successor of a transaction that is in the history and not the last. */
   Transaction next(long zxid) {
-    return transactions[countUpTo(zxid)];
+    return transactions.get(countUpTo(zxid));
   }
 
   /** Appends transactions after the last one. */
@@ -89,18 +88,14 @@ final class History {
     if (transaction.zxid() <= last()) {
       throw new IllegalStateException(transaction + " does not follow " + Zxid.text(last()));
     }
-    if (size == transactions.length) {
-      transactions = Arrays.copyOf(transactions, 2 * size);
-    }
-    transactions[size++] = transaction;
+    transactions.add(transaction);
   }
 
   /** Replaces everything after a transaction by the rest of a leader's initial history. */
   void adopt(long epoch, long last, List<Transaction> further) {
     int kept = countUpTo(last);
-    if (kept < size) {
-      Arrays.fill(transactions, kept, size, null);
-      size = kept;
+    if (kept < transactions.size()) {
+      transactions.subList(kept, transactions.size()).clear();
       truncations++;
       truncatedAfter = last;
     }
@@ -112,17 +107,14 @@ final class History {
   void compact(long zxid, int retained) {
     int dropped = countUpTo(zxid) - retained;
     if (dropped > 0) {
-      base = transactions[dropped - 1].zxid();
-      size -= dropped;
-      System.arraycopy(transactions, dropped, transactions, 0, size);
-      Arrays.fill(transactions, size, size + dropped, null);
+      base = transactions.get(dropped - 1).zxid();
+      transactions.subList(0, dropped).clear();
     }
   }
 
   /** Replaces the history by what follows a snapshot. A checkpoint replaces the journal. */
   void replaceBy(ZabSnapshot snapshot, List<Transaction> after) {
-    Arrays.fill(transactions, 0, size, null);
-    size = 0;
+    transactions.clear();
     base = snapshot.zxid();
     truncations++;
     truncatedAfter = base;

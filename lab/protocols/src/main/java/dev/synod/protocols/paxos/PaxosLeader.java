@@ -76,8 +76,7 @@ final class PaxosLeader {
     peers.heartbeat();
     phase1.ask();
     phase2.repeat();
-    long interval = state.config.heartbeatNanos();
-    state.outbox.setTimer(PaxosTimer.HEARTBEAT, interval, interval);
+    state.outbox.setTimer(PaxosTimer.HEARTBEAT, state.config.heartbeatNanos());
   }
 
   /** Whether a quorum has answered within the last election timeout. */
@@ -90,8 +89,7 @@ final class PaxosLeader {
   }
 
   private void scheduleQuorumCheck() {
-    long interval = state.config.electionNanos();
-    state.outbox.setTimer(PaxosTimer.CHECK_QUORUM, interval, interval);
+    state.outbox.setTimer(PaxosTimer.CHECK_QUORUM, state.config.electionNanos());
   }
 
   void transferTimedOut() {
@@ -176,8 +174,7 @@ final class PaxosLeader {
       return;
     }
     if (phase2.queued() >= state.config.queuedCommands()) {
-      state.outbox.reply(
-          ticket, new Response.Refused(phase2.queued() + " commands wait to be proposed"));
+      state.outbox.refuse(ticket, phase2.queued() + " commands wait to be proposed");
       return;
     }
     phase2.enqueue(new Proposal.Apply(command), ticket);

@@ -28,7 +28,7 @@ final class PaxosReplica implements JournaledNode.Member {
 
   PaxosReplica(NodeId self, PaxosConfig config, Outbox outbox, Recovery recovery) {
     state = new PaxosState(self, config, outbox, recovery);
-    learner = new Learner(state, recovery.snapshot());
+    learner = new Learner(state, recovery.snapshot);
     phase1 = new Phase1(state);
     leadership = new PaxosLeader(state, learner, phase1);
     following = new PaxosFollower(state, learner);

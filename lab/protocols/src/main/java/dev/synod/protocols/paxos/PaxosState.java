@@ -42,12 +42,12 @@ final class PaxosState {
     this.self = self;
     this.config = config;
     this.outbox = outbox;
-    log = new AcceptedLog(outbox, recovery.snapshot().slot(), recovery.accepted());
-    configurations = new ConfigurationSchedule(recovery.snapshot().configurations());
-    tried = recovery.tried();
-    promised = recovery.promised();
+    log = new AcceptedLog(outbox, recovery.snapshot.slot(), recovery.accepted);
+    configurations = new ConfigurationSchedule(recovery.snapshot.configurations());
+    tried = recovery.tried;
+    promised = recovery.promised;
     heardOf = promised;
-    chosen = recovery.chosen();
+    chosen = recovery.chosen;
   }
 
   /** The node accepts nothing below this ballot. */

@@ -43,7 +43,7 @@ final class Reconfiguration {
   void request(long requestTicket, Request.Reconfigure request) {
     String objection = objection(request);
     if (objection != null) {
-      state.outbox.reply(requestTicket, new Response.Refused(objection));
+      state.outbox.refuse(requestTicket, objection);
       return;
     }
     SlotConfiguration wanted = new SlotConfiguration(request.voters(), request.learners());
@@ -52,7 +52,7 @@ final class Reconfiguration {
       return;
     }
     if (goal != null) {
-      state.outbox.reply(ticket, new Response.Refused("another change took its place"));
+      state.outbox.refuse(ticket, "another change took its place");
     }
     goal = wanted;
     proposed = false;

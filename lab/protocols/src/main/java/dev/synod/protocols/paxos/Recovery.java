@@ -8,11 +8,17 @@ import java.util.List;
 /** Restores a node's state from its journal. */
 final class Recovery {
 
-  private Ballot tried = Ballot.NONE;
-  private Ballot promised = Ballot.NONE;
-  private PaxosSnapshot snapshot;
-  private long chosen;
-  private final List<Proposal> accepted = new ArrayList<>();
+  Ballot tried = Ballot.NONE;
+  Ballot promised = Ballot.NONE;
+  PaxosSnapshot snapshot;
+
+  /** The last slot that the node surely knew to be chosen. */
+  long chosen;
+
+  /**
+   * The accepted proposals since the snapshot. Later ones replace earlier ones of the same slot.
+   */
+  final List<Proposal> accepted = new ArrayList<>();
 
   /**
    * Reads the journal.
@@ -47,29 +53,5 @@ final class Recovery {
         accepted.clear();
       }
     }
-  }
-
-  Ballot tried() {
-    return tried;
-  }
-
-  Ballot promised() {
-    return promised;
-  }
-
-  PaxosSnapshot snapshot() {
-    return snapshot;
-  }
-
-  /** The last slot that the node surely knew to be chosen. */
-  long chosen() {
-    return chosen;
-  }
-
-  /**
-   * The accepted proposals since the snapshot. Later ones replace earlier ones of the same slot.
-   */
-  List<Proposal> accepted() {
-    return accepted;
   }
 }

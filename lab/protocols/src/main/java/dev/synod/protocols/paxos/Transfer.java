@@ -34,20 +34,15 @@ final class Transfer {
     if (to.equals(state.self)) {
       state.outbox.reply(requestTicket, new Response.Done());
     } else if (target != null) {
-      refuse(requestTicket, "leadership is being transferred to " + target);
+      state.outbox.refuse(requestTicket, "leadership is being transferred to " + target);
     } else if (!state.configuration().isVoter(to)) {
-      refuse(requestTicket, to + " is not a voter");
+      state.outbox.refuse(requestTicket, to + " is not a voter");
     } else {
       target = to;
       ticket = requestTicket;
-      long patience = state.config.electionNanos();
-      state.outbox.setTimer(PaxosTimer.TRANSFER, patience, patience);
+      state.outbox.setTimer(PaxosTimer.TRANSFER, state.config.electionNanos());
       tell(to);
     }
-  }
-
-  private void refuse(long requestTicket, String reason) {
-    state.outbox.reply(requestTicket, new Response.Refused(reason));
   }
 
   /** Asks another node to lead, without waiting for the result. */

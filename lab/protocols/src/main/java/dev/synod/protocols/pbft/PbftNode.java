@@ -6,7 +6,6 @@ import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
-import dev.synod.core.protocol.Response;
 import dev.synod.protocols.pbft.PbftMessage.NewView;
 import dev.synod.protocols.pbft.PbftMessage.Status;
 import dev.synod.protocols.store.Command;
@@ -98,7 +97,7 @@ final class PbftNode implements Node {
   }
 
   private void refuse(long ticket) {
-    replica.outbox.reply(ticket, new Response.Refused("members and views are not for operators"));
+    replica.outbox.refuse(ticket, "members and views are not for operators");
   }
 
   private void received(NodeId from, PbftMessage received) {

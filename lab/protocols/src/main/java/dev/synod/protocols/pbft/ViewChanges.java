@@ -69,8 +69,8 @@ final class ViewChanges {
 
   private void setTimer() {
     timing = true;
-    long nanos = replica.config.timeoutNanos() << Math.min(failures, MOST_DOUBLINGS);
-    replica.outbox.setTimer(PbftTimer.VIEW_CHANGE, nanos, nanos);
+    replica.outbox.setTimer(
+        PbftTimer.VIEW_CHANGE, replica.config.timeoutNanos() << Math.min(failures, MOST_DOUBLINGS));
   }
 
   private void stopTimer() {

@@ -2,14 +2,15 @@ package dev.synod.protocols.primary;
 
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Effect;
+import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.JournalRecord;
-import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
-import dev.synod.core.protocol.Timer;
+import dev.synod.protocols.inner.InnerMessage;
 import dev.synod.protocols.inner.InnerNode;
+import dev.synod.protocols.inner.InnerTimer;
 import dev.synod.protocols.raft.Raft;
 import dev.synod.protocols.raft.RaftConfig;
 import java.util.List;
@@ -77,16 +78,18 @@ final class ConsensusStore implements InnerNode.Outer {
     raft.start(nowNanos, journal);
   }
 
-  void received(long nowNanos, NodeId from, Message message) {
-    raft.received(nowNanos, from, message);
-  }
-
-  void fired(long nowNanos, Timer timer) {
-    raft.fired(nowNanos, timer);
-  }
-
-  void flushed(long nowNanos, long writes) {
-    raft.flushed(nowNanos, writes);
+  /** Takes an event of the Raft group, or another machine's request. */
+  void on(long nowNanos, Event event) {
+    switch (event) {
+      case Event.Received(NodeId from, InnerMessage inner) ->
+          raft.received(nowNanos, from, inner.message());
+      case Event.Received(NodeId from, PrimaryMessage.Ask question) ->
+          relay(nowNanos, from, question);
+      case Event.Fired(InnerTimer inner) -> raft.fired(nowNanos, inner.timer());
+      case Event.Flushed(long writes) -> raft.flushed(nowNanos, writes);
+      case Event other ->
+          throw new IllegalArgumentException("not for the consensus store: " + other);
+    }
   }
 
   /** The store's part of the journal. */
@@ -104,7 +107,7 @@ final class ConsensusStore implements InnerNode.Outer {
   }
 
   /** Passes on another machine's request. */
-  void relay(long nowNanos, NodeId from, PrimaryMessage.Ask question) {
+  private void relay(long nowNanos, NodeId from, PrimaryMessage.Ask question) {
     long number = numbers.getAsLong();
     relayed.put(from, new Relayed(question.number(), number));
     ask(nowNanos, number, question.request());

@@ -5,9 +5,6 @@ import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
-import dev.synod.core.protocol.Timer;
-import dev.synod.protocols.inner.InnerMessage;
-import dev.synod.protocols.inner.InnerTimer;
 import java.util.List;
 
 /** A machine beside the members that only has a part of the consensus store, like one with etcd. */
@@ -34,16 +31,7 @@ final class LeaseCoordinator implements JournaledNode.Member {
 
   @Override
   public void on(long nowNanos, Event event) {
-    switch (event) {
-      case Event.Received(NodeId from, InnerMessage message) ->
-          store.received(nowNanos, from, message.message());
-      case Event.Received(NodeId from, PrimaryMessage.Ask question) ->
-          store.relay(nowNanos, from, question);
-      case Event.Fired(InnerTimer(int group, Timer timer, int ordinal)) ->
-          store.fired(nowNanos, timer);
-      case Event.Flushed(long writes) -> store.flushed(nowNanos, writes);
-      case Event other -> throw new IllegalArgumentException("not for a coordinator: " + other);
-    }
+    store.on(nowNanos, event);
   }
 
   @Override

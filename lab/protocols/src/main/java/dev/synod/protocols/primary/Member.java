@@ -6,9 +6,6 @@ import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
-import dev.synod.core.protocol.Timer;
-import dev.synod.protocols.inner.InnerMessage;
-import dev.synod.protocols.inner.InnerTimer;
 import dev.synod.protocols.primary.PrimaryStandby.Failover;
 import dev.synod.protocols.primary.PrimaryStandby.WhenAlone;
 import java.util.ArrayList;
@@ -49,10 +46,10 @@ final class Member implements JournaledNode.Member {
   Member(NodeId self, PrimaryStandby config, Outbox outbox, List<JournalRecord> journal) {
     this.journal = journal;
     Recovery recovery = new Recovery(journal, Epochs.first(config.first()));
-    incarnation = recovery.incarnation() + 1;
-    WriteAheadLog log = new WriteAheadLog(outbox, recovery.backup(), recovery.entries());
-    Replay replay = new Replay(config, outbox, log, recovery.backup(), this::recordsBesideLog);
-    state = new State(self, config, outbox, log, replay, recovery.epoch());
+    incarnation = recovery.incarnation + 1;
+    WriteAheadLog log = new WriteAheadLog(outbox, recovery.backup, recovery.entries);
+    Replay replay = new Replay(config, outbox, log, recovery.backup, this::recordsBesideLog);
+    state = new State(self, config, outbox, log, replay, recovery.epoch);
     primary = new Primary(state, this::leads);
     switchover = new Switchover(state, primary);
     following = new WalReceiver(state);
@@ -118,34 +115,24 @@ final class Member implements JournaledNode.Member {
     state.nowNanos = nowNanos;
     switch (event) {
       case Event.Started started -> throw new IllegalStateException("started twice: " + started);
-      case Event.Received(NodeId from, InnerMessage message) -> {
-        if (store != null) {
-          store.received(nowNanos, from, message.message());
-        }
-      }
       case Event.Received(NodeId from, PrimaryMessage message) -> received(from, message);
-      case Event.Received other -> throw new IllegalArgumentException("not of these: " + other);
-      case Event.Fired(Timer timer) -> fired(timer);
-      case Event.Flushed(long writes) -> flushed(writes);
+      case Event.Received other -> passToStore(event);
+      case Event.Fired(PrimaryTimer timer) -> {
+        loop();
+        setTimer();
+      }
+      case Event.Fired other -> passToStore(event);
+      case Event.Flushed flushed -> {
+        startIsDurable = true;
+        passToStore(event);
+      }
       case Event.Requested(long ticket, Request request) -> requested(ticket, request);
     }
   }
 
-  private void fired(Timer timer) {
-    if (timer instanceof InnerTimer inner) {
-      if (store != null) {
-        store.fired(state.nowNanos, inner.timer());
-      }
-    } else {
-      loop();
-      setTimer();
-    }
-  }
-
-  private void flushed(long writes) {
-    startIsDurable = true;
+  private void passToStore(Event event) {
     if (store != null) {
-      store.flushed(state.nowNanos, writes);
+      store.on(state.nowNanos, event);
     }
   }
 
@@ -153,11 +140,7 @@ final class Member implements JournaledNode.Member {
 
   private void received(NodeId from, PrimaryMessage message) {
     switch (message) {
-      case PrimaryMessage.Ask question -> {
-        if (store != null) {
-          store.relay(state.nowNanos, from, question);
-        }
-      }
+      case PrimaryMessage.Ask question -> passToStore(new Event.Received(from, question));
       case PrimaryMessage.Answer answer -> {
         if (lease != null) {
           lease.consensus().answered(answer);

@@ -7,10 +7,15 @@ import java.util.List;
 /** Restores a member's state from its journal, except the consensus store. */
 final class Recovery {
 
-  private BaseBackup backup = BaseBackup.NONE;
-  private final List<Entry> entries = new ArrayList<>();
-  private long incarnation;
-  private long epoch;
+  BaseBackup backup = BaseBackup.NONE;
+
+  /** The entries after the backup. */
+  final List<Entry> entries = new ArrayList<>();
+
+  /** The number of earlier starts of the member. */
+  long incarnation;
+
+  long epoch;
 
   /**
    * Reads the journal of a member.
@@ -38,23 +43,5 @@ final class Recovery {
         entries.clear();
       }
     }
-  }
-
-  BaseBackup backup() {
-    return backup;
-  }
-
-  /** The entries after the backup. */
-  List<Entry> entries() {
-    return entries;
-  }
-
-  /** The number of earlier starts of the member. */
-  long incarnation() {
-    return incarnation;
-  }
-
-  long epoch() {
-    return epoch;
   }
 }

@@ -50,7 +50,7 @@ final class Requests {
           order(ticket, Command.of(operate));
         }
       }
-      case Request.Reconfigure other -> refuse(ticket, "members do not change");
+      case Request.Reconfigure other -> state.outbox.refuse(ticket, "members do not change");
       case Request.TransferLeadership(NodeId to) -> transfer(ticket, to);
     }
   }
@@ -59,9 +59,9 @@ final class Requests {
     if (!leads()) {
       sendOn(ticket);
     } else if (switchover.isUnderWay()) {
-      refuse(ticket, "another is to be primary");
+      state.outbox.refuse(ticket, "another is to be primary");
     } else if (primary.waiting() >= state.config.tuning().waitingWrites()) {
-      refuse(ticket, primary.waiting() + " writes wait");
+      state.outbox.refuse(ticket, primary.waiting() + " writes wait");
     } else {
       primary.order(ticket, command);
     }
@@ -75,7 +75,7 @@ final class Requests {
     } else if (!leads()) {
       sendOn(ticket);
     } else if (!primary.hasRecovered()) {
-      refuse(ticket, "the primary is starting up");
+      state.outbox.refuse(ticket, "the primary is starting up");
     } else if (hasSeenMore(request)) {
       long later = Epochs.epochAt(seen(request));
       state.outbox.reply(ticket, new Response.NotLeader(Epochs.owner(later)));
@@ -110,7 +110,7 @@ final class Requests {
 
   private void transfer(long ticket, NodeId to) {
     if (state.config.failover() == Failover.NONE) {
-      refuse(ticket, "nobody is promoted here");
+      state.outbox.refuse(ticket, "nobody is promoted here");
     } else if (leads()) {
       switchover.request(ticket, to);
     } else if (state.config.failover() == Failover.OPERATOR && state.isSilent()) {
@@ -130,9 +130,5 @@ final class Requests {
   private void sendOn(long ticket) {
     boolean known = state.primary != null && !state.primary.equals(state.self) && !state.isSilent();
     state.outbox.reply(ticket, new Response.NotLeader(known ? state.primary : null));
-  }
-
-  private void refuse(long ticket, String reason) {
-    state.outbox.reply(ticket, new Response.Refused(reason));
   }
 }

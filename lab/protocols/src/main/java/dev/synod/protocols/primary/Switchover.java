@@ -28,19 +28,15 @@ final class Switchover {
     if (to.equals(state.self)) {
       state.outbox.reply(requestTicket, new Response.Done());
     } else if (!state.config.eligible().contains(to)) {
-      refuse(requestTicket, to + " is not to be promoted");
+      state.outbox.refuse(requestTicket, to + " is not to be promoted");
     } else if (isUnderWay()) {
-      refuse(requestTicket, "another switchover is under way");
+      state.outbox.refuse(requestTicket, "another switchover is under way");
     } else {
       target = to;
       ticket = requestTicket;
       begunNanos = state.nowNanos;
       handedOver = false;
     }
-  }
-
-  private void refuse(long requestTicket, String reason) {
-    state.outbox.reply(requestTicket, new Response.Refused(reason));
   }
 
   /** Whether new writes are refused. */
@@ -61,7 +57,7 @@ final class Switchover {
   void giveUpIfLate() {
     if (isUnderWay()
         && state.nowNanos - begunNanos >= state.config.deployment().electionTimeoutNanos()) {
-      refuse(ticket, target + " did not catch up within an election timeout");
+      state.outbox.refuse(ticket, target + " did not catch up within an election timeout");
       target = null;
     }
   }

@@ -83,8 +83,7 @@ final class RaftLeader {
 
   void heartbeat() {
     replication.heartbeat();
-    long interval = state.config.heartbeatNanos();
-    state.outbox.setTimer(RaftTimer.HEARTBEAT, interval, interval);
+    state.outbox.setTimer(RaftTimer.HEARTBEAT, state.config.heartbeatNanos());
   }
 
   /** Whether a quorum has answered within the last election timeout. */
@@ -97,8 +96,7 @@ final class RaftLeader {
   }
 
   private void scheduleQuorumCheck() {
-    long interval = state.config.electionNanos();
-    state.outbox.setTimer(RaftTimer.CHECK_QUORUM, interval, interval);
+    state.outbox.setTimer(RaftTimer.CHECK_QUORUM, state.config.electionNanos());
   }
 
   void transferTimedOut() {
@@ -159,8 +157,7 @@ final class RaftLeader {
     }
     long uncommitted = state.log.lastIndex() - state.commit;
     if (uncommitted >= state.config.uncommittedEntries()) {
-      state.outbox.reply(
-          ticket, new Response.Refused(uncommitted + " entries wait to be committed"));
+      state.outbox.refuse(ticket, uncommitted + " entries wait to be committed");
       return;
     }
     applier.await(append(new Entry.Apply(command)), ticket);

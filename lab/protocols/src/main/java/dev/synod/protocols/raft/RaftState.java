@@ -31,10 +31,10 @@ final class RaftState {
     this.self = self;
     this.config = config;
     this.outbox = outbox;
-    this.log = new RaftLog(outbox, recovery.snapshot(), recovery.entries());
-    this.term = recovery.term();
-    this.votedFor = recovery.votedFor();
-    this.commit = recovery.snapshot().index();
+    this.log = new RaftLog(outbox, recovery.snapshot, recovery.entries);
+    this.term = recovery.term;
+    this.votedFor = recovery.votedFor;
+    this.commit = recovery.snapshot.index();
   }
 
   long term() {

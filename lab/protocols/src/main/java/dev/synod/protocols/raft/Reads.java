@@ -70,7 +70,7 @@ final class Reads {
       advance();
     } else if (read instanceof Read.OfClient client) {
       // A follower asks again.
-      state.outbox.reply(client.ticket, new Response.Refused(reads + " reads wait at the leader"));
+      state.outbox.refuse(client.ticket, reads + " reads wait at the leader");
     }
   }
 

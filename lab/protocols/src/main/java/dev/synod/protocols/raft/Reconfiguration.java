@@ -44,7 +44,7 @@ final class Reconfiguration {
   void request(long requestTicket, List<NodeId> voters, List<NodeId> learners) {
     String objection = objection(voters, learners);
     if (objection != null) {
-      state.outbox.reply(requestTicket, new Response.Refused(objection));
+      state.outbox.refuse(requestTicket, objection);
       return;
     }
     // While new voters catch up a second request takes the place of the first, which may wait for a

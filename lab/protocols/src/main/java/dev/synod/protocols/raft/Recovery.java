@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** Restores a node's state from its journal. */
 final class Recovery {
 
-  private long incarnation;
-  private long term;
-  private @Nullable NodeId votedFor;
-  private RaftSnapshot snapshot;
-  private final List<Entry> entries = new ArrayList<>();
+  /** How often the node had started before. */
+  long incarnation;
+
+  long term;
+  @Nullable NodeId votedFor;
+  RaftSnapshot snapshot;
+  final List<Entry> entries = new ArrayList<>();
 
   /**
    * Reads the journal.
@@ -51,26 +53,5 @@ final class Recovery {
         entries.clear();
       }
     }
-  }
-
-  /** How often the node had started before. */
-  long incarnation() {
-    return incarnation;
-  }
-
-  long term() {
-    return term;
-  }
-
-  @Nullable NodeId votedFor() {
-    return votedFor;
-  }
-
-  RaftSnapshot snapshot() {
-    return snapshot;
-  }
-
-  List<Entry> entries() {
-    return entries;
   }
 }

@@ -28,9 +28,9 @@ final class Server implements JournaledNode.Member {
   private final long incarnation;
 
   Server(NodeId self, RaftConfig config, Outbox outbox, Recovery recovery) {
-    incarnation = recovery.incarnation() + 1;
+    incarnation = recovery.incarnation + 1;
     state = new RaftState(self, config, outbox, recovery);
-    applier = new Applier(state, incarnation, recovery.snapshot());
+    applier = new Applier(state, incarnation, recovery.snapshot);
     elections = new Elections(state);
     following = new RaftFollower(state, applier);
     leadership = new RaftLeader(state, applier);
@@ -54,18 +54,10 @@ final class Server implements JournaledNode.Member {
     state.nowNanos = nowNanos;
     switch (event) {
       case Event.Started started -> throw new IllegalStateException("started twice: " + started);
-      case Event.Received(NodeId from, var message) -> {
-        if (!(message instanceof RaftMessage ours)) {
-          throw new IllegalArgumentException(from + " sent " + message + ", which is not Raft's");
-        }
-        received(from, ours);
-      }
-      case Event.Fired(var timer) -> {
-        if (!(timer instanceof RaftTimer ours)) {
-          throw new IllegalArgumentException(timer.name() + " is not a timer of Raft");
-        }
-        fired(ours);
-      }
+      case Event.Received(NodeId from, RaftMessage message) -> received(from, message);
+      case Event.Received other -> throw new IllegalArgumentException("not of Raft: " + other);
+      case Event.Fired(RaftTimer timer) -> fired(timer);
+      case Event.Fired other -> throw new IllegalArgumentException("not of Raft: " + other);
       case Event.Flushed(long writes) -> flushed(writes);
       case Event.Requested(long ticket, Request request) -> requested(ticket, request);
     }

@@ -32,21 +32,16 @@ final class Transfer {
     if (to.equals(state.self)) {
       state.outbox.reply(requestTicket, new Response.Done());
     } else if (target != null) {
-      refuse(requestTicket, "leadership is being transferred to " + target);
+      state.outbox.refuse(requestTicket, "leadership is being transferred to " + target);
     } else if (!state.log.configuration().isVoter(to)) {
-      refuse(requestTicket, to + " is not a voter");
+      state.outbox.refuse(requestTicket, to + " is not a voter");
     } else {
       target = to;
       ticket = requestTicket;
       told = false;
-      long patience = state.config.electionNanos();
-      state.outbox.setTimer(RaftTimer.TRANSFER, patience, patience);
+      state.outbox.setTimer(RaftTimer.TRANSFER, state.config.electionNanos());
       advance();
     }
-  }
-
-  private void refuse(long requestTicket, String reason) {
-    state.outbox.reply(requestTicket, new Response.Refused(reason));
   }
 
   /** Tells the target to start an election once its log is complete. */
@@ -69,7 +64,7 @@ final class Transfer {
    */
   void timedOut() {
     if (target != null && !told) {
-      refuse(ticket, target + " did not catch up within an election timeout");
+      state.outbox.refuse(ticket, target + " did not catch up within an election timeout");
     }
     target = null;
   }

@@ -19,7 +19,7 @@ final class Peer implements JournaledNode.Member {
 
   Peer(NodeId self, ZabConfig config, Outbox outbox, Recovery recovery) {
     state = new PeerState(self, config, outbox, recovery);
-    delivery = new Delivery(state, recovery.snapshot());
+    delivery = new Delivery(state, recovery.snapshot);
     election = new Election(state);
     following = new ZabFollower(state, delivery);
     leading = new ZabLeader(state, delivery);
@@ -40,18 +40,10 @@ final class Peer implements JournaledNode.Member {
     boolean served = state.serves();
     switch (event) {
       case Event.Started started -> throw new IllegalStateException("started twice: " + started);
-      case Event.Received(NodeId from, var message) -> {
-        if (!(message instanceof ZabMessage ours)) {
-          throw new IllegalArgumentException(from + " sent " + message + ", which is not Zab's");
-        }
-        received(from, ours);
-      }
-      case Event.Fired(var timer) -> {
-        if (!(timer instanceof ZabTimer ours)) {
-          throw new IllegalArgumentException(timer.name() + " is not a timer of Zab");
-        }
-        fired(ours);
-      }
+      case Event.Received(NodeId from, ZabMessage message) -> received(from, message);
+      case Event.Received other -> throw new IllegalArgumentException("not of Zab: " + other);
+      case Event.Fired(ZabTimer timer) -> fired(timer);
+      case Event.Fired other -> throw new IllegalArgumentException("not of Zab: " + other);
       case Event.Flushed flushed -> {}
       case Event.Requested(long ticket, var request) -> requests.requested(ticket, request);
     }

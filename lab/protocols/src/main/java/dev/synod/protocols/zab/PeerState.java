@@ -35,12 +35,12 @@ final class PeerState {
     this.self = self;
     this.config = config;
     this.outbox = outbox;
-    history = new History(outbox, recovery.snapshot().zxid(), recovery.transactions());
+    history = new History(outbox, recovery.snapshot.zxid(), recovery.transactions);
     members = config.members();
-    incarnation = recovery.incarnation() + 1;
-    acceptedEpoch = recovery.acceptedEpoch();
-    acceptedLeader = recovery.acceptedLeader();
-    currentEpoch = recovery.currentEpoch();
+    incarnation = recovery.incarnation + 1;
+    acceptedEpoch = recovery.acceptedEpoch;
+    acceptedLeader = recovery.acceptedLeader;
+    currentEpoch = recovery.currentEpoch;
   }
 
   boolean leads() {

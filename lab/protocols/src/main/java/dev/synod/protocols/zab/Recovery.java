@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** Restores a peer's state from its journal. */
 final class Recovery {
 
-  private long incarnation;
-  private long acceptedEpoch;
-  private @Nullable NodeId acceptedLeader;
-  private long currentEpoch;
-  private ZabSnapshot snapshot = ZabSnapshot.EMPTY;
-  private final List<Transaction> transactions = new ArrayList<>();
+  /** The number of earlier starts of the peer. */
+  long incarnation;
+
+  long acceptedEpoch;
+  @Nullable NodeId acceptedLeader;
+  long currentEpoch;
+  ZabSnapshot snapshot = ZabSnapshot.EMPTY;
+  final List<Transaction> transactions = new ArrayList<>();
 
   /**
    * Reads the journal.
@@ -49,30 +51,5 @@ final class Recovery {
         transactions.clear();
       }
     }
-  }
-
-  /** The number of earlier starts of the peer. */
-  long incarnation() {
-    return incarnation;
-  }
-
-  long acceptedEpoch() {
-    return acceptedEpoch;
-  }
-
-  @Nullable NodeId acceptedLeader() {
-    return acceptedLeader;
-  }
-
-  long currentEpoch() {
-    return currentEpoch;
-  }
-
-  ZabSnapshot snapshot() {
-    return snapshot;
-  }
-
-  List<Transaction> transactions() {
-    return transactions;
   }
 }

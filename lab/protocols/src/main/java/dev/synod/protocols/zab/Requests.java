@@ -46,20 +46,17 @@ final class Requests {
     switch (request) {
       case Request.OpenSession() -> write(ticket, new Command.OpenSession());
       case Request.Operate operate -> operate(ticket, operate);
-      case Request.Reconfigure reconfigure -> refuse(ticket, "the members are fixed");
-      case Request.TransferLeadership transfer -> refuse(ticket, "an election decides who leads");
+      case Request.Reconfigure reconfigure -> state.outbox.refuse(ticket, "the members are fixed");
+      case Request.TransferLeadership transfer ->
+          state.outbox.refuse(ticket, "an election decides who leads");
     }
-  }
-
-  private void refuse(long ticket, String reason) {
-    state.outbox.reply(ticket, new Response.Refused(reason));
   }
 
   private void operate(long ticket, Request.Operate request) {
     if (!(request.operation() instanceof Operation.Read(String key))) {
       write(ticket, Command.of(request));
     } else if (waiting.size() + syncing.size() >= ZabConfig.WAITING_READS) {
-      refuse(ticket, "too many reads wait at this peer");
+      state.outbox.refuse(ticket, "too many reads wait at this peer");
     } else if (request.level() == Consistency.LINEARIZABLE
         || request.maximumAgeNanos() != Request.Operate.ANY_AGE) {
       sync(ticket, key);
@@ -80,7 +77,7 @@ final class Requests {
 
   private void write(long ticket, Command command) {
     if (state.leads() && leading.isFull()) {
-      refuse(ticket, "too many transactions wait to be committed");
+      state.outbox.refuse(ticket, "too many transactions wait to be committed");
       return;
     }
     RequestOrigin caller = nextCaller();

@@ -5,39 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** At most one message of each member, in the order of the members. Quicker than a tree of few. */
-final class ByMember<M extends PbftMessage.Signed> {
+/** At most one message of each member, in the order of the members. */
+final class ByMember<M> {
 
-  private final ArrayList<M> messages = new ArrayList<>();
+  /** By the member's number. */
+  private final List<@Nullable M> messages = new ArrayList<>();
 
   @Nullable M get(NodeId member) {
-    int index = index(member);
-    return has(index, member) ? messages.get(index) : null;
+    return member.number() < messages.size() ? messages.get(member.number()) : null;
   }
 
-  void put(M message) {
-    NodeId member = message.replica();
-    int index = index(member);
-    if (has(index, member)) {
-      messages.set(index, message);
-    } else {
-      messages.add(index, message);
+  void put(NodeId member, M message) {
+    while (messages.size() <= member.number()) {
+      messages.add(null);
     }
+    messages.set(member.number(), message);
   }
 
-  List<M> values() {
+  /** The messages, with null for members that have none. */
+  List<@Nullable M> values() {
     return messages;
-  }
-
-  private int index(NodeId member) {
-    int index = 0;
-    while (index < messages.size() && messages.get(index).replica().number() < member.number()) {
-      index++;
-    }
-    return index;
-  }
-
-  private boolean has(int index, NodeId member) {
-    return index < messages.size() && messages.get(index).replica().number() == member.number();
   }
 }

@@ -23,7 +23,8 @@ final class Certificates {
 
   /** Whether the signer of a message is its sender. */
   boolean authentic(Signed message) {
-    return message.signature().verifies() && config.members().contains(message.replica());
+    Signature signature = message.signature();
+    return signature.verifies() && config.isMember(signature.replica());
   }
 
   /** Whether clients signed all requests of a batch, and its size is allowed. */

@@ -112,7 +112,7 @@ final class Checkpoints {
   private void stabilize(List<Checkpoint> quorum) {
     proof = quorum;
     replica.stable = sequence(quorum);
-    replica.log.headMap(replica.stable, true).clear();
+    replica.log.discardUpTo(replica.stable);
     claimed.headMap(replica.stable, true).clear();
     saved.headMap(replica.stable, false).clear();
     replica.outbox.announce(PbftMilestone.CHECKPOINT_STABLE);
@@ -127,7 +127,7 @@ final class Checkpoints {
     if (replica.view > 0) {
       journal.add(new PbftRecord.View(replica.view, replica.begun));
     }
-    for (Slot slot : replica.log.values()) {
+    for (Slot slot : replica.log.all()) {
       if (slot.prepared != null) {
         journal.add(new PbftRecord.Certified(slot.prepared));
       }

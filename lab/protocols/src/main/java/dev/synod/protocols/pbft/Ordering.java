@@ -169,12 +169,12 @@ final class Ordering {
   /** Continues after a restart. */
   void resume() {
     lastGiven = replica.begun == null ? 0 : replica.begun.stable();
-    replica.log.forEach((sequence, slot) -> {
+    for (Slot slot : replica.log.all()) {
       if (slot.acceptedIn(replica.view)) {
-        lastGiven = Math.max(lastGiven, sequence);
+        lastGiven = Math.max(lastGiven, slot.sequence);
         advance(slot);
       }
-    });
+    }
   }
 
   /**
@@ -182,10 +182,11 @@ final class Ordering {
    * earlier view has to be prepared again in this one, for members that have not executed it.
    */
   long complete() {
-    for (var entry : replica.log.headMap(replica.executed, true).entrySet()) {
-      Slot slot = entry.getValue();
-      if (slot.acceptedIn(replica.view) && !slot.preparedIn(replica.view)) {
-        return entry.getKey() - 1;
+    for (Slot slot : replica.log.all()) {
+      if (slot.sequence <= replica.executed
+          && slot.acceptedIn(replica.view)
+          && !slot.preparedIn(replica.view)) {
+        return slot.sequence - 1;
       }
     }
     return replica.executed;
@@ -194,7 +195,7 @@ final class Ordering {
   /** Sends a member again what it may lack after the last batch that it has executed. */
   void sendAgain(NodeId to, long executed) {
     int sent = 0;
-    for (Slot slot : replica.log.tailMap(executed, false).values()) {
+    for (Slot slot : replica.log.after(executed)) {
       PrePrepare accepted = slot.accepted;
       if (sent++ == MOST_SENT_AGAIN || accepted == null || accepted.view() != replica.view) {
         return;

@@ -41,6 +41,15 @@ record PbftConfig(
     return (members.size() + faulty()) / 2 + 1;
   }
 
+  boolean isMember(NodeId node) {
+    for (int i = 0; i < members.size(); i++) {
+      if (members.get(i).number() == node.number()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   NodeId primary(long view) {
     return members.get((int) (view % members.size()));
   }

@@ -5,6 +5,7 @@ import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.NodeRecords;
 import dev.synod.protocols.pbft.PbftMessage.PrePrepare;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,8 @@ final class PbftInvariants implements Invariants {
   /** The digest of the state at each checkpoint. */
   private final Map<Long, Long> states = new HashMap<>();
 
-  private final Map<NodeId, Seen> seen = new HashMap<>();
+  private final NodeRecords<PbftNode, Seen> seen =
+      new NodeRecords<>((id, member, before) -> before == null ? new Seen() : before);
 
   private long messages;
   private long syncs;
@@ -82,7 +84,7 @@ final class PbftInvariants implements Invariants {
     count(self, event);
     PbftNode member = (PbftNode) node;
     PbftState replica = member.replica();
-    Seen last = seen.computeIfAbsent(self, any -> new Seen());
+    Seen last = seen.of(self, member);
     if (event instanceof Event.Started) {
       last.executed = replica.executed;
     }
@@ -131,9 +133,8 @@ final class PbftInvariants implements Invariants {
 
   /** The primary of a view that other members have already left may propose different batches. */
   private @Nullable Breach survival(NodeId self, PbftState replica) {
-    for (Map.Entry<Long, Slot> entry : replica.log.entrySet()) {
-      Slot slot = entry.getValue();
-      PrePrepare before = committed.get(entry.getKey());
+    for (Slot slot : replica.log.all()) {
+      PrePrepare before = committed.get(slot.sequence);
       if (before != null
           && before.view() < replica.view
           && slot.accepted != null
@@ -146,7 +147,7 @@ final class PbftInvariants implements Invariants {
                     self,
                     replica.view,
                     slot.accepted.requests(),
-                    entry.getKey(),
+                    slot.sequence,
                     before.requests()));
       }
     }

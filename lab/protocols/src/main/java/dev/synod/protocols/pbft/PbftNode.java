@@ -71,7 +71,7 @@ final class PbftNode implements Node {
             replica.slot(prepared.sequence()).prepared = prepared;
       }
     }
-    replica.log.headMap(replica.stable, true).clear();
+    replica.log.discardUpTo(replica.stable);
     ordering.resume();
     fired(PbftTimer.STATUS);
   }

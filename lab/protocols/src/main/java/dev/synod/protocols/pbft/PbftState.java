@@ -2,8 +2,6 @@ package dev.synod.protocols.pbft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the parts of a member share. */
@@ -13,9 +11,10 @@ final class PbftState {
   final PbftConfig config;
   final Outbox outbox;
   final Certificates certificates;
+  private final Signature signature;
 
   /** The slots above the stable checkpoint. */
-  final NavigableMap<Long, Slot> log = new TreeMap<>();
+  final SlotLog log = new SlotLog();
 
   long view;
 
@@ -33,15 +32,11 @@ final class PbftState {
 
   Service service;
 
-  /** The slot that was asked for last: most messages in a row are about the same one. */
-  private @Nullable Slot recent;
-
-  private long recentSequence;
-
   PbftState(NodeId self, PbftConfig config) {
     this.self = self;
     this.config = config;
     outbox = new Outbox();
+    signature = Signature.of(self);
     certificates = new Certificates(config);
     service = new Service(PbftSnapshot.EMPTY, config);
   }
@@ -66,16 +61,10 @@ final class PbftState {
   }
 
   Slot slot(long sequence) {
-    Slot slot = recent;
-    if (slot == null || sequence != recentSequence || sequence <= stable) {
-      slot = log.computeIfAbsent(sequence, any -> new Slot());
-      recent = slot;
-      recentSequence = sequence;
-    }
-    return slot;
+    return log.getOrAdd(sequence);
   }
 
   Signature signature() {
-    return Signature.of(self);
+    return signature;
   }
 }

@@ -22,6 +22,9 @@ final class Requests {
 
   private long statuses;
 
+  /** Whether all requests are known to have a pre-prepare, as in most steps of a primary. */
+  private boolean allOrdered;
+
   Requests(PbftState replica) {
     this.replica = replica;
   }
@@ -46,6 +49,7 @@ final class Requests {
       replica.outbox.reply(request.ticket(), earlier);
     } else if (request.signed() && waiting.size() < MOST) {
       waiting.putIfAbsent(request.ticket(), new Waiting(request, statuses));
+      allOrdered = false;
     }
   }
 
@@ -64,6 +68,9 @@ final class Requests {
 
   /** The oldest requests without a pre-prepare. They have one from now on. */
   List<ClientRequest> nextBatch() {
+    if (allOrdered) {
+      return List.of();
+    }
     List<ClientRequest> batch = new ArrayList<>();
     for (Waiting each : waiting.values()) {
       if (batch.size() == replica.config.batchRequests()) {
@@ -74,6 +81,7 @@ final class Requests {
         batch.add(each.request);
       }
     }
+    allOrdered = batch.size() < replica.config.batchRequests();
     return batch;
   }
 
@@ -97,6 +105,7 @@ final class Requests {
   /** A view starts: requests that were ordered in an earlier one may have to be ordered again. */
   void viewBegins() {
     waiting.values().forEach(each -> each.ordered = false);
+    allOrdered = false;
   }
 
   void ordered(PbftMessage.PrePrepare prePrepare) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A member's state for one sequence number. */
 final class Slot {
 
+  final long sequence;
+
   /** The accepted pre-prepare of the latest view. */
   @Nullable PrePrepare accepted;
 
@@ -26,17 +28,21 @@ final class Slot {
 
   private final ByMember<Commit> commits = new ByMember<>();
 
+  Slot(long sequence) {
+    this.sequence = sequence;
+  }
+
   void add(Prepare prepare) {
     Prepare other = prepares.get(prepare.replica());
     if (other == null || other.view() < prepare.view()) {
-      prepares.put(prepare);
+      prepares.put(prepare.replica(), prepare);
     }
   }
 
   void add(Commit commit) {
     Commit other = commits.get(commit.replica());
     if (other == null || other.view() < commit.view()) {
-      commits.put(commit);
+      commits.put(commit.replica(), commit);
     }
   }
 
@@ -44,7 +50,9 @@ final class Slot {
   List<Prepare> matching(PrePrepare prePrepare) {
     List<Prepare> matching = new ArrayList<>();
     for (Prepare prepare : prepares.values()) {
-      if (prepare.view() == prePrepare.view() && prepare.digest().equals(prePrepare.digest())) {
+      if (prepare != null
+          && prepare.view() == prePrepare.view()
+          && prepare.digest().equals(prePrepare.digest())) {
         matching.add(prepare);
       }
     }
@@ -55,7 +63,9 @@ final class Slot {
   int commits(PrePrepare prePrepare) {
     int matching = 0;
     for (Commit commit : commits.values()) {
-      if (commit.view() == prePrepare.view() && commit.digest().equals(prePrepare.digest())) {
+      if (commit != null
+          && commit.view() == prePrepare.view()
+          && commit.digest().equals(prePrepare.digest())) {
         matching++;
       }
     }

@@ -101,7 +101,7 @@ final class ViewChanges {
 
   private ViewChange viewChange() {
     List<PreparedCertificate> prepared = new ArrayList<>();
-    for (Slot slot : replica.log.values()) {
+    for (Slot slot : replica.log.all()) {
       if (slot.prepared != null) {
         prepared.add(slot.prepared);
       }

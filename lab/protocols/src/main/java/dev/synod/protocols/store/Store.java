@@ -21,7 +21,7 @@ public final class Store {
   private final int answerLimit;
   private final TreeMap<String, Value> values = new TreeMap<>();
 
-  /** The least recently used first. */
+  /** By {@link #key}, the least recently used first. */
   private final LinkedHashMap<Long, Session> sessions = new LinkedHashMap<>();
 
   private long valuesDigest;
@@ -55,7 +55,7 @@ public final class Store {
     }
     for (StoreSnapshot.SessionState state : snapshot.sessions()) {
       Session session = new Session(state);
-      store.sessions.put(session.name(), session);
+      store.sessions.put(key(session.name()), session);
       store.sessionsDigest += session.digest();
     }
     return store;
@@ -74,24 +74,32 @@ public final class Store {
     };
   }
 
+  /**
+   * The key of a session. The names themselves may collide in a hash table: they are positions,
+   * which some protocols count in steps of a power of two.
+   */
+  private static long key(long name) {
+    return Digests.mix(name);
+  }
+
   private Response open(long position) {
     if (sessions.size() >= sessionLimit) {
       Session leastRecent = sessions.firstEntry().getValue();
-      sessions.remove(leastRecent.name());
+      sessions.remove(key(leastRecent.name()));
       sessionsDigest -= leastRecent.digest();
     }
     Session session = new Session(position);
-    sessions.put(position, session);
+    sessions.put(key(position), session);
     sessionsDigest += session.digest();
     return new Response.SessionOpened(position);
   }
 
   private Response operate(long position, Command.Operate command) {
-    Session session = sessions.get(command.session());
+    Session session = sessions.get(key(command.session()));
     if (session == null) {
       return new Response.SessionExpired();
     }
-    sessions.putLast(session.name(), session);
+    sessions.putLast(key(session.name()), session);
     sessionsDigest -= session.digest();
     session.use(position, command.acknowledged());
     Response response;
@@ -116,7 +124,7 @@ public final class Store {
    * forgotten; null if the operation was not applied, or the session is unknown. Changes nothing.
    */
   public @Nullable Response answer(long session, long sequence) {
-    Session known = sessions.get(session);
+    Session known = sessions.get(key(session));
     if (known == null) {
       return null;
     }

@@ -153,7 +153,7 @@ final class Member {
   }
 
   int logged() {
-    return node.replica().log.size();
+    return node.replica().log.all().size();
   }
 
   // ---- what others say

@@ -34,7 +34,7 @@ final class AbdInvariants implements Invariants {
   @Override
   public @Nullable Breach after(NodeId self, Node node, Event event) {
     if (event instanceof Event.Started) {
-      // What was not durable, and so not acknowledged, may be gone.
+      // A crash may lose versions that were not durable.
       held.keySet().removeIf(version -> version.member().equals(self));
     }
     if (!(event instanceof Event.Received(NodeId from, AbdMessage.Store store))

@@ -77,7 +77,7 @@ final class AbdNode implements Node {
     }
     incarnation++;
     sessions = new LocalSessions(self, incarnation);
-    lastPhase = incarnation << PHASE_BITS; // an answer may come that was meant for an earlier life
+    lastPhase = incarnation << PHASE_BITS; // answers to earlier starts may still arrive
     disk.append(new AbdRecord.Incarnation(incarnation));
     setTimer();
   }
@@ -192,11 +192,6 @@ final class AbdNode implements Node {
   /** The stored version of a key. */
   Version version(String key) {
     return versions.getOrDefault(key, Version.NONE);
-  }
-
-  /** All stored versions, by key. */
-  SortedMap<String, Version> versions() {
-    return versions;
   }
 
   private void hold(String key, Version version) {

@@ -250,7 +250,7 @@ final class LeaderlessInvariants implements Invariants {
   private @Nullable Breach started(NodeId self, LeaderlessNode member) {
     members.put(self, member);
     answers.remove(self);
-    held.remove(self); // what was not durable, and so not acknowledged, may be gone
+    held.remove(self); // a crash may lose versions that were not durable
     for (String key : acknowledged.keySet()) {
       Breach breach = stays(key);
       if (breach != null) {

@@ -251,7 +251,7 @@ final class QuorumCoordinator {
       PendingOperation phase = all.next();
       long age = nowNanos - phase.sinceNanos;
       if (age < leastAgeNanos) {
-        continue; // it was asked a moment ago
+        continue; // its requests are still on their way
       }
       if (phase.isOver()) {
         leaveHints(phase);

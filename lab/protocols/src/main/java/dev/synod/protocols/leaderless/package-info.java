@@ -55,7 +55,7 @@
  *   <tr><th>configuration</th><th>guarantees for clients</th></tr>
  *   <tr><td>R + W &gt; N, or {@code each}</td><td>read your writes</td></tr>
  *   <tr><td>the same with blocking read repair</td>
- *       <td>all four session guarantees, to those who ask for them</td></tr>
+ *       <td>all four session guarantees, for clients that ask for them</td></tr>
  *   <tr><td>the same with hybrid clocks</td><td>causal convergence</td></tr>
  *   <tr><td>{@code keep}</td>
  *       <td>a value is replaced only by a client that had read it</td></tr>
@@ -86,13 +86,13 @@
  * <ul>
  *   <li>Cassandra asks one copy for the value and others for digests, and no more than it needs.
  *       Here all copies answer in full.
- *   <li>Cassandra refuses at once if it takes too many copies to be down. Here an operation waits.
+ *   <li>Cassandra refuses at once if it considers too many copies down. Here an operation waits.
  *   <li>Cassandra's {@code commitlog_sync: periodic} acknowledges before the disk has a write.
  *   <li>Cassandra's blocking read repair waits for the copies that were asked; with R = 1 it finds
  *       no difference, and reads may go back. Here a client that asks for monotonic reads waits.
  *   <li>A version is one value; Cassandra has a timestamp for each column.
- *   <li>Cassandra and Riak forget hints after some hours. Here there is a limit on their number;
- *       who stands in for a copy does not confirm what it cannot keep.
+ *   <li>Cassandra and Riak forget hints after some hours. Here there is a limit on their number; a
+ *       stand-in does not confirm a write that it cannot keep.
  *   <li>Dynamo asks the first N healthy members at once. Here others are asked when a copy has not
  *       answered for a while.
  *   <li>Comparisons go on all the time, in small steps. Cassandra needs an operator who runs repair

@@ -97,7 +97,7 @@ final class MultiLeaderInvariants implements Invariants {
         : null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // a message is mostly the same object where it arrives
+  @SuppressWarnings("ReferenceEquality") // receivers mostly get the same object
   private @Nullable Breach stored(NodeId self, CausalReplica replica, Update update) {
     Update other = updates.putIfAbsent(update.dot(), update);
     if (other != null && other != update && !other.equals(update)) {

@@ -7,7 +7,7 @@
  * <p>The member that receives a write sends it as an <b>update</b> to all members of its region,
  * including itself, and answers when a write quorum of them has it on disk. Then it sends the
  * update to the members of the other regions. A read asks all members of the region, and returns
- * the joined states of a read quorum. A region is whatever members have the same one in {@link
+ * the joined states of a read quorum. A region consists of the members that share it in {@link
  * dev.synod.core.protocol.Deployment#place}; a quorum is at most all of them.
  *
  * <p>Updates are named by their <b>origin</b> and a counter. A vector clock says which ones a
@@ -73,8 +73,8 @@
  * later than all that its session has seen. Where the last writer wins, causal memory and PRAM do
  * not hold: a session's own write can lose against one that was written before and arrives later.
  *
- * <p>Nothing here decides: a compare-and-set is refused, and an invariant over several values can
- * break where two regions change one value each.
+ * <p>No operation depends on the current value: members refuse a compare-and-set, and an invariant
+ * over several values can break where two regions change one value each.
  *
  * <h2>Cost</h2>
  *
@@ -93,15 +93,16 @@
  * <h2>What manuals of engines warn of</h2>
  *
  * <ul>
- *   <li>EDB Postgres Distributed [4]: with clocks that differ the wrong change can win. So it is
- *       here, but for changes of who has seen the other one; plain clocks lose those as well.
+ *   <li>EDB Postgres Distributed [4]: with clocks that differ the wrong change can win. Here that
+ *       happens only between concurrent changes; with plain clocks a change can also lose against
+ *       one that its writer had seen.
  *   <li>DynamoDB global tables [5]: a strongly consistent read returns the latest version of its
  *       own region.
  *   <li>Redis Active-Active [6]: a removal removes only what it has seen.
- *   <li>CouchDB [7]: a conflict is there until somebody resolves it; it shows one of the versions,
+ *   <li>CouchDB [7]: a conflict remains until a client resolves it; it shows one of the versions,
  *       and here a read returns all.
- *   <li>Cosmos DB [8]: a session's token is of use in another region only once that has come as
- *       far.
+ *   <li>Cosmos DB [8]: a session's token works in another region only once that region has caught
+ *       up.
  * </ul>
  *
  * <h2>Deviations</h2>

@@ -196,7 +196,7 @@ final class GroupClient {
   void replied(NodeId from, PartitionedMessage.Reply reply) {
     Question question = questions.get(reply.number());
     if (question == null) {
-      return; // it was answered before
+      return; // a duplicate or late answer
     }
     switch (reply.response()) {
       case Response.Answered answer -> {

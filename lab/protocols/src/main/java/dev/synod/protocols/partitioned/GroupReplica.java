@@ -69,7 +69,7 @@ final class GroupReplica implements InnerNode.Outer {
     return raft.journal();
   }
 
-  // ---- what happens to it
+  // ---- events
 
   void start(List<JournalRecord> journal) {
     raft.start(outbox.nowNanos(), journal);
@@ -135,7 +135,7 @@ final class GroupReplica implements InnerNode.Outer {
     }
     for (long question : confirmed) {
       List<String> keys = looks.remove(question);
-      if (keys != null) { // else it came twice
+      if (keys != null) { // null for a duplicate request
         answer(question, read(keys));
       }
     }
@@ -147,7 +147,7 @@ final class GroupReplica implements InnerNode.Outer {
         StepOutbox.asker(question), new PartitionedMessage.Reply(group, question, response));
   }
 
-  // ---- what its Raft node does
+  // ---- effects of the Raft node
 
   @Override
   public void answered(int of, long number, Response response) {
@@ -168,7 +168,7 @@ final class GroupReplica implements InnerNode.Outer {
       switch (milestone.kind()) {
         case "became-leader" -> leads = true;
         case "stepped-down" -> leads = false;
-        default -> {} // of no consequence here
+        default -> {}
       }
     }
     outbox.carryOut(effect);

@@ -74,7 +74,7 @@ public record Partitioned(
               PRAM,
               WRITES_FOLLOW_READS,
               MONOTONIC_WRITES ->
-              nearest; // they are about several keys, of which copies may be of different age
+              nearest; // these levels relate several keys, whose copies may differ in age
         };
   }
 

@@ -52,8 +52,8 @@ final class PartitionedInvariants implements Invariants {
 
   @Override
   public @Nullable Breach after(NodeId self, Node node, Event event) {
-    SlotReport sighting = ((PartitionedNode) node).sighting();
-    return switch (sighting) {
+    SlotReport report = ((PartitionedNode) node).report();
+    return switch (report) {
       case null -> null;
       case SlotReport.Held held -> held(held, slots.get(held.slot()));
       case SlotReport.Given given -> given(given, slots.get(given.slot()));

@@ -166,8 +166,8 @@ final class PartitionedNode implements Node {
   }
 
   /** The report of a group in the last step, for invariants; null if there is none. */
-  @Nullable SlotReport sighting() {
-    return outbox.sighting();
+  @Nullable SlotReport report() {
+    return outbox.report();
   }
 
   @Override

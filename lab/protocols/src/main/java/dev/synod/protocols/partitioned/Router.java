@@ -120,7 +120,7 @@ final class Router {
    */
   private void wrote(Task task, SlotOwner owner, Response.@Nullable Answered answer) {
     if (answer == null) {
-      underWay--; // nobody knows whether it took effect, so there is nothing to say
+      underWay--; // the outcome is unknown, so the client gets no answer
       return;
     }
     List<Value> results = GroupClient.results(answer);

@@ -18,7 +18,7 @@ final class StepOutbox {
   private long writes;
   private long incarnation;
   private long questions;
-  private @Nullable SlotReport sighting;
+  private @Nullable SlotReport report;
 
   StepOutbox(NodeId self) {
     this.self = self;
@@ -27,7 +27,7 @@ final class StepOutbox {
   void beginStep(long now, Consumer<? super Effect> receiver) {
     nowNanos = now;
     effects = receiver;
-    sighting = null;
+    report = null;
   }
 
   /** The clock at the start of this step. */
@@ -76,11 +76,11 @@ final class StepOutbox {
 
   /** Reports what a group's answer shows about a slot. */
   void saw(SlotReport seen) {
-    sighting = seen;
+    report = seen;
   }
 
   /** The report of the last step, for invariants; null if there is none. */
-  @Nullable SlotReport sighting() {
-    return sighting;
+  @Nullable SlotReport report() {
+    return report;
   }
 }

@@ -10,7 +10,7 @@
  * <b>claim</b> to each: that it has the slot since a certain move, or gave it away by one. The
  * first group also keeps the <b>table</b>, which says who has which slot.
  *
- * <p>A client asks any node. That node knows who had the slot when it last asked, and sends that
+ * <p>A client asks any node. That node remembers the last known owner of the slot, and sends that
  * group a command with the claim that it expects. The claim is checked when the command is applied,
  * since it could change after a check at the proposal. If it differs, the command has no effect,
  * and the node reads the table and asks another group. A stale table therefore costs only time.
@@ -37,7 +37,7 @@
  * moves, and sessions do not move.
  *
  * <p>A read asks a group how far its log was committed, by Raft's read index, and reads key and
- * claim from one copy that has come so far. Reads that ask for less, of one key, may use the
+ * claim from one copy that has applied that index. Reads that ask for less, of one key, may use the
  * nearest copy as it is, if it has what the session has seen: of each slot the last move and
  * position ({@code SessionVersions}).
  *
@@ -82,8 +82,8 @@
  *   <li>CockroachDB, YugabyteDB and TiKV make each range a group of its own, and move it by
  *       changing the group's members [6], which is what Raft's reconfiguration does.
  *   <li>Operations of several keys are refused. Redis Cluster has them within one slot [3].
- *   <li>Slots move in turn and at intervals, so that there is something to see; others move them by
- *       load.
+ *   <li>Here slots move in turn and at intervals, so that each run has moves; real stores move them
+ *       by load.
  * </ul>
  *
  * <h2>Sources</h2>

@@ -26,10 +26,6 @@ final class ConfigurationSchedule {
     last = this.all.getLast();
   }
 
-  static ConfigurationSchedule initially(SlotConfiguration first) {
-    return new ConfigurationSchedule(List.of(new InForce(0, first)));
-  }
-
   /** The configuration of a slot. */
   InForce at(long slot) {
     if (last.from <= slot) {

@@ -100,14 +100,14 @@ final class LeaderInvariants {
     }
   }
 
-  private final ObservedProposals chronicle;
+  private final ObservedProposals observed;
   private final NodeRecords<PaxosReplica, Watched> watched =
       new NodeRecords<>((id, replica, before) -> new Watched(id, replica));
   private Ballot highestLed = Ballot.NONE;
   private long steps;
 
-  LeaderInvariants(ObservedProposals chronicle) {
-    this.chronicle = chronicle;
+  LeaderInvariants(ObservedProposals observed) {
+    this.observed = observed;
   }
 
   /** Checks a node after a step, before its chosen values are added to the observed proposals. */
@@ -162,7 +162,7 @@ final class LeaderInvariants {
 
   /** A value that was chosen under another ballot needs no second quorum. */
   private @Nullable Breach checkChosen(Watched leader, PaxosState state) {
-    long first = Math.max(leader.chosen, chronicle.lastChosen()) + 1;
+    long first = Math.max(leader.chosen, observed.lastChosen()) + 1;
     for (long slot = first; slot <= state.chosen; slot++) {
       Proposal proposal = state.log.at(slot);
       if (proposal != null

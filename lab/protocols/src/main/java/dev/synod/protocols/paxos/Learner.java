@@ -91,7 +91,7 @@ final class Learner {
         case Proposal.Noop() -> {}
       }
       if (state.configurations.changesAt(applied + 1)) {
-        // Who votes from here on must not need those who voted so far.
+        // With this snapshot on disk, the new voters do not depend on the old ones.
         takeSnapshot();
       }
     }

@@ -77,7 +77,7 @@ final class PaxosInvariants implements Invariants {
           .toList();
 
   /** What other nodes rely on, also after a restart of the node. */
-  private static final class Word {
+  private static final class Commitments {
 
     /** The highest ballot that the node has told others to have promised. */
     private Ballot promised = Ballot.NONE;
@@ -94,15 +94,15 @@ final class PaxosInvariants implements Invariants {
   /** The state of a node after its last step. */
   private static final class View {
     private final NodeId node;
-    private final Word word;
+    private final Commitments commitments;
     private Ballot begun = Ballot.NONE;
     private Ballot promised;
     private long chosen;
     private long applied;
 
-    View(NodeId node, PaxosReplica replica, Word word) {
+    View(NodeId node, PaxosReplica replica, Commitments commitments) {
       this.node = node;
-      this.word = word;
+      this.commitments = commitments;
       promised = replica.state().promised();
       chosen = replica.state().log.base();
       applied = chosen;
@@ -113,19 +113,19 @@ final class PaxosInvariants implements Invariants {
     }
   }
 
-  private final ObservedProposals chronicle;
+  private final ObservedProposals observed;
   private final LeaderInvariants ofLeaders;
   private final NodeRecords<PaxosReplica, View> views =
       new NodeRecords<>((id, replica, before) ->
-          new View(id, replica, before == null ? new Word() : before.word));
+          new View(id, replica, before == null ? new Commitments() : before.commitments));
   private long phase1Messages;
   private long phase2Messages;
   private long heartbeats;
   private long syncs;
 
   PaxosInvariants(PaxosConfig config) {
-    chronicle = new ObservedProposals(config);
-    ofLeaders = new LeaderInvariants(chronicle);
+    observed = new ObservedProposals(config);
+    ofLeaders = new LeaderInvariants(observed);
   }
 
   @Override
@@ -177,7 +177,7 @@ final class PaxosInvariants implements Invariants {
   @Override
   public SortedMap<String, Long> counts() {
     SortedMap<String, Long> counts = new TreeMap<>();
-    counts.put("chosen-slots", chronicle.lastChosen());
+    counts.put("chosen-slots", observed.lastChosen());
     counts.put("disk-syncs", syncs);
     counts.put("heartbeat-messages", heartbeats);
     counts.put("phase-1-messages", phase1Messages);
@@ -193,14 +193,14 @@ final class PaxosInvariants implements Invariants {
     if (view == null) {
       return;
     }
-    Word word = view.word;
+    Commitments commitments = view.commitments;
     Ballot ballot = message.ballot();
-    if (message instanceof PaxosMessage.Prepare && ballot.isAbove(word.begun)) {
-      word.begun = ballot;
+    if (message instanceof PaxosMessage.Prepare && ballot.isAbove(commitments.begun)) {
+      commitments.begun = ballot;
     } else if ((message instanceof PaxosMessage.Promised
             || message instanceof PaxosMessage.Accepted)
-        && ballot.isAbove(word.promised)) {
-      word.promised = ballot;
+        && ballot.isAbove(commitments.promised)) {
+      commitments.promised = ballot;
     }
   }
 
@@ -208,9 +208,10 @@ final class PaxosInvariants implements Invariants {
     Ballot begun = replica.phase1().ballot();
     if (!begun.is(view.begun)) {
       view.begun = begun;
-      if (!begun.isAbove(view.word.begun)) {
+      if (!begun.isAbove(view.commitments.begun)) {
         return view.breach(
-            BALLOT_ONCE, "starts ballot " + begun + " again, after ballot " + view.word.begun);
+            BALLOT_ONCE,
+            "starts ballot " + begun + " again, after ballot " + view.commitments.begun);
       }
     }
     PaxosState state = replica.state();
@@ -220,8 +221,8 @@ final class PaxosInvariants implements Invariants {
         && isOfALeader(message)
         && message.ballot().is(state.promised())
         && state.heardNanos == state.nowNanos) {
-      view.word.heard = state.promised();
-      view.word.heardNanos = state.nowNanos;
+      view.commitments.heard = state.promised();
+      view.commitments.heardNanos = state.nowNanos;
     }
     return breach;
   }
@@ -241,27 +242,27 @@ final class PaxosInvariants implements Invariants {
       return view.breach(
           MONOTONIC_STATE, "lowered its promised ballot from " + before + " to " + promised);
     }
-    Word word = view.word;
-    long sinceNanos = state.nowNanos - word.heardNanos;
+    Commitments commitments = view.commitments;
+    long sinceNanos = state.nowNanos - commitments.heardNanos;
     boolean isFree =
-        word.heard.is(Ballot.NONE)
+        commitments.heard.is(Ballot.NONE)
             || sinceNanos < 0
             || sinceNanos >= state.config.electionNanos()
-            || promised.proposer().equals(word.heard.proposer())
+            || promised.proposer().equals(commitments.heard.proposer())
             || promised.proposer().equals(view.node)
-            || isAskedFor(word, event);
+            || isAskedFor(commitments, event);
     return isFree || !state.config.leaseReads()
         ? null
         : view.breach(
             LEASE_HONOURED,
             "promised ballot %s only %d µs after it heard from the leader with ballot %s"
-                .formatted(promised, sinceNanos / 1_000, word.heard));
+                .formatted(promised, sinceNanos / 1_000, commitments.heard));
   }
 
-  private static boolean isAskedFor(Word word, Event event) {
+  private static boolean isAskedFor(Commitments commitments, Event event) {
     return event instanceof Event.Received(NodeId from, PaxosMessage.Prepare prepare)
         && prepare.instead() != null
-        && !word.heard.isAbove(prepare.instead());
+        && !commitments.heard.isAbove(prepare.instead());
   }
 
   private @Nullable Breach checkAccepted(View view, PaxosState state) {
@@ -272,26 +273,26 @@ final class PaxosInvariants implements Invariants {
             PROMISE_KEPT,
             "accepted " + proposal + ", but has promised only ballot " + state.promised());
       }
-      Ballot told = view.word.promised;
+      Ballot told = view.commitments.promised;
       if (view.promised.isAbove(ballot) || told.isAbove(ballot)) {
         Ballot promise = told.isAbove(view.promised) ? told : view.promised;
         return view.breach(
             PROMISE_KEPT, "promised ballot " + promise + " and then accepted " + proposal);
       }
-      Proposal other = chronicle.see(proposal);
+      Proposal other = observed.see(proposal);
       if (other != null) {
         return view.breach(ONE_PROPOSAL, "accepted " + proposal + ", but another node " + other);
       }
-      if (chronicle.isUnsafe(proposal)) {
+      if (observed.isUnsafe(proposal)) {
         return view.breach(
             CHOSEN_IS_PROPOSED,
-            "accepted " + proposal + " after the choice of " + chronicle.contradicted(proposal));
+            "accepted " + proposal + " after the choice of " + observed.contradicted(proposal));
       }
     }
     return null;
   }
 
-  // What is chosen
+  // Chosen values
 
   private @Nullable Breach checkChosen(View view, PaxosState state) {
     if (state.chosen < view.chosen) {
@@ -311,14 +312,14 @@ final class PaxosInvariants implements Invariants {
   }
 
   private @Nullable Breach checkChosen(View view, Proposal proposal) {
-    if (proposal.slot() <= chronicle.lastChosen()) {
-      Proposal first = chronicle.contradicted(proposal);
+    if (proposal.slot() <= observed.lastChosen()) {
+      Proposal first = observed.contradicted(proposal);
       return first == null
           ? null
           : view.breach(ONE_VALUE, "chose " + proposal + ", but another node chose " + first);
     }
-    chronicle.choose(proposal);
-    Proposal higher = chronicle.contradicting(proposal);
+    observed.choose(proposal);
+    Proposal higher = observed.contradicting(proposal);
     return higher == null
         ? null
         : view.breach(
@@ -334,10 +335,10 @@ final class PaxosInvariants implements Invariants {
           MONOTONIC_STATE, "lowered its last applied slot from " + view.applied + " to " + applied);
     }
     view.applied = applied;
-    if (!chronicle.stores().agreesOnValues(applied, learner.store().valuesDigest())) {
+    if (!observed.stores().agreesOnValues(applied, learner.store().valuesDigest())) {
       return view.breach(EXACTLY_ONCE, "has wrong values in its store after slot " + applied);
     }
-    if (!chronicle.stores().agreesOnSessions(applied, learner.store().sessionsDigest())) {
+    if (!observed.stores().agreesOnSessions(applied, learner.store().sessionsDigest())) {
       return view.breach(
           EXACTLY_ONCE, "has other client sessions than another node after slot " + applied);
     }

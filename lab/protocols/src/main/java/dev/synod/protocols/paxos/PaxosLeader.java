@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class PaxosLeader {
 
   /** The maximum number of slots in an answer to a node that has missed some. */
-  private static final int LESSON = 256;
+  private static final int MOST_REPEATED_SLOTS = 256;
 
   private final PaxosState state;
   private final Learner learner;
@@ -144,7 +144,7 @@ final class PaxosLeader {
   }
 
   /** Proposes chosen values again to a node that has missed them. */
-  void teach(NodeId from, long first) {
+  void repeatChosen(NodeId from, long first) {
     if (first <= state.log.base()) {
       state.outbox.send(
           from,
@@ -152,7 +152,7 @@ final class PaxosLeader {
       return;
     }
     List<Proposal> proposals = new ArrayList<>();
-    for (long slot = first; slot <= state.chosen && slot < first + LESSON; slot++) {
+    for (long slot = first; slot <= state.chosen && slot < first + MOST_REPEATED_SLOTS; slot++) {
       Proposal chosen = state.log.at(slot);
       if (chosen != null) {
         proposals.add(chosen.under(phase1.ballot()));
@@ -201,7 +201,7 @@ final class PaxosLeader {
     return target != null;
   }
 
-  // What follows
+  // Chosen values
 
   private void advance() {
     if (!phase2.choose()) {
@@ -226,12 +226,12 @@ final class PaxosLeader {
       phase1.ask();
     }
     if (last == state.chosen + 1) {
-      // All wait for the new configuration to have what was chosen so far.
+      // The new voters vote once their heartbeat replies show a snapshot of all earlier slots.
       peers.heartbeat();
     }
   }
 
-  /** Whether the leader is no member any more. If so, it tells another node to lead. */
+  /** Whether the leader is no voter any more. If so, it tells another node to lead. */
   boolean isOver() {
     if (!reconfiguration.isOut()) {
       return false;

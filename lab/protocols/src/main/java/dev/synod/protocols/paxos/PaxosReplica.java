@@ -100,7 +100,7 @@ final class PaxosReplica implements JournaledNode.Member {
       }
       case PaxosMessage.Learn learn -> {
         if (leads(from, learn)) {
-          leadership.teach(from, learn.first());
+          leadership.repeatChosen(from, learn.first());
         }
       }
       case PaxosMessage.TakeOver takeOver -> {

@@ -37,10 +37,10 @@
  *
  * <h2>What must be durable before what</h2>
  *
- * <p>That a ballot was begun, before anybody is asked to promise it; promises and what was
- * accepted, before they are told. The types of {@code PaxosMessage} say so, and drivers obey the
- * types. A node counts itself when its own disk has confirmed. Every step that writes ends with one
- * sync.
+ * <p>A node writes a ballot to disk before it asks others to promise it, and promises and accepted
+ * proposals before it reports them. The types of {@code PaxosMessage} declare this, and drivers
+ * hold the messages back. A node counts itself when its own disk has confirmed. Every step that
+ * writes ends with one sync.
  *
  * <h2>Assumptions</h2>
  *
@@ -85,9 +85,9 @@
  *   <li>A node promises its own ballot last, when that makes a quorum. One that was cut off can go
  *       back to the leader it had, instead of unseating it with a higher ballot; [3] lets the
  *       master raise its ballot from time to time for that.
- *   <li>Where leases are in use, who has heard of a leader within an election timeout follows no
- *       other, unless it has promised to: a leader that was elected by voters of the past has no
- *       say over the lease of the present one.
+ *   <li>Where leases are in use, a node that has heard from a leader within an election timeout
+ *       follows no other, unless it has promised that ballot. A leader that a former configuration
+ *       elected must not end the present leader's lease.
  *   <li>A leader that meets a higher ballot begins another after one to two heartbeats, unless it
  *       hears of a new leader.
  *   <li>One change of the configuration is under way at a time, and it is proposed once a quorum of

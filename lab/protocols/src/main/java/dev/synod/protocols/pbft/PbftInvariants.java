@@ -106,7 +106,7 @@ final class PbftInvariants implements Invariants {
       last.executed++;
       PrePrepare own = member.committed(last.executed);
       if (own == null) {
-        continue; // it came with the state of another member
+        continue; // a state transfer has skipped this batch
       }
       PrePrepare other = committed.putIfAbsent(last.executed, own);
       if (other != null && !other.digest().equals(own.digest())) {

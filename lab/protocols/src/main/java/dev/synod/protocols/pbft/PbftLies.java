@@ -34,13 +34,13 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
 
   private static final Digest EMPTY = new Digest(List.of());
 
-  /** Which of two versions a member is told for a sequence number. */
-  private static boolean otherStory(NodeId to, long sequence) {
+  /** Whether a member gets the empty batch for a sequence number. */
+  private static boolean getsOtherBatch(NodeId to, long sequence) {
     return (((sequence * 0x9E3779B97F4A7C15L) >>> (to.number() + 8)) & 1) == 1;
   }
 
   private static Digest told(NodeId to, long sequence, Digest digest) {
-    return otherStory(to, sequence) ? EMPTY : digest;
+    return getsOtherBatch(to, sequence) ? EMPTY : digest;
   }
 
   @Override
@@ -62,7 +62,7 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
       }
       case Checkpoint it ->
           List.of(
-              otherStory(to, it.sequence())
+              getsOtherBatch(to, it.sequence())
                   ? new Checkpoint(it.sequence(), it.digest() + 1, it.signature())
                   : it);
       case ViewChange it -> List.of(concealing(it, chance));

@@ -58,7 +58,8 @@ final class ViewChanges {
 
   /**
    * Requests were executed. If the awaited one is among them, the others get the full timeout
-   * again. Any other shows nothing: a faulty primary may leave out a client forever.
+   * again. Other requests do not stop the timer, since a faulty primary may leave out one client
+   * forever.
    */
   void progressed() {
     if (replica.active && !requests.has(awaited)) {
@@ -120,9 +121,7 @@ final class ViewChanges {
     }
   }
 
-  /**
-   * Receives a view change. Returns the new view if this member is its primary and can start it.
-   */
+  /** Receives a view change, and joins it if enough members have left the view. */
   void on(ViewChange message) {
     ViewChange before = latest.get(message.replica());
     if (!message.equals(before) && !replica.certificates.viewChange(message)) {
@@ -176,7 +175,7 @@ final class ViewChanges {
 
   // ---- entering the next
 
-  /** The new view, if this member is its primary and a quorum waits for it. */
+  /** Whether this member is the primary of the awaited view, and a quorum waits for it. */
   boolean mayBegin() {
     return !replica.active
         && replica.isPrimary()

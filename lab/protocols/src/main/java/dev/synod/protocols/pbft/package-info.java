@@ -50,10 +50,10 @@
  * <h2>Deviations from the papers</h2>
  *
  * <ul>
- *   <li>Every message is signed, as in section 4 of [1]; authenticators of MACs are faster and have
- *       traps of their own [3].
+ *   <li>Every message is signed, as in section 4 of [1]; authenticators of MACs are faster and open
+ *       further attacks [3].
  *   <li>Members write to disk what they promise before they send it, so that all may crash at once.
- *   <li>Quorums have ⌈(n + f + 1) / 2⌉ members, so that any n will do; with 3f + 1 that is 2f + 1.
+ *   <li>Quorums have ⌈(n + f + 1) / 2⌉ members, so that any n works; with 3f + 1 that is 2f + 1.
  *   <li>Prepares and certificates bring the requests along, where the paper fetches those that are
  *       missing by their digest. A state is fetched as a whole.
  *   <li>A client sends its request to all members at once, not first to the primary. It has

@@ -35,7 +35,7 @@ final class Consensus {
 
   private static final Request LOOKING = looking(Consistency.EVENTUAL);
 
-  /** Several copies of a store elsewhere must not show the lease in turns. */
+  /** Linearizable, since answers of different coordinators could otherwise go back in time. */
   private static final Request LOOKING_ELSEWHERE = looking(Consistency.LINEARIZABLE);
 
   private static final int MOST_HOPS = 2;
@@ -99,8 +99,8 @@ final class Consensus {
   }
 
   /**
-   * Reads the lease from this member's copy of the store, which may be stale. Where the store is
-   * elsewhere, asks for the lease, and returns what the last answer said.
+   * Reads the lease from this member's copy of the store, which may be stale. If coordinators have
+   * the store, asks them for the lease, and returns their last answer.
    */
   @Nullable Lease look() {
     if (store != null) {

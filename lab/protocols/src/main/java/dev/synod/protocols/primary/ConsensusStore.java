@@ -128,8 +128,8 @@ final class ConsensusStore implements InnerNode.Outer {
     switch (effect) {
       case Effect.Append append -> outbox.write(append);
       case Effect.Checkpoint checkpoint -> outbox.write(checkpoint);
-      case Effect.Sync sync -> {} // each step that writes ends with one
-      case Effect.Announce announce -> {} // what the store does in itself concerns nobody
+      case Effect.Sync sync -> {} // the outbox syncs at the end of the step
+      case Effect.Announce announce -> {} // no fault waits for the store's milestones
       case Effect.Send send -> outbox.emit(send);
       case Effect.SetTimer timer -> outbox.emit(timer);
       case Effect.CancelTimer timer -> outbox.emit(timer);

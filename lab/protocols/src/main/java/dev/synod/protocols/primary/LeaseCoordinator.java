@@ -7,7 +7,7 @@ import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
 import java.util.List;
 
-/** A machine beside the members that only has a part of the consensus store, like one with etcd. */
+/** A machine beside the members that only runs a part of the consensus store, like etcd. */
 final class LeaseCoordinator implements JournaledNode.Member {
 
   private final ConsensusStore store;

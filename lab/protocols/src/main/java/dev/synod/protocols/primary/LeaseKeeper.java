@@ -34,10 +34,10 @@ final class LeaseKeeper implements Consensus.Listener {
   /** The member to which the lease will be passed; null if there is none. */
   private @Nullable NodeId successor;
 
-  /** Whether the lease is to say that nobody else may take over. */
+  /** Whether the next renewal forbids others to take over. */
   private boolean alone;
 
-  /** Whether it surely says so. */
+  /** Whether the store has confirmed such a renewal. */
   private boolean excludes;
 
   /** Whether this member may continue a lease from before its restart. */
@@ -69,7 +69,7 @@ final class LeaseKeeper implements Consensus.Listener {
         && state.nowNanos - heldNanos < state.config.reliedOnNanos();
   }
 
-  /** Lets the next renewal say whether nobody else may take over. */
+  /** Sets whether the next renewal forbids others to take over. */
   void exclude(boolean others) {
     alone = others;
   }
@@ -105,7 +105,7 @@ final class LeaseKeeper implements Consensus.Listener {
   private void renew() {
     Lease present = held;
     if (seen != null && present != null && isRenewalOf(present, seen)) {
-      present = seen; // nobody said so, but an earlier renewal was made
+      present = seen; // a renewal succeeded, but its answer was lost
     }
     if (present == null) {
       return;

@@ -199,7 +199,7 @@ final class Member implements JournaledNode.Member {
           takeOver(Epochs.next(state.epoch, state.self));
         }
       }
-      case PrimaryMessage.Outdated outdated -> {} // it said so by its epoch
+      case PrimaryMessage.Outdated outdated -> {} // only its epoch matters
     }
   }
 
@@ -287,7 +287,7 @@ final class Member implements JournaledNode.Member {
     }
   }
 
-  // What is done over and over
+  // Periodic work
 
   private void loop() {
     if (lease != null && startIsDurable) {
@@ -311,7 +311,7 @@ final class Member implements JournaledNode.Member {
     }
   }
 
-  /** Others must know that they may not take over before this member goes on without them. */
+  /** Goes on without standbys only after the lease forbids them to take over. */
   private void goOnAloneIfAgreed() {
     if (lease != null && state.config.synchrony().alone() == WhenAlone.AGREE) {
       lease.exclude(primary.isAlone());

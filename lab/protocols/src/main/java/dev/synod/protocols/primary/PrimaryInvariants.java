@@ -129,7 +129,7 @@ final class PrimaryInvariants implements Invariants {
   public @Nullable Breach after(NodeId self, Node node, Event event) {
     if (!(node instanceof JournaledNode<?> journaled)
         || !(journaled.member() instanceof Member member)) {
-      return null; // not started, or beside the members
+      return null; // not started, or a coordinator
     }
     View view = views.of(self, member);
     State state = member.state();

@@ -41,7 +41,7 @@ public final class PrimaryStandbyFamily implements Family {
     return true;
   }
 
-  /** Not the failover by an operator, without whom clients are not served. */
+  /** Leaves out the failover by an operator, since a run without one would serve no clients. */
   @Override
   public SortedMap<String, List<String>> variants() {
     SortedMap<String, List<String>> variants = new TreeMap<>();
@@ -70,7 +70,7 @@ public final class PrimaryStandbyFamily implements Family {
         tuning(deployment, choices));
   }
 
-  /** So many nodes, with the numbers after those of the members. */
+  /** The ids of the coordinators, which follow those of the members. */
   private static List<NodeId> beside(Deployment deployment, int count) {
     int last =
         Stream.concat(deployment.voters().stream(), deployment.learners().stream())

@@ -114,7 +114,7 @@ final class Requests {
     } else if (leads()) {
       switchover.request(ticket, to);
     } else if (state.config.failover() == Failover.OPERATOR && state.isSilent()) {
-      state.outbox.reply(ticket, new Response.NotLeader(to)); // who is asked itself, and promoted
+      state.outbox.reply(ticket, new Response.NotLeader(to)); // that member promotes itself
     } else {
       sendOn(ticket);
     }

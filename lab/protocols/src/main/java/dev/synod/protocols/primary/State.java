@@ -18,7 +18,7 @@ final class State {
 
   Role role = Role.STANDBY;
 
-  /** This member follows nobody who was promoted before this epoch. */
+  /** This member rejects primaries of earlier epochs. */
   long epoch;
 
   /** The primary of this epoch; null if unknown. */

@@ -69,7 +69,7 @@
  *   <tr><td>synchronous, wait, lease, clocks of bounded drift</td>
  *       <td>all levels, and bounds on age</td></tr>
  *   <tr><td>the same with an operator, or with clocks that jump</td>
- *       <td>all but linearizability: a primary of the past may answer reads</td></tr>
+ *       <td>all but linearizability: a former primary may answer reads</td></tr>
  *   <tr><td>one of these, and writes are shown when committed</td>
  *       <td>read-your-writes, eventual consistency</td></tr>
  *   <tr><td>asynchronous, or degrading</td><td>eventual consistency</td></tr>
@@ -78,8 +78,8 @@
  * <p>In the first four, no acknowledged write is lost. Sessions make repeated writes harmless
  * ({@link dev.synod.protocols.store}). Below linearizable, any member answers that has replayed
  * what the session has seen, and whose copy is young enough if there is a bound; others name the
- * primary. A session remembers epoch and index. Where a failover lost writes it cannot be given
- * back what it saw, and is answered all the same, as engines do.
+ * primary. A session remembers epoch and index. If a failover has lost writes that a session saw,
+ * the new primary answers without them, as engines do.
  *
  * <h2>What manuals warn of</h2>
  *
@@ -89,7 +89,7 @@
  *   <li>A semi-synchronous primary that went on alone loses that as well [2].
  *   <li>A primary that comes back after a failover must not be used as one [1, 2].
  *   <li>With writes shown when committed, others may see one that vanishes [2].
- *   <li>If writes wait for one of many standbys, all but one must be there for a promotion: of five
+ *   <li>If writes wait for one of many standbys, a promotion needs all members but one: of five
  *       members with one synchronous standby, four.
  * </ul>
  *
@@ -113,8 +113,8 @@
  *   <li>PostgreSQL shows writes after a restart that no standby has confirmed [1]; here they wait
  *       again.
  *   <li>A primary that restarts begins an epoch; PostgreSQL goes on in its timeline.
- *   <li>Patroni keeps the list of synchronous standbys in its consensus store, and takes those off
- *       that are away, so that fewer have to be there for a promotion. Here the list never changes.
+ *   <li>Patroni keeps the list of synchronous standbys in its consensus store, and removes those
+ *       that are down, so that a promotion needs fewer members. Here the list never changes.
  *   <li>Patroni asks for the positions of others before it takes the lease, and relies on the
  *       lease, or a watchdog, for the old primary to be gone; here members are asked after that,
  *       and their answers bind them.

@@ -227,7 +227,7 @@ final class Progress {
     return active;
   }
 
-  /** Whether the member has answered since the last call. */
+  /** Starts the next period of the quorum check. */
   void resetActive() {
     active = false;
   }

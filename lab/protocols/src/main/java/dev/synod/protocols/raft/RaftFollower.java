@@ -64,7 +64,7 @@ final class RaftFollower {
   void install(NodeId from, RaftSnapshot snapshot) {
     if (snapshot.index() > state.commit) {
       if (state.log.termAt(snapshot.index()) == snapshot.term()) {
-        // The log holds all that the snapshot does, and perhaps more, which must not get lost.
+        // The log covers the snapshot. Keep it, since later entries may be acknowledged.
         commitTo(snapshot.index());
       } else {
         applier.install(snapshot);

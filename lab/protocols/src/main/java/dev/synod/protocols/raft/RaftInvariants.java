@@ -107,7 +107,7 @@ final class RaftInvariants implements Invariants {
     }
   }
 
-  private final ObservedLog ledger;
+  private final ObservedLog observed;
   private final TreeMap<Long, NodeId> leaders = new TreeMap<>();
   private long lastTermLed;
   private final LeaderInvariants ofLeaders = new LeaderInvariants();
@@ -118,7 +118,7 @@ final class RaftInvariants implements Invariants {
       new NodeRecords<>((id, server, before) -> new View(id, server));
 
   RaftInvariants(RaftConfig config) {
-    ledger = new ObservedLog(config);
+    observed = new ObservedLog(config);
     ofLiveness = new LivenessInvariants(config);
   }
 
@@ -148,7 +148,7 @@ final class RaftInvariants implements Invariants {
       breach = ofLeaders.after(self, server, event, lastTermLed);
     }
     if (breach == null) {
-      breach = ofFollowers.after(self, server, event, ledger.lastCommitted());
+      breach = ofFollowers.after(self, server, event, observed.lastCommitted());
     }
     if (breach == null) {
       breach = ofVoters.after(self, server, event);
@@ -185,11 +185,11 @@ final class RaftInvariants implements Invariants {
   private @Nullable Breach checkEntries(View view, RaftLog log, long first) {
     for (long index = first; index <= log.lastIndex(); index++) {
       Entry entry = log.entry(index);
-      String difference = ledger.see(entry, log.termAt(index - 1));
+      String difference = observed.see(entry, log.termAt(index - 1));
       if (difference != null) {
         return view.breach(LOG_MATCHING, difference);
       }
-      if (index <= view.commit && differs(entry, ledger.committed(index))) {
+      if (index <= view.commit && differs(entry, observed.committed(index))) {
         return view.breach(MONOTONIC_STATE, "replaced a committed entry with " + entry);
       }
     }
@@ -201,7 +201,7 @@ final class RaftInvariants implements Invariants {
   }
 
   private @Nullable Breach checkSnapshot(NodeId from, RaftSnapshot snapshot) {
-    ClusterConfiguration committed = ledger.configurationAt(snapshot.index());
+    ClusterConfiguration committed = observed.configurationAt(snapshot.index());
     return committed == null || committed.equals(snapshot.configuration())
         ? null
         : new Breach(
@@ -229,7 +229,7 @@ final class RaftInvariants implements Invariants {
       return view.breach(
           ELECTION_SAFETY, "and " + other + " were both elected leader of term " + state.term());
     }
-    for (long index = ledger.firstRemembered(); index <= ledger.lastCommitted(); index++) {
+    for (long index = observed.firstRemembered(); index <= observed.lastCommitted(); index++) {
       Breach breach = checkComplete(view, state, index);
       if (breach != null) {
         return breach;
@@ -239,17 +239,17 @@ final class RaftInvariants implements Invariants {
   }
 
   private @Nullable Breach checkComplete(View leader, RaftState state, long index) {
-    Entry committed = ledger.committed(index);
+    Entry committed = observed.committed(index);
     if (committed == null
         || index <= state.log.baseIndex()
-        || ledger.commitTerm(index) >= state.term()
+        || observed.commitTerm(index) >= state.term()
         || state.log.termAt(index) == committed.term()) {
       return null;
     }
     return leader.breach(
         LEADER_COMPLETENESS,
         "was elected leader of term %d, but its log lacks %s, which was committed in term %d"
-            .formatted(state.term(), committed, ledger.commitTerm(index)));
+            .formatted(state.term(), committed, observed.commitTerm(index)));
   }
 
   // Commits
@@ -271,19 +271,19 @@ final class RaftInvariants implements Invariants {
 
   private @Nullable Breach checkCommitted(View view, RaftState state, long index) {
     boolean inLog = index > state.log.baseIndex();
-    if (index <= ledger.lastCommitted()) {
-      boolean agrees = !inLog || !differs(state.log.entry(index), ledger.committed(index));
+    if (index <= observed.lastCommitted()) {
+      boolean agrees = !inLog || !differs(state.log.entry(index), observed.committed(index));
       return agrees
           ? null
           : view.breach(
               STATE_MACHINE_SAFETY,
               "committed %s, but another node committed %s at this index"
-                  .formatted(state.log.entry(index), ledger.committed(index)));
+                  .formatted(state.log.entry(index), observed.committed(index)));
     }
     if (!inLog) {
       return null;
     }
-    ledger.commit(state.log.entry(index), state.term());
+    observed.commit(state.log.entry(index), state.term());
     for (View other : views.all()) {
       if (other.role == Role.LEADER && other.term > state.term()) {
         Breach breach = checkComplete(other, other.server.state(), index);
@@ -304,10 +304,10 @@ final class RaftInvariants implements Invariants {
           MONOTONIC_STATE, "lowered its applied index from " + view.applied + " to " + applied);
     }
     view.applied = applied;
-    if (!ledger.stores().agreesOnValues(applied, applier.store().valuesDigest())) {
+    if (!observed.stores().agreesOnValues(applied, applier.store().valuesDigest())) {
       return view.breach(EXACTLY_ONCE, "has wrong values in its store after entry " + applied);
     }
-    if (!ledger.stores().agreesOnSessions(applied, applier.store().sessionsDigest())) {
+    if (!observed.stores().agreesOnSessions(applied, applier.store().sessionsDigest())) {
       return view.breach(
           EXACTLY_ONCE, "has other client sessions than another server after entry " + applied);
     }

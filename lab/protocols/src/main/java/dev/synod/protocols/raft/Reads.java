@@ -69,7 +69,7 @@ final class Reads {
       waiting.add(read);
       advance();
     } else if (read instanceof Read.OfClient client) {
-      // A follower asks again.
+      // A follower needs no refusal, since it repeats its request.
       state.outbox.refuse(client.ticket, reads + " reads wait at the leader");
     }
   }

@@ -47,8 +47,8 @@ final class Reconfiguration {
       state.outbox.refuse(requestTicket, objection);
       return;
     }
-    // While new voters catch up a second request takes the place of the first, which may wait for a
-    // server that is gone. It gets no answer, since learners were added for it.
+    // A second request replaces a goal whose new voters still catch up, since one of them may be
+    // down for good. The first request gets no refusal: it has added learners already.
     goal = ClusterConfiguration.of(voters, learners);
     ticket = requestTicket;
   }

@@ -43,7 +43,7 @@ final class Replication {
   private Progress newcomer(NodeId member) {
     Progress progress =
         new Progress(member, state.log.lastIndex(), state.config.pipelineMessages());
-    // Counts as heard of, so that it has a whole period before the quorum is checked.
+    // A new member has a whole period to answer before the quorum check misses it.
     progress.markActive();
     return progress;
   }

@@ -207,7 +207,7 @@ final class Server implements JournaledNode.Member {
     if (state.mayCampaign()) {
       campaign();
     } else {
-      // A learner, or a removed server: it has lost its leader all the same.
+      // A learner or a removed server starts no election, but forgets the silent leader.
       state.leader = null;
       state.setElectionTimer(0);
     }

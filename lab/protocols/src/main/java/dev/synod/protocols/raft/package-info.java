@@ -41,12 +41,12 @@
  *
  * <h2>What must be durable before what</h2>
  *
- * <p>Term and vote (one record) before a request for votes or a vote leaves; entries, truncations
- * and snapshots before they are acknowledged; the number of this start before a follower's question
- * for a read index leaves. The types of {@code RaftMessage} say so, and drivers obey the types. A
- * leader counts itself, and a candidate its own vote, only once its own disk has confirmed the
- * write; the other nodes may commit the leader's entries before that (10.2.1). Every step that
- * writes ends with one sync.
+ * <p>A node writes term and vote (one record) to disk before it sends a vote or a request for
+ * votes; entries, truncations and snapshots before it acknowledges them; and the number of its
+ * start before it asks for a read index. The types of {@code RaftMessage} declare this, and drivers
+ * hold the messages back. A leader counts itself, and a candidate its own vote, only once its own
+ * disk has confirmed the write; the other nodes may commit the leader's entries before that
+ * (10.2.1). Every step that writes ends with one sync.
  *
  * <h2>Assumptions</h2>
  *
@@ -110,8 +110,9 @@
  *       an acknowledgement, then after two, four and eight; a follower that a snapshot takes longer
  *       to reach than that may never catch up while others are taken.
  *   <li>Membership changes always go through the joint configuration, one voter or many.
- *   <li>A follower that rejects entries names one index and term, and the leader answers in kind
- *       (the scheme of etcd [2]); the dissertation sketches a similar one in 3.5.
+ *   <li>A follower that rejects entries names one index and term, and the leader skips whole terms
+ *       of its own log too (the scheme of etcd [2]); the dissertation sketches a similar one in
+ *       3.5.
  *   <li>Votes are refused for an election timeout after a start if lease reads are on, but for
  *       elections that a leader asked for. The dissertation leaves restarts open.
  *   <li>Sessions expire when others are opened beyond a limit, not by time (6.3 allows both).

@@ -99,7 +99,7 @@ final class ZabInvariants implements Invariants {
           EXACTLY_ONCE);
 
   private final ZabConfig config;
-  private final TreeMap<Long, ObservedEpoch> reigns = new TreeMap<>();
+  private final TreeMap<Long, ObservedEpoch> epochs = new TreeMap<>();
   private final DeliveryOrder order;
   private final NodeRecords<Peer, PeerView> views;
 
@@ -162,11 +162,11 @@ final class ZabInvariants implements Invariants {
   private @Nullable Breach checkEpoch(PeerView view, PeerState state) {
     long epoch = state.currentEpoch();
     view.currentEpoch = epoch;
-    ObservedEpoch reign = reigns.get(epoch);
+    ObservedEpoch observed = epochs.get(epoch);
     if (state.leads() && epoch == state.acceptedEpoch()) {
-      if (reign != null) {
+      if (observed != null) {
         return view.breach(
-            ONE_LEADER, "and " + reign.leader + " were both leaders of epoch " + epoch);
+            ONE_LEADER, "and " + observed.leader + " were both leaders of epoch " + epoch);
       }
       int followers = count(voter -> voter.promised(epoch, view.node));
       if (followers < config.quorum() || !view.promised(epoch, view.node)) {
@@ -175,15 +175,15 @@ final class ZabInvariants implements Invariants {
             "leads epoch %d, but only %d voters have their promise on disk"
                 .formatted(epoch, followers));
       }
-      reigns.put(epoch, new ObservedEpoch(view.node, state.history.last()));
+      epochs.put(epoch, new ObservedEpoch(view.node, state.history.last()));
       return checkInitial(view, epoch);
     }
-    return reign == null || view.has(reign.initial)
+    return observed == null || view.has(observed.initial)
         ? null
         : view.breach(
             HISTORIES,
             "entered epoch %d without %s, the last transaction of its initial history"
-                .formatted(epoch, Zxid.text(reign.initial)));
+                .formatted(epoch, Zxid.text(observed.initial)));
   }
 
   /**
@@ -229,8 +229,8 @@ final class ZabInvariants implements Invariants {
   private @Nullable Breach checkTransaction(
       PeerView view, PeerState state, Transaction transaction, long previous) {
     long epoch = Zxid.epoch(transaction.zxid());
-    ObservedEpoch reign = reigns.get(epoch);
-    if (reign == null) {
+    ObservedEpoch observed = epochs.get(epoch);
+    if (observed == null) {
       return view.breach(INTEGRITY, "has " + transaction + ", but its epoch had no leader");
     }
     boolean first = Zxid.counter(transaction.zxid()) == 1;
@@ -238,19 +238,19 @@ final class ZabInvariants implements Invariants {
         state.leads()
             && state.serves()
             && epoch == state.acceptedEpoch()
-            && Zxid.counter(transaction.zxid()) == reign.count() + 1;
+            && Zxid.counter(transaction.zxid()) == observed.count() + 1;
     if (broadcasts) {
-      if (first && view.delivered < reign.initial) {
+      if (first && view.delivered < observed.initial) {
         return view.breach(
             PRIMARY_INTEGRITY,
             "broadcast " + transaction + " before it had delivered its initial history");
       }
-      reign.broadcast(transaction);
+      observed.broadcast(transaction);
     }
-    if (!reign.hasBroadcast(transaction)) {
+    if (!observed.hasBroadcast(transaction)) {
       return view.breach(INTEGRITY, "has " + transaction + ", but no leader broadcast it");
     }
-    long expected = first ? reign.initial : transaction.zxid() - 1;
+    long expected = first ? observed.initial : transaction.zxid() - 1;
     return previous == expected
         ? null
         : view.breach(
@@ -329,11 +329,11 @@ final class ZabInvariants implements Invariants {
    * must have it in their histories.
    */
   private @Nullable Breach checkFirst(PeerView view, PeerState state, Transaction next) {
-    ObservedEpoch latest = reigns.isEmpty() ? null : reigns.lastEntry().getValue();
-    if (latest != null && latest.count() > 0 && reigns.lastKey() > Zxid.epoch(next.zxid())) {
+    ObservedEpoch latest = epochs.isEmpty() ? null : epochs.lastEntry().getValue();
+    if (latest != null && latest.count() > 0 && epochs.lastKey() > Zxid.epoch(next.zxid())) {
       return view.breach(
           PRIMARY_INTEGRITY,
-          "delivered " + next + ", but the primary of epoch " + reigns.lastKey() + " had not");
+          "delivered " + next + ", but the primary of epoch " + epochs.lastKey() + " had not");
     }
     order.add(next, state.acceptedEpoch());
     for (PeerView other : views.all()) {

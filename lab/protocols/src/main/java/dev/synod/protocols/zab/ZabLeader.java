@@ -125,7 +125,7 @@ final class ZabLeader {
         chooseEpoch();
       }
     } else if (acceptedEpoch > epoch) {
-      over = true; // it could never follow otherwise
+      over = true; // that peer can only follow a leader of a later epoch
     } else {
       state.outbox.send(from, new ZabMessage.NewEpoch(epoch));
     }

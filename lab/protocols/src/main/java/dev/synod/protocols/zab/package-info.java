@@ -35,10 +35,10 @@
  *
  * <h2>What must be durable before what</h2>
  *
- * <p>The accepted epoch before a leader proposes it and before a follower acknowledges it; the
- * initial history and the current epoch, in one record, before that is acknowledged; transactions
- * before they are. The types of {@code ZabMessage} say so. A leader follows itself: its own
- * acknowledgements are messages too, which are sent when its disk has the writes.
+ * <p>A peer writes an epoch to disk before it proposes or acknowledges it. It writes the initial
+ * history with the current epoch, in one record, and each transaction before it acknowledges them.
+ * The types of {@code ZabMessage} declare this. A leader follows itself: its own acknowledgements
+ * are messages too, which are sent when its disk has the writes.
  *
  * <h2>Assumptions</h2>
  *
@@ -61,7 +61,7 @@
  * <h2>Cost</h2>
  *
  * <p>With n voters, besides pings (2 (n - 1) messages an interval); {@code ZabManualTest} counts
- * it, but for the time that a new leader takes:
+ * all but the round trips and fsyncs of a new leader:
  *
  * <table>
  *   <caption>Cost of an operation</caption>

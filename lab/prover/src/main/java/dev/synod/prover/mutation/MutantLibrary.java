@@ -58,9 +58,10 @@ public final class MutantLibrary {
    */
   public static MutantCompiler compiler(Family family, String classPath) {
     String folder = family.getClass().getPackageName().replace('.', '/');
-    Map<String, String> sources = new TreeMap<>(read(SOURCES + "store", ".java"));
+    Map<String, String> sources = new TreeMap<>(read("/mutants-sources/" + folder, ".java"));
+    // The shared packages come last: a build keeps the old copy of a file that has moved to them.
+    sources.putAll(read(SOURCES + "store", ".java"));
     sources.putAll(read(SOURCES + "replication", ".java"));
-    sources.putAll(read("/mutants-sources/" + folder, ".java"));
     sources.remove("package-info.java"); // each package has one, and no mutant edits it
     return new MutantCompiler(sources, family.getClass().getName(), classPath);
   }

@@ -23,7 +23,7 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * A service whose database can answer 250 requests a second, and that gets twice as many for
- * twelve seconds. First it takes them all; then it has a limit that finds by itself what is good.
+ * twelve seconds. First it takes them all; then it has an adaptive concurrency limit.
  * Draws how many answers come before the clients have given up.
  */
 public final class Backpressure {

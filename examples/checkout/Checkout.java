@@ -28,7 +28,7 @@ public final class Checkout {
 
   private static final int PRICE = 2_000;
 
-  /** Short, so that nobody waits long for what a killed process held. */
+  /** Short, so that the sagas of a killed process are taken over soon. */
   private static final Duration LEASE = Duration.ofSeconds(1);
 
   private final Accounts warehouse;

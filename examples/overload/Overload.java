@@ -51,7 +51,7 @@ public final class Overload {
     private final String name;
     private final HttpServer server;
 
-    /** What the service stands on, such as a database with one connection. */
+    /** The service's bottleneck, such as a database with one connection. */
     private final ThreadPoolExecutor database =
         new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_WAITING));
 
@@ -79,7 +79,7 @@ public final class Overload {
       answers = counts();
     }
 
-    /** Has the work done, also for clients that have given up: it does not know. */
+    /** Does the work, also for clients that have given up, which the service cannot know. */
     private void answer(HttpExchange exchange) throws IOException {
       int status = 204;
       try {
@@ -131,7 +131,7 @@ public final class Overload {
     return (int) Duration.ofNanos(System.nanoTime() - start).toSeconds();
   }
 
-  /** Asks again after a tenth of a second, and up to three times: what is written in a hurry. */
+  /** A naive policy: up to three retries, each after a tenth of a second. */
   private static void stubborn(Side side) throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {

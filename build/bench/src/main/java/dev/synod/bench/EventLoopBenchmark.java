@@ -81,7 +81,7 @@ final class EventLoopBenchmark {
     return hash;
   }
 
-  /** An event as one would write it without thinking of speed. */
+  /** An event as a plain object. */
   private record Event(long at, long order, int what, long number, Object payload)
       implements Comparable<Event> {
     @Override

@@ -1,8 +1,8 @@
 /**
- * How fast it is, measured: runners that print figures, each by its name.
+ * Benchmarks, which run by name and print their figures.
  *
- * <p>A figure says something beside another one that was measured in the same run on the same
- * machine, so each runner measures what it compares with too, in turns.
+ * <p>Only figures of the same run and machine can be compared, so each benchmark also measures its
+ * peers, in alternating turns.
  */
 @NullMarked
 package dev.synod.bench;

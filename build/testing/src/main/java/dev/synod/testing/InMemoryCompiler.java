@@ -29,7 +29,7 @@ public final class InMemoryCompiler {
 
   private InMemoryCompiler() {}
 
-  /** What the compiler says against the text of a file; empty if it compiles. */
+  /** The compiler's errors and warnings for the text of a file; empty if it compiles. */
   public static String complaints(String program) throws IOException {
     StringWriter complaints = new StringWriter();
     compile(program, complaints);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Decides what becomes of a test that is annotated with {@link RequiresTool}. */
+/** Runs, skips or fails a test that is annotated with {@link RequiresTool}. */
 final class ToolCondition implements ExecutionCondition {
   private static final Pattern SEPARATOR = Pattern.compile(Pattern.quote(File.pathSeparator));
 

@@ -27,7 +27,7 @@ public class CallBenchmark {
 
   private static final int ATTEMPTS = 3;
 
-  /** Thrown again and again, so that it is not what is measured. */
+  /** One instance, so that its creation is not measured. */
   private final IOException away = new Away();
 
   private final Object answer = new Object();

@@ -30,7 +30,7 @@ public final class CheckerBenchmark {
               Stream.of("-XX:+UseSerialGC", "-Xmx1g"), FileBenchmark.LATE_OPTIMIZATION.stream())
           .toList();
 
-  /** A generated history, what it may take, and what it takes Porcupine (0 where that ends not). */
+  /** A generated history, what it may take, and what it takes Porcupine (0 if it does not end). */
   private record Case(
       Kind kind, int calls, int clients, boolean violated, double limitMillis, double porcupine) {
 

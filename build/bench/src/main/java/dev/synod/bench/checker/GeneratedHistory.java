@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Histories of atomic objects whose clients are always busy: each calls again as soon as it was
- * answered, and takes effect somewhere in between.
+ * answered, and each call takes effect between its start and its answer.
  */
 final class GeneratedHistory {
 

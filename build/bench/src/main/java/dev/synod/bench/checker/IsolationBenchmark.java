@@ -9,9 +9,9 @@ import dev.synod.core.guarantee.Isolation;
 import java.util.Locale;
 
 /**
- * How fast levels of isolation are checked, on histories of a correct store: the hardest to check,
- * for nothing ends the search early. Cold is the first check in this virtual machine, hot the
- * fastest of some after it. {@link FileBenchmark} compares with other checkers.
+ * How fast levels of isolation are checked, on histories of a correct store: the hardest case,
+ * since no violation ends the search early. Cold is the first check in this virtual machine, hot
+ * the fastest of some after it. {@link FileBenchmark} compares with other checkers.
  */
 public final class IsolationBenchmark {
 

@@ -53,7 +53,7 @@ final class CommitDuel {
             }));
   }
 
-  /** Connections that each thread's turns share, as those of a pool. */
+  /** Connections that a thread reuses, as from a pool. */
   private record Enlisted(XAConnection xa, Connection connection) {
 
     static Enlisted in(PGSimpleDataSource database) {

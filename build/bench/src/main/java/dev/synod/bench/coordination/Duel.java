@@ -13,9 +13,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two who do the same on the same server, by turns, a second each. A turn of one and the next of
- * the other make a pair, which the machine's moods befall alike; what counts is the median of the
- * pairs' ratios.
+ * Measures Synod and a peer on the same server, in alternating turns of a second. Other load on the
+ * machine affects two consecutive turns alike, so the result is the median of their ratios.
  */
 final class Duel {
 
@@ -45,7 +44,7 @@ final class Duel {
   }
 
   /**
-   * Lets them do it, with one thread and with eight.
+   * Measures both, with one thread and with eight.
    *
    * @param goal the ratio that ours ought to reach
    */
@@ -72,7 +71,7 @@ final class Duel {
     }
   }
 
-  /** Lets one do it that has no peer. */
+  /** Measures an operation that has no peer. */
   void alone(Contender contender) throws Exception {
     for (int threads : THREADS) {
       double[] turns = new double[PAIRS];
@@ -91,7 +90,7 @@ final class Duel {
     return median(pairs.stream().mapToDouble(pair -> pair[column]).toArray());
   }
 
-  /** How often all threads together do it in a second. */
+  /** Operations a second, of all threads together. */
   static double perSecond(Contender contender, int threads) throws Exception {
     try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
       CountDownLatch ready = new CountDownLatch(threads);
@@ -104,7 +103,7 @@ final class Duel {
     }
   }
 
-  /** How often one thread did it, and in how many nanoseconds. */
+  /** The number of operations of one thread, and their time in nanoseconds. */
   private static long[] turn(Contender contender, int thread, CountDownLatch ready)
       throws Exception {
     ready.countDown();
@@ -127,7 +126,7 @@ final class Duel {
     }
   }
 
-  /** The middle of some figures. */
+  /** The median. */
   static double median(double... figures) {
     double[] sorted = figures.clone();
     Arrays.sort(sorted);

@@ -33,7 +33,7 @@ final class Ours {
     return lock(store, Purpose.EFFICIENCY);
   }
 
-  /** A lock that nobody else wants, acquired with its fencing token and released. */
+  /** An uncontended lock, acquired with its fencing token and released. */
   static Contender lock(CoordinationStore store, Purpose purpose) {
     DistributedLock locks = DistributedLock.over(store, purpose);
     return new Contender(
@@ -54,7 +54,7 @@ final class Ours {
     return idempotency.run(SCOPE, new IdempotencyKey(key), REQUEST, () -> ORDER);
   }
 
-  /** Requests that nobody has made before. */
+  /** Requests with new keys. */
   static Contender firstRun(CoordinationStore store) {
     Idempotency idempotency = Idempotency.over(store);
     AtomicLong keys = new AtomicLong();

@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.function.Supplier;
 
-/** What work of one thread takes, whatever else runs on the machine. */
+/** The processor time of one thread's work, which other load on the machine does not change. */
 public final class ProcessorTime {
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -32,7 +32,7 @@ public final class ProcessorTime {
     long started = THREADS.getCurrentThreadCpuTime();
     Object result = work.get();
     long nanos = THREADS.getCurrentThreadCpuTime() - started;
-    // Looked at, so that the work is not optimized away.
+    // The result is used, so that the compiler does not remove the work.
     if (result == null) {
       throw new IllegalStateException("no result");
     }

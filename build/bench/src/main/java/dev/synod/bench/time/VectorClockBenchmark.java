@@ -12,9 +12,9 @@ import org.openjdk.jmh.annotations.State;
 
 /**
  * Two clocks compared and merged, by this library, by Pekko and by maps in Voldemort's style. To be
- * compared are a clock and its successor, which differ in the last entry: nobody can stop early. To
- * be merged are concurrent clocks. Clocks come out of their encoding, so that they share no array,
- * as clocks from the network do not.
+ * compared are a clock and its successor, which differ in the last entry: no comparison can stop
+ * early. To be merged are concurrent clocks. Clocks come out of their encoding, so that they share
+ * no array, as clocks from the network do not.
  */
 @State(Scope.Thread)
 public class VectorClockBenchmark {
@@ -47,7 +47,7 @@ public class VectorClockBenchmark {
     }
   }
 
-  /** Makes the clocks, and sees to it that all libraries agree about them. */
+  /** Makes the clocks, and checks that all libraries compare them alike. */
   @Setup(Level.Trial)
   public void make() {
     TreeMap<Long, Long> first = new TreeMap<>();

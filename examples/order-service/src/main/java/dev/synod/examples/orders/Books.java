@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 record Books(DataSource database) {
 
-  /** Has the effect of a step, unless it was had before. */
+  /** Applies the effect of a step, unless it was applied before. */
   void once(StepKey key, String sql, Object... parameters) throws Exception {
     StepGuard.once(
         database::getConnection,
@@ -25,7 +25,7 @@ record Books(DataSource database) {
         });
   }
 
-  /** Has the opposite effect, if the step had its own. */
+  /** Reverses the effect of the step, if it was applied. */
   void undo(StepKey key, String sql, Object... parameters) throws Exception {
     StepGuard.undo(database::getConnection, key, connection -> update(connection, sql, parameters));
   }

@@ -18,7 +18,7 @@ record Instance(Process process, CompletableFuture<Integer> port) implements Aut
 
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
-  /** Starts one on a free port. What it holds ends soon after it, so that nobody waits long. */
+  /** Starts one on a free port. Its leases are short, so that others take over soon. */
   static Instance start(String database) throws IOException {
     Process process =
         new ProcessBuilder(

@@ -52,7 +52,7 @@ public final class Survival {
     this.told = told;
   }
 
-  /** Tells what takes place, on a database in a temporary folder. */
+  /** Runs the demonstration on a database in a temporary folder, and prints each step. */
   public static void main(String[] arguments) throws Exception {
     Path folder = Files.createTempDirectory("orders");
     System.exit(run(folder, System.out::println) ? 0 : 1);

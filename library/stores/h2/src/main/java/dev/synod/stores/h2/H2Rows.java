@@ -119,7 +119,7 @@ final class H2Rows {
     }
   }
 
-  /** By the message, since a server does not send the cause. */
+  /** Looks at the message, since a server does not send the cause. */
   private static boolean isRaceOfSessions(SQLException failure) {
     return failure.getErrorCode() == GENERAL_ERROR
         && String.valueOf(failure.getMessage()).contains("NullPointerException");
@@ -150,8 +150,8 @@ final class H2Rows {
   }
 
   /**
-   * Every put and release changes the revision, and a renewal the end of the lease. H2 replaces the
-   * row: if another is replacing it at the same moment, it may say that the key is there twice.
+   * Every put and release changes the revision, and a renewal the end of the lease. H2 may report a
+   * duplicate key if two transactions update the row at once.
    */
   private static Optional<Stored> update(Connection connection, Stored last, Stored next)
       throws SQLException {

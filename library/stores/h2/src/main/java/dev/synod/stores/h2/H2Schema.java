@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 /** The tables, and the settings of the database that the guarantees need. */
 final class H2Schema {
 
-  /** A delay is listed as it was set for the database, and as it is: both have to be right. */
+  /** H2 lists the configured and the effective write delay; both have to be 0. */
   private static final String SETTINGS =
       "select database_path() is null as in_memory,"
           + " (select max(cast(setting_value as int)) from information_schema.settings"

@@ -81,7 +81,7 @@ final class Overwrite {
         : Optional.empty();
   }
 
-  /** H2 replaces the row; if another does, too, it may say that the key is there twice. */
+  /** H2 may report a duplicate key if two transactions update the row at once. */
   private static boolean writes(Connection connection, String sql, List<Object> arguments)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {

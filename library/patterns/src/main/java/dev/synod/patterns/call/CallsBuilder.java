@@ -197,7 +197,7 @@ public final class CallsBuilder {
             hedge,
             apart,
             admission,
-            new Overrun(),
+            new OverrunWarning(),
             List.copyOf(observers)));
   }
 

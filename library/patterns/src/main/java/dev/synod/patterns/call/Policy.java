@@ -30,7 +30,7 @@ record Policy(
     @Nullable Hedge hedge,
     boolean apart,
     @Nullable Admission admission,
-    Overrun overrun,
+    OverrunWarning overrun,
     List<Consumer<? super CallEvent>> observers) {
 
   /** Whether a call needs neither admission nor events. */

@@ -49,21 +49,21 @@ public final class Campaign implements AutoCloseable {
   }
 
   /** When to run again, and whether to do so earlier if the entry changes. */
-  private record Next(long instant, boolean orOnChange) {}
+  private record Wakeup(long instant, boolean orOnChange) {}
 
-  private void await(Next next) throws InterruptedException {
+  private void await(Wakeup next) throws InterruptedException {
     do {
       changes.awaitUntil(next.instant());
     } while (!closed && !next.orOnChange() && host.nanoTime() - next.instant() < 0);
   }
 
-  private Next soon(long scan) {
-    return new Next(changes.nextRead(scan), true);
+  private Wakeup soon(long scan) {
+    return new Wakeup(changes.nextRead(scan), true);
   }
 
-  private Next standOrRecover() throws InterruptedException {
+  private Wakeup standOrRecover() throws InterruptedException {
     try {
-      Next next = standOnce();
+      Wakeup next = standOnce();
       failures = 0;
       return next;
     } catch (InterruptedException lostOrClosed) {
@@ -77,17 +77,17 @@ public final class Campaign implements AutoCloseable {
   /**
    * Runs for election, and leads if elected. After a handover, it lets other candidates go first.
    */
-  private Next standOnce() throws InterruptedException {
+  private Wakeup standOnce() throws InterruptedException {
     long scan = election.options().scanPeriod().toNanos();
     return switch (election.stand()) {
       case ClaimResult.Granted(Lease lease) -> {
         boolean lost = lead(lease);
-        yield new Next(host.nanoTime() + (lost ? 0 : 2 * scan), false);
+        yield new Wakeup(host.nanoTime() + (lost ? 0 : 2 * scan), false);
       }
       case ClaimResult.Refused refused -> {
-        Next next = soon(scan);
+        Wakeup next = soon(scan);
         long end = refused.mayEndNanos();
-        yield end - next.instant() < 0 && end - host.nanoTime() > 0 ? new Next(end, true) : next;
+        yield end - next.instant() < 0 && end - host.nanoTime() > 0 ? new Wakeup(end, true) : next;
       }
       case ClaimResult.Unknown unknown -> soon(scan);
     };

@@ -229,7 +229,7 @@ final class Execution<T> {
         leases.observer().begin(new Activity.IdempotentAction(scope.operation(), lease.token()));
     Throwable failure = null;
     try {
-      Ran<T> ran = idempotency.isJoined() ? ran(action, lease) : kept(action, lease);
+      RunResult<T> ran = idempotency.isJoined() ? ran(action, lease) : kept(action, lease);
       failure = ran.failure();
       return conclude(lease, ran);
     } catch (Throwable thrown) {
@@ -241,7 +241,7 @@ final class Execution<T> {
   }
 
   /** Runs the action with a heartbeat, which ends before the outcome is written. */
-  private Ran<T> kept(IdempotentAction<T> action, Lease lease) {
+  private RunResult<T> kept(IdempotentAction<T> action, Lease lease) {
     Keeper keeper = lease.keep(reason -> {});
     try {
       return ran(action, lease);
@@ -251,13 +251,14 @@ final class Execution<T> {
   }
 
   /** The result of an action, and what it threw. */
-  private record Ran<T>(StoredOutcome stored, Outcome<T> outcome, @Nullable Exception failure) {
-    Ran<T> after(Exception thrown) {
-      return new Ran<>(stored, outcome, thrown);
+  private record RunResult<T>(
+      StoredOutcome stored, Outcome<T> outcome, @Nullable Exception failure) {
+    RunResult<T> after(Exception thrown) {
+      return new RunResult<>(stored, outcome, thrown);
     }
   }
 
-  private Ran<T> ran(IdempotentAction<T> action, Lease lease) {
+  private RunResult<T> ran(IdempotentAction<T> action, Lease lease) {
     Optional<Lease> kept = idempotency.isJoined() ? Optional.empty() : Optional.of(lease);
     ActionResult<T> result;
     try {
@@ -277,24 +278,25 @@ final class Execution<T> {
   }
 
   /** A failing codec is not a failure of the action, which has had its effect. */
-  private Ran<T> decided(T value) {
+  private RunResult<T> decided(T value) {
     try {
       return ran(stored(value), new Outcome.Completed<>(value, false));
     } catch (RuntimeException unwritable) {
       if (idempotency.isJoined()) {
         throw unwritable;
       }
-      Ran<T> open = unknown("it was done, but its result could not be written: " + unwritable);
+      RunResult<T> open =
+          unknown("it was done, but its result could not be written: " + unwritable);
       return open.after(unwritable);
     }
   }
 
-  private static <T> Ran<T> unknown(String reason) {
+  private static <T> RunResult<T> unknown(String reason) {
     return ran(new StoredOutcome.Open(reason), new Outcome.Unresolved<>(reason));
   }
 
   /** What an exception of the action means for its request. */
-  private Ran<T> meaning(Exception failure) {
+  private RunResult<T> meaning(Exception failure) {
     if (failure instanceof InterruptedException) {
       return unknown("it was interrupted");
     }
@@ -311,8 +313,8 @@ final class Execution<T> {
     };
   }
 
-  private static <T> Ran<T> ran(StoredOutcome stored, Outcome<T> outcome) {
-    return new Ran<>(stored, outcome, null);
+  private static <T> RunResult<T> ran(StoredOutcome stored, Outcome<T> outcome) {
+    return new RunResult<>(stored, outcome, null);
   }
 
   private StoredOutcome stored(T value) {
@@ -323,7 +325,7 @@ final class Execution<T> {
   }
 
   /** Writes the outcome under the claim, or releases the key. */
-  private Outcome<T> conclude(Lease lease, Ran<T> ran) throws InterruptedException {
+  private Outcome<T> conclude(Lease lease, RunResult<T> ran) throws InterruptedException {
     Outcome<T> outcome =
         ran.outcome() instanceof Outcome.Retry
             ? released(lease, ran.outcome())
@@ -366,7 +368,7 @@ final class Execution<T> {
    * The store refuses if another attempt has the claim. It is asked even after the deadline of this
    * process, since only the store's clock counts.
    */
-  private Outcome<T> written(Lease lease, Ran<T> ran) {
+  private Outcome<T> written(Lease lease, RunResult<T> ran) {
     lease.surrender();
     boolean isOpen = ran.stored() instanceof StoredOutcome.Open;
     Operation write =

@@ -230,7 +230,7 @@ public final class Lease {
   }
 
   private void releaseLater(Leases through, Operation release) {
-    leases.startAlone(
+    leases.startInBackground(
         "release " + claim.name(),
         () -> {
           try {

@@ -164,7 +164,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     while (true) {
       host.throwIfInterrupted();
       Operation operation = operation(claim);
-      Attempted attempted = attemptsOrGiveBack(claim, operation, deadline);
+      TimedResult attempted = claimOrRelease(claim, operation, deadline);
       switch (attempted.result()) {
         case Result.Applied(Entry entry) -> {
           Lease lease = granted(claim, entry, attempted.sentNanos());
@@ -211,11 +211,11 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
         new Mutation.Put(claim.value(), claim.lease(), claim.retention()));
   }
 
-  private Attempted attemptsOrGiveBack(Claim claim, Operation operation, long deadline)
+  private TimedResult claimOrRelease(Claim claim, Operation operation, long deadline)
       throws InterruptedException {
     boolean known = false;
     try {
-      Attempted attempted = attempts(operation, deadline);
+      TimedResult attempted = attempts(operation, deadline);
       known = !(attempted.result() instanceof Result.Unknown);
       return attempted;
     } catch (IllegalArgumentException | StoreException nothingChanged) {
@@ -223,15 +223,15 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
       throw nothingChanged;
     } finally {
       if (!known) {
-        giveBack(claim, operation.nonce());
+        releaseIfGranted(claim, operation.nonce());
       }
     }
   }
 
   /** Runs in the background, so that the caller need not wait for the store. */
-  private void giveBack(Claim claim, Nonce nonce) {
+  private void releaseIfGranted(Claim claim, Nonce nonce) {
     long end = deadlineIn(claim.lease());
-    startAlone(
+    startInBackground(
         "give back " + claim.name(),
         () -> {
           Host.Signal never = host.signal();
@@ -256,7 +256,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
    * Starts work for which no caller waits: it ends a lease early. If no thread can start, the lease
    * expires.
    */
-  void startAlone(String name, Runnable work) {
+  void startInBackground(String name, Runnable work) {
     try {
       host.start(name, work);
     } catch (OutOfMemoryError noThread) {
@@ -265,13 +265,13 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
   }
 
   /** The result of the last attempt, and when it was sent. */
-  private record Attempted(Result result, long sentNanos) {}
+  private record TimedResult(Result result, long sentNanos) {}
 
-  private Attempted attempts(Operation operation, long deadline) throws InterruptedException {
+  private TimedResult attempts(Operation operation, long deadline) throws InterruptedException {
     Host.Signal never = host.signal();
     for (int failures = 1; ; failures++) {
       long sent = host.nanoTime();
-      Attempted attempted = new Attempted(attempt(operation), sent);
+      TimedResult attempted = new TimedResult(attempt(operation), sent);
       if (!(attempted.result() instanceof Result.Unknown)) {
         return attempted;
       }

@@ -39,7 +39,7 @@ public final class AdaptiveLimit {
 
   private final Host host;
   private final Permits permits;
-  private final Measurement measurement;
+  private final LatencySampler measurement;
   private final AdmissionQueue queue;
   private final Map<Criticality, LongAdder> refused = new EnumMap<>(Criticality.class);
 
@@ -70,7 +70,7 @@ public final class AdaptiveLimit {
   public AdaptiveLimit(Host host, LimitOptions options) {
     this.host = host;
     permits = new Permits(options.initial());
-    measurement = new Measurement(LimitAlgorithm.of(options), permits);
+    measurement = new LatencySampler(LimitAlgorithm.of(options), permits);
     queue = new AdmissionQueue(host, permits, options);
     for (Criticality criticality : Criticality.values()) {
       refused.put(criticality, new LongAdder());

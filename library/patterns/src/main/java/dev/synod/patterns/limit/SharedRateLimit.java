@@ -48,7 +48,7 @@ public final class SharedRateLimit {
   private final AtomicInteger waiting = new AtomicInteger();
 
   /** The current request to the store; null if there is none. */
-  private @Nullable Question question;
+  private @Nullable BatchRequest question;
 
   private volatile Batch batch;
 
@@ -88,7 +88,7 @@ public final class SharedRateLimit {
   }
 
   /** A request of one thread to the store, for all threads that wait for permits. */
-  private static final class Question {
+  private static final class BatchRequest {
     private final List<Host.Signal> waiters = new ArrayList<>();
     private volatile @Nullable StoreException failure;
   }
@@ -176,8 +176,8 @@ public final class SharedRateLimit {
   /** Requests a batch, or waits for the answer if another thread has already requested one. */
   private void ask(Batch usedUp) throws InterruptedException {
     Host.Signal answered = host.signal();
-    Question own = new Question();
-    Question asked = own;
+    BatchRequest own = new BatchRequest();
+    BatchRequest asked = own;
     lock.lock();
     try {
       if (batch != usedUp) {
@@ -204,7 +204,7 @@ public final class SharedRateLimit {
     }
   }
 
-  private void answer(Question asked, Batch usedUp) {
+  private void answer(BatchRequest asked, Batch usedUp) {
     try {
       batch = next(usedUp.wanted());
     } catch (StoreException failure) {

@@ -43,7 +43,7 @@ final class WriteAttempt implements Attempt {
         RetryWait retry = new RetryWait(leases, keys.slots().prefix(), chance, deadline)) {
       int free = 0;
       while (writer.isValid()) {
-        Optional<Held> reader = firstHeld(free, deadline);
+        Optional<Reader> reader = firstHeld(free, deadline);
         if (reader.isEmpty()) {
           entered = !keeper.stop() && writer.isValid();
           break;
@@ -69,13 +69,13 @@ final class WriteAttempt implements Attempt {
    * @param slot its number, or zero
    * @param busy what to wait for
    */
-  private record Held(int slot, Outcome.Busy busy) {}
+  private record Reader(int slot, Outcome.Busy busy) {}
 
   /**
    * The first reader at or after a slot. The slots before were free after the writer's key was
    * taken.
    */
-  private Optional<Held> firstHeld(int from, long deadline) throws InterruptedException {
+  private Optional<Reader> firstHeld(int from, long deadline) throws InterruptedException {
     Optional<KeyScan> scan = leases.store().keyScan();
     if (scan.isPresent()) {
       try {
@@ -88,13 +88,13 @@ final class WriteAttempt implements Attempt {
       long sent = leases.host().nanoTime();
       Optional<Entry> entry = leases.read(keys.slots().key(slot), deadline).filter(Entry::held);
       if (entry.isPresent()) {
-        return Optional.of(new Held(slot, busy(entry.get(), sent)));
+        return Optional.of(new Reader(slot, busy(entry.get(), sent)));
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Held> firstScanned(KeyScan scan) {
+  private Optional<Reader> firstScanned(KeyScan scan) {
     String prefix = keys.slots().prefix();
     int rows = leases.store().capabilities().limits().rows();
     String after = "";
@@ -104,7 +104,7 @@ final class WriteAttempt implements Attempt {
       for (Entry entry : page) {
         // Other resources may have names with this prefix.
         if (entry.held() && entry.key().indexOf('/', prefix.length()) < 0) {
-          return Optional.of(new Held(0, busy(entry, sent)));
+          return Optional.of(new Reader(0, busy(entry, sent)));
         }
       }
       if (page.size() < rows) {

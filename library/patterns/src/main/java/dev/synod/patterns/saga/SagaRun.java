@@ -52,10 +52,10 @@ final class SagaRun<T> {
   private boolean alone;
 
   /** The saga continues in another process, or later. */
-  private static final class Stopped extends Exception {
+  private static final class RunStoppedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    Stopped(String reason) {
+    RunStoppedException(String reason) {
       super(reason, null, false, false);
     }
   }
@@ -107,7 +107,7 @@ final class SagaRun<T> {
         interrupt.addSuppressed(noThread);
       }
       throw interrupt;
-    } catch (Stopped stopped) {
+    } catch (RunStoppedException stopped) {
       keeper.stop();
       return new SagaOutcome.UnderWay<>(String.valueOf(stopped.getMessage()));
     } catch (RuntimeException | Error broken) {
@@ -155,7 +155,7 @@ final class SagaRun<T> {
     };
   }
 
-  private void step() throws InterruptedException, Stopped {
+  private void step() throws InterruptedException, RunStoppedException {
     Step<T> step = saga.steps().get(progress.index());
     StepKey key = progress.key(saga.name(), id, step.name());
     StepLimit limit =
@@ -215,7 +215,7 @@ final class SagaRun<T> {
 
   /** Throws the interrupt to a waiting caller; the saga then continues in the background. */
   private void interrupted(Step<T> step, InterruptedException interrupt)
-      throws InterruptedException, Stopped {
+      throws InterruptedException, RunStoppedException {
     if (alone) {
       failed(step, interrupt);
       return;
@@ -223,7 +223,7 @@ final class SagaRun<T> {
     if (progress.phase() == Phase.FORWARD && turnsBack(step.kind(), interrupt)) {
       try {
         failed(step, interrupt);
-      } catch (Stopped stopped) {
+      } catch (RunStoppedException stopped) {
         leases.host().current().interrupt();
         throw stopped;
       }
@@ -232,7 +232,8 @@ final class SagaRun<T> {
   }
 
   /** Starts to compensate, retries after a pause, or parks the saga for an operator. */
-  private void failed(Step<T> step, Throwable failure) throws InterruptedException, Stopped {
+  private void failed(Step<T> step, Throwable failure)
+      throws InterruptedException, RunStoppedException {
     String reason = step.name() + ": " + reason(failure);
     boolean forward = progress.phase() == Phase.FORWARD;
     boolean turnsBack = forward && turnsBack(step.kind(), failure);
@@ -277,7 +278,7 @@ final class SagaRun<T> {
    * Waits for the next attempt. If the pause is longer than the lease, nobody holds the saga
    * meanwhile, and this process or another one goes on after it.
    */
-  private void pause(Progress failed) throws InterruptedException, Stopped {
+  private void pause(Progress failed) throws InterruptedException, RunStoppedException {
     Host host = leases.host();
     long pause = options.backoff().pauseNanos(failed.attempt().number(), host::randomLong);
     if (pause > options.lease().toNanos()) {
@@ -285,7 +286,7 @@ final class SagaRun<T> {
       Duration retention = limits().greatestRetention();
       write(later, new Mutation.Put(later.encode(), Duration.ofNanos(pause), retention));
       sagas.resumeIn(pause, entry.key());
-      throw new Stopped(AGAIN + later.reason());
+      throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
     host.signal().awaitUntil(host.nanoTime() + pause);
@@ -307,7 +308,7 @@ final class SagaRun<T> {
   }
 
   /** Writes the progress, if this process wrote the last one, and renews its lease. */
-  private void write(Progress next) throws Stopped {
+  private void write(Progress next) throws RunStoppedException {
     long sent = leases.host().nanoTime();
     write(next, Sagas.put(limits(), options, next));
     if (next.phase().isUnderWay()) {
@@ -317,7 +318,7 @@ final class SagaRun<T> {
     }
   }
 
-  private void write(Progress next, Mutation.Put put) throws Stopped {
+  private void write(Progress next, Mutation.Put put) throws RunStoppedException {
     keeper.stop();
     Operation operation =
         new Operation(entry.key(), leases.nonce(), new Guard.Revision(entry.revision()), put);
@@ -330,9 +331,9 @@ final class SagaRun<T> {
         progress = next;
       }
       case Result.Refused(Optional<Entry> another) ->
-          throw new Stopped("another process has taken it over");
+          throw new RunStoppedException("another process has taken it over");
       case Result.Unknown(String reason) ->
-          throw new Stopped("the store did not answer in time: " + reason);
+          throw new RunStoppedException("the store did not answer in time: " + reason);
     }
   }
 

@@ -67,8 +67,8 @@ public final class StepGuard {
   }
 
   /** The check before the effect. */
-  private interface Question {
-    boolean answer(Connection connection, String key) throws Exception;
+  private interface Precondition {
+    boolean holds(Connection connection, String key) throws Exception;
   }
 
   /**
@@ -96,17 +96,18 @@ public final class StepGuard {
     return within(database, key, StepGuard::undoes, effect);
   }
 
-  private static boolean within(Connections database, StepKey key, Question question, Effect effect)
+  private static boolean within(
+      Connections database, StepKey key, Precondition precondition, Effect effect)
       throws Exception {
     try (Connection connection = database.open()) {
       connection.setAutoCommit(false);
       try {
-        boolean wanted = question.answer(connection, key.toString());
+        boolean wanted = precondition.holds(connection, key.toString());
         if (wanted) {
           effect.on(connection);
         }
         connection.commit();
-        OldSteps.delete(connection, hash(key.toString()), KEPT);
+        StepTableCleanUp.delete(connection, hash(key.toString()), KEPT);
         return wanted;
       } catch (Throwable failure) {
         try {

@@ -20,7 +20,7 @@ final class CallHooks {
   private final AtomicInteger passed = new AtomicInteger(); // by several threads at a time
 
   /** The process has ended. */
-  static final class Death extends Error {
+  static final class SimulatedCrashError extends Error {
     private static final long serialVersionUID = 1;
   }
 
@@ -37,7 +37,7 @@ final class CallHooks {
   static CallHooks diesAt(int last) {
     return new CallHooks(step -> {
       if (step >= last) {
-        throw new Death();
+        throw new SimulatedCrashError();
       }
     });
   }

@@ -96,7 +96,7 @@ public interface TransferContract<R> {
       try {
         transfer(CallHooks.diesAt(last));
         alive = true;
-      } catch (CallHooks.Death death) {
+      } catch (CallHooks.SimulatedCrashError death) {
         // Whoever finds what it has left ends it.
       }
       recover();

@@ -282,7 +282,7 @@ class TwoPhaseCommitTest implements TransferContract<AtomicInteger> {
 
   /** Its coordinator dies after all have voted. */
   private void leaveInDoubt() {
-    assertThatExceptionOfType(CallHooks.Death.class)
+    assertThatExceptionOfType(CallHooks.SimulatedCrashError.class)
         .isThrownBy(() -> {
           CallHooks process = CallHooks.diesAt(ALL_HAVE_VOTED);
           new TwoPhaseCommit(Leases.over(process.store(memory), host), CommitOptions.USUAL)

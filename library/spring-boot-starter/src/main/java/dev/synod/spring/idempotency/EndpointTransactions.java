@@ -24,7 +24,7 @@ record EndpointTransactions(
   private static final int FIRST_SERVER_ERROR = 500;
 
   /** Handles a request by an idempotency. */
-  interface Handling {
+  interface Handler {
     HttpResponse by(Idempotency joined) throws Exception;
   }
 
@@ -33,7 +33,7 @@ record EndpointTransactions(
    *
    * @param threw whether the endpoint threw an exception, which may already be a response
    */
-  HttpResponse run(Handling handling, BooleanSupplier threw) throws Exception {
+  HttpResponse run(Handler handler, BooleanSupplier threw) throws Exception {
     DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
     definition.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
     TransactionStatus transaction = transactions.getTransaction(definition);
@@ -41,7 +41,7 @@ record EndpointTransactions(
     try {
       Connection connection = DataSourceUtils.getConnection(database);
       try {
-        answer = handling.by(idempotency.joining(connection));
+        answer = handler.by(idempotency.joining(connection));
       } finally {
         DataSourceUtils.releaseConnection(connection, database);
       }

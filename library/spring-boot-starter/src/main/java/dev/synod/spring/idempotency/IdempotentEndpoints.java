@@ -75,7 +75,7 @@ final class IdempotentEndpoints implements HandlerAdapter, Ordered {
     HttpRequest asked = asked(request, content);
     IdempotencyScope scope = scope(request);
     IdempotentHttpOptions http = how.required() ? options : options.keyOptional();
-    EndpointTransactions.Handling handling =
+    EndpointTransactions.Handler handling =
         by -> new IdempotentHttp(by, http).handle(scope, asked, (same, context) -> call.run());
     HttpResponse answer =
         how.inTransaction()

@@ -38,7 +38,7 @@ record RequestContent(Bytes bytes, HttpServletRequest request) {
       return new RequestContent(Bytes.of(form(request, type, limit)), request);
     }
     byte[] body = request.getInputStream().readNBytes(limit + 1);
-    return new RequestContent(Bytes.of(body), new Repeatable(request, body));
+    return new RequestContent(Bytes.of(body), new BufferedRequest(request, body));
   }
 
   /** The bytes of a form, whose parameters the server has already parsed. */
@@ -67,11 +67,11 @@ record RequestContent(Bytes bytes, HttpServletRequest request) {
   }
 
   /** A request whose body can be read again. */
-  private static final class Repeatable extends HttpServletRequestWrapper {
+  private static final class BufferedRequest extends HttpServletRequestWrapper {
 
     private final byte[] body;
 
-    Repeatable(HttpServletRequest request, byte[] body) {
+    BufferedRequest(HttpServletRequest request, byte[] body) {
       super(request);
       this.body = body;
     }

@@ -25,7 +25,7 @@ final class ApplicationTransaction implements Host.Transaction, TransactionSynch
    *
    * @throws StoreException if it has no place yet, and there is none
    */
-  static Optional<Host.Transaction> current(TransactionPlaces places) {
+  static Optional<Host.Transaction> current(TransactionLimit places) {
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()) {
       return Optional.empty();

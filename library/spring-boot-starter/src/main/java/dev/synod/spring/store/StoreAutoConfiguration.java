@@ -156,12 +156,12 @@ public final class StoreAutoConfiguration {
     if (!ClassUtils.isPresent(TRANSACTIONS, null)) {
       return new JvmHost();
     }
-    TransactionPlaces places =
+    TransactionLimit places =
         beans.getSingleton(IN_DATABASE) instanceof TransactionalStore(CoordinationStore shared)
                 && shared.equals(store)
                 && beans.getSingleton(CONNECTIONS) instanceof StoreConnections connections
             ? connections.places()
-            : TransactionPlaces.unlimited();
+            : TransactionLimit.unlimited();
     return new JvmHost(() -> ApplicationTransaction.current(places));
   }
 

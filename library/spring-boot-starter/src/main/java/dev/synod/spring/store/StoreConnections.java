@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
  * @param places of transactions with locks
  * @param end closes what was opened here
  */
-record StoreConnections(DataSource source, TransactionPlaces places, Runnable end)
+record StoreConnections(DataSource source, TransactionLimit places, Runnable end)
     implements DisposableBean {
 
   private static final boolean HAS_HIKARI =
@@ -33,13 +33,13 @@ record StoreConnections(DataSource source, TransactionPlaces places, Runnable en
    */
   static StoreConnections of(DataSource database, Duration patience) throws SQLException {
     if (!HAS_TRANSACTIONS) {
-      return new StoreConnections(database, TransactionPlaces.unlimited(), () -> {});
+      return new StoreConnections(database, TransactionLimit.unlimited(), () -> {});
     }
     if (HAS_HIKARI && database.isWrapperFor(HikariDataSource.class)) {
       return TwoPools.over(database);
     }
     SharedPool shared = new SharedPool(database, patience);
-    return new StoreConnections(shared, TransactionPlaces.in(shared.pool(), database), () -> {});
+    return new StoreConnections(shared, TransactionLimit.in(shared.pool(), database), () -> {});
   }
 
   @Override
@@ -73,7 +73,7 @@ record StoreConnections(DataSource source, TransactionPlaces places, Runnable en
 
     static StoreConnections over(DataSource database) throws SQLException {
       TwoPools pools = new TwoPools(database, database.unwrap(HikariDataSource.class));
-      return new StoreConnections(pools, TransactionPlaces.unlimited(), pools.second::close);
+      return new StoreConnections(pools, TransactionLimit.unlimited(), pools.second::close);
     }
 
     @Override

@@ -20,7 +20,7 @@ class DottedVersionVectorSetPropertyTest {
   private static final int SERVERS = 3;
 
   /** A replica that keeps, beside the set, which writes it knows and which are overwritten. */
-  private record Replica(
+  private record TrackedReplica(
       DottedVersionVectorSet<String> set, Set<String> known, Set<String> overwritten) {
 
     Set<String> living() {
@@ -37,22 +37,23 @@ class DottedVersionVectorSetPropertyTest {
   /** What a client has read. */
   private record Read(VectorClock context, Set<String> seen) {}
 
-  private record Run(List<Replica> replicas) {
+  private record Run(List<TrackedReplica> replicas) {
     DottedVersionVectorSet<String> set(int replica) {
       return replicas.get(replica).set;
     }
   }
 
   private static Run run(SplittableRandom random, int size) {
-    List<Replica> replicas = new ArrayList<>();
+    List<TrackedReplica> replicas = new ArrayList<>();
     List<Read> reads = new ArrayList<>();
     for (int server = 0; server < SERVERS; server++) {
-      replicas.add(new Replica(DottedVersionVectorSet.empty(), new TreeSet<>(), new TreeSet<>()));
+      replicas.add(
+          new TrackedReplica(DottedVersionVectorSet.empty(), new TreeSet<>(), new TreeSet<>()));
     }
     reads.add(new Read(VectorClock.empty(), new TreeSet<>()));
     for (int step = 0; step < 2 * size; step++) {
       int server = random.nextInt(SERVERS);
-      Replica replica = replicas.get(server);
+      TrackedReplica replica = replicas.get(server);
       Read read = reads.get(random.nextInt(reads.size()));
       switch (random.nextInt(7)) {
         case 0, 1, 2 -> replicas.set(server, write(replica, read, server, "v" + step));
@@ -64,23 +65,23 @@ class DottedVersionVectorSetPropertyTest {
     return new Run(replicas);
   }
 
-  private static Replica write(Replica replica, Read read, int server, String value) {
+  private static TrackedReplica write(TrackedReplica replica, Read read, int server, String value) {
     Set<String> known = union(union(replica.known, read.seen), Set.of(value));
-    return new Replica(
+    return new TrackedReplica(
         replica.set.update(read.context, server, value),
         known,
         union(replica.overwritten, read.seen));
   }
 
-  private static Replica delete(Replica replica, Read read) {
-    return new Replica(
+  private static TrackedReplica delete(TrackedReplica replica, Read read) {
+    return new TrackedReplica(
         replica.set.discard(read.context),
         union(replica.known, read.seen),
         union(replica.overwritten, read.seen));
   }
 
-  private static Replica sync(Replica one, Replica other) {
-    return new Replica(
+  private static TrackedReplica sync(TrackedReplica one, TrackedReplica other) {
+    return new TrackedReplica(
         one.set.sync(other.set),
         union(one.known, other.known),
         union(one.overwritten, other.overwritten));
@@ -98,7 +99,7 @@ class DottedVersionVectorSetPropertyTest {
 
   @Test
   void exactlyTheValuesThatNobodyHasOverwrittenAreKept() {
-    holds(run -> run.replicas.stream().allMatch(Replica::isTrue));
+    holds(run -> run.replicas.stream().allMatch(TrackedReplica::isTrue));
   }
 
   @Test

@@ -112,7 +112,7 @@ public final class IdempotentHttp {
           "It has %d bytes; at most %d are accepted with an %s."
               .formatted(request.body().size(), options.bodyBytes(), KEY));
     }
-    Handling<X> handling = new Handling<>(request, endpoint, options.policy());
+    EndpointCall<X> handling = new EndpointCall<>(request, endpoint, options.policy());
     Outcome<HttpResponse> outcome;
     try {
       outcome = idempotency.execute(scope, key, fingerprint(request), codec, handling);
@@ -176,7 +176,8 @@ public final class IdempotentHttp {
   }
 
   /** The endpoint's own response, unless it looks final but is not. */
-  private static Optional<HttpResponse> first(Outcome<HttpResponse> outcome, Handling<?> handling) {
+  private static Optional<HttpResponse> first(
+      Outcome<HttpResponse> outcome, EndpointCall<?> handling) {
     return switch (outcome) {
       case Outcome.Retry<HttpResponse> retry ->
           handling.responseOf(ResponsePolicy.Meaning.RETRYABLE);

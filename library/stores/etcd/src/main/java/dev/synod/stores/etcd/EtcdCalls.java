@@ -1,6 +1,5 @@
 package dev.synod.stores.etcd;
 
-import dev.synod.patterns.store.StoreException;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** Waits for answers of etcd with a timeout, and classifies its errors. */
 final class EtcdCalls {
@@ -29,62 +27,6 @@ final class EtcdCalls {
     this.timeout = timeout;
   }
 
-  /** A failed request to etcd. */
-  static final class Failure extends Exception {
-    private static final long serialVersionUID = 1;
-
-    private final String reason;
-    private final Status.Code code;
-
-    Failure(String reason, Status.Code code, @Nullable Throwable cause) {
-      super(reason, cause);
-      this.reason = reason;
-      this.code = code;
-    }
-
-    /**
-     * Whether the failure is permanent until the rights or settings change. Nothing was changed
-     * then.
-     */
-    boolean isPermanent() {
-      return switch (code) {
-        case PERMISSION_DENIED, UNAUTHENTICATED, UNIMPLEMENTED, INVALID_ARGUMENT -> true;
-        case OK,
-            CANCELLED,
-            UNKNOWN,
-            DEADLINE_EXCEEDED,
-            NOT_FOUND,
-            ALREADY_EXISTS,
-            RESOURCE_EXHAUSTED,
-            FAILED_PRECONDITION,
-            ABORTED,
-            OUT_OF_RANGE,
-            INTERNAL,
-            UNAVAILABLE,
-            DATA_LOSS ->
-            false;
-      };
-    }
-
-    /** For people. */
-    String reason() {
-      return reason;
-    }
-
-    boolean is(Status.Code expected) {
-      return code == expected;
-    }
-
-    /** Whether a transaction used a lease that has ended. Nothing was changed then. */
-    boolean isLeaseGone() {
-      return code == Status.Code.NOT_FOUND;
-    }
-
-    StoreException thrown() {
-      return new StoreException(reason, !isPermanent(), this);
-    }
-  }
-
   /** The deadline of all requests of a call, by the monotonic clock. */
   long deadlineNanos() {
     return System.nanoTime() + timeout.toNanos();
@@ -95,9 +37,10 @@ final class EtcdCalls {
    *
    * @param deadlineNanos from {@link #deadlineNanos}
    */
-  <T> T await(String what, CompletableFuture<T> answer, long deadlineNanos) throws Failure {
+  <T> T await(String what, CompletableFuture<T> answer, long deadlineNanos)
+      throws EtcdCallException {
     if (!isDone(answer, deadlineNanos)) {
-      throw new Failure(
+      throw new EtcdCallException(
           "etcd: no answer to '%s' within %s".formatted(what, timeout),
           Status.Code.DEADLINE_EXCEEDED,
           null);
@@ -134,12 +77,12 @@ final class EtcdCalls {
 
   /** Whether etcd refused a transaction as a whole. */
   static boolean changedNothing(Throwable failure) {
-    Failure told = failure("", failure);
+    EtcdCallException told = failure("", failure);
     return told.isPermanent() || told.isLeaseGone();
   }
 
   /** The exception of a future. */
-  private static Failure failure(String what, Throwable failure) {
+  private static EtcdCallException failure(String what, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -149,7 +92,7 @@ final class EtcdCalls {
             ? Status.Code.valueOf(told.getErrorCode().name())
             : Status.fromThrowable(cause).getCode();
     String message = String.valueOf(cause.getMessage());
-    return new Failure(
+    return new EtcdCallException(
         "etcd failed to %s: %s%s".formatted(what, message, message.contains(FULL) ? REMEDY : ""),
         code,
         cause);

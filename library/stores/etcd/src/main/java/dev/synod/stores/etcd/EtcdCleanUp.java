@@ -57,7 +57,7 @@ final class EtcdCleanUp {
    */
   private record Found(List<Ended> forgettable, Map<Long, List<Ended>> unnoticed) {}
 
-  int forget(int limit, long deadline) throws EtcdCalls.Failure {
+  int forget(int limit, long deadline) throws EtcdCallException {
     int most = Math.min(limit, MOST_AT_ONCE);
     Found found = look(most, deadline);
     for (var entry : found.unnoticed().entrySet()) {
@@ -67,7 +67,7 @@ final class EtcdCleanUp {
   }
 
   /** One round trip; values are not read. */
-  private Found look(int most, long deadline) throws EtcdCalls.Failure {
+  private Found look(int most, long deadline) throws EtcdCallException {
     String from = last;
     List<Op> ranges = new ArrayList<>();
     for (Kind kind : Kind.values()) {
@@ -134,7 +134,7 @@ final class EtcdCleanUp {
 
   /** Entries with the same retention in one pass share a lease. */
   private void startRetention(long micros, List<Ended> noticed, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     long lease = leases.kept(Duration.of(micros, ChronoUnit.MICROS), deadline);
     PutOption leased = PutOption.builder().withLeaseId(lease).build();
     List<Op> steps = new ArrayList<>();
@@ -149,7 +149,7 @@ final class EtcdCleanUp {
     rows.commit("start retentions", List.of(), steps, List.of(), deadline);
   }
 
-  private int delete(List<Ended> forgettable, long deadline) throws EtcdCalls.Failure {
+  private int delete(List<Ended> forgettable, long deadline) throws EtcdCallException {
     if (forgettable.isEmpty()) {
       return 0;
     }

@@ -39,7 +39,7 @@ final class EtcdGroupCommit {
   private final KV kv;
   private final EtcdCalls calls;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Deque<Asked> waiting = new ArrayDeque<>();
+  private final Deque<PendingStep> waiting = new ArrayDeque<>();
   private int underWay;
 
   /** The expected number of operations in the next transaction. */
@@ -79,11 +79,11 @@ final class EtcdGroupCommit {
    */
   record Answer(TxnResponse txn, long revision) {}
 
-  private record Asked(Step step, CompletableFuture<Answer> answer) {}
+  private record PendingStep(Step step, CompletableFuture<Answer> answer) {}
 
   /** Sends a step, at once if no transaction is running, and waits for its answer. */
-  Answer commit(String what, Step step, long deadlineNanos) throws EtcdCalls.Failure {
-    Asked asked = new Asked(step, new CompletableFuture<>());
+  Answer commit(String what, Step step, long deadlineNanos) throws EtcdCallException {
+    PendingStep asked = new PendingStep(step, new CompletableFuture<>());
     lock.lock();
     try {
       waiting.add(asked);
@@ -98,7 +98,7 @@ final class EtcdGroupCommit {
   }
 
   private void sendWaiting(boolean impatient) {
-    List<List<Asked>> groups = new ArrayList<>();
+    List<List<PendingStep>> groups = new ArrayList<>();
     lock.lock();
     try {
       while (!waiting.isEmpty()
@@ -112,12 +112,12 @@ final class EtcdGroupCommit {
     groups.forEach(this::send);
   }
 
-  private List<Asked> next() {
-    List<Asked> together = new ArrayList<>();
+  private List<PendingStep> next() {
+    List<PendingStep> together = new ArrayList<>();
     Set<String> keys = new HashSet<>();
-    Iterator<Asked> each = waiting.iterator();
+    Iterator<PendingStep> each = waiting.iterator();
     while (each.hasNext() && together.size() < MOST_TOGETHER) {
-      Asked asked = each.next();
+      PendingStep asked = each.next();
       if (keys.add(asked.step.key())) {
         together.add(asked);
         each.remove();
@@ -126,7 +126,7 @@ final class EtcdGroupCommit {
     return together;
   }
 
-  private void send(List<Asked> together) {
+  private void send(List<PendingStep> together) {
     CompletableFuture<?> unused =
         transaction(together)
             .whenComplete((answer, failure) -> {
@@ -162,7 +162,7 @@ final class EtcdGroupCommit {
     sendWaiting(false);
   }
 
-  private CompletableFuture<TxnResponse> transaction(List<Asked> together) {
+  private CompletableFuture<TxnResponse> transaction(List<PendingStep> together) {
     Step only = together.get(0).step;
     Txn txn =
         together.size() == 1
@@ -173,7 +173,7 @@ final class EtcdGroupCommit {
   }
 
   private void settle(
-      List<Asked> together, @Nullable TxnResponse answer, @Nullable Throwable failure) {
+      List<PendingStep> together, @Nullable TxnResponse answer, @Nullable Throwable failure) {
     boolean alone = together.size() == 1;
     if (answer != null) {
       long revision = answer.getHeader().getRevision();
@@ -189,7 +189,7 @@ final class EtcdGroupCommit {
     }
   }
 
-  private void sendAgain(List<Asked> alone) {
+  private void sendAgain(List<PendingStep> alone) {
     CompletableFuture<?> unused =
         transaction(alone).whenComplete((answer, failure) -> settle(alone, answer, failure));
   }

@@ -53,7 +53,7 @@ final class EtcdLeases {
    * Returns a lease that lasts at least this long after its attachment: a cached one, or a new one
    * in one round trip.
    */
-  Granted take(Duration lease, long deadlineNanos) throws EtcdCalls.Failure {
+  Granted take(Duration lease, long deadlineNanos) throws EtcdCallException {
     long seconds = seconds(lease.plus(REUSE));
     Deque<Granted> fitting = spare.get(seconds);
     Granted granted = fitting == null ? null : fitting.pollFirst();
@@ -68,19 +68,19 @@ final class EtcdLeases {
   }
 
   /** Returns a new lease that is never reused. */
-  long kept(Duration duration, long deadlineNanos) throws EtcdCalls.Failure {
+  long kept(Duration duration, long deadlineNanos) throws EtcdCallException {
     return grant(seconds(duration), deadlineNanos).id();
   }
 
   /** Revokes a lease that is granted after the timeout. */
-  private Granted grant(long seconds, long deadlineNanos) throws EtcdCalls.Failure {
+  private Granted grant(long seconds, long deadlineNanos) throws EtcdCallException {
     long askedAtNanos = System.nanoTime();
     long left = Math.max(1, deadlineNanos - askedAtNanos);
     CompletableFuture<LeaseGrantResponse> asked = leases.grant(seconds, left, NANOSECONDS);
     try {
       long id = calls.await("grant a lease", asked, deadlineNanos).getID();
       return new Granted(id, seconds, askedAtNanos);
-    } catch (EtcdCalls.Failure failure) {
+    } catch (EtcdCallException failure) {
       CompletableFuture<?> unused = asked.thenAccept(late -> revoke(late.getID()));
       throw failure;
     }
@@ -116,7 +116,7 @@ final class EtcdLeases {
   }
 
   /** The remaining time of a lease in whole seconds, rounded down; negative if it has ended. */
-  long secondsLeft(long id, long deadlineNanos) throws EtcdCalls.Failure {
+  long secondsLeft(long id, long deadlineNanos) throws EtcdCallException {
     return calls
         .await("read a lease", leases.timeToLive(id, LeaseOption.DEFAULT), deadlineNanos)
         .getTTL();

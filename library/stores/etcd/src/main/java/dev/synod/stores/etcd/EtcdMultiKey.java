@@ -64,7 +64,7 @@ final class EtcdMultiKey {
     record Write(Stored next, boolean keepsRevision) implements Plan {}
   }
 
-  Answer apply(List<Operation> operations, long deadline) throws EtcdCalls.Failure {
+  Answer apply(List<Operation> operations, long deadline) throws EtcdCallException {
     List<String> wanted = operations.stream().map(Operation::key).toList();
     List<EtcdRows.Row> seen = rows.readAll(wanted, deadline);
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
@@ -74,7 +74,7 @@ final class EtcdMultiKey {
           case Refusal(Optional<Entry> entry) -> {
             return new Answer.NoneApplied(index, entry);
           }
-          case Agreed(Plan plan) -> plans.add(plan);
+          case Approval(Plan plan) -> plans.add(plan);
         }
       }
       if (plans.stream().allMatch(Plan.Stay.class::isInstance)) {
@@ -92,22 +92,22 @@ final class EtcdMultiKey {
   }
 
   /** Whether an operation may be applied. */
-  private sealed interface Judgement {}
+  private sealed interface GuardResult {}
 
-  private record Refusal(Optional<Entry> entry) implements Judgement {}
+  private record Refusal(Optional<Entry> entry) implements GuardResult {}
 
-  private record Agreed(Plan plan) implements Judgement {}
+  private record Approval(Plan plan) implements GuardResult {}
 
-  private Judgement plan(EtcdRows.Row row, Operation operation, long deadline)
-      throws EtcdCalls.Failure {
+  private GuardResult plan(EtcdRows.Row row, Operation operation, long deadline)
+      throws EtcdCallException {
     return switch (Stored.decide(row.stored(), operation, 0, 1)) {
       case Decision.Answer(Result.Refused(Optional<Entry> entry)) -> new Refusal(entry);
       case Decision.Answer(Result.Applied applied) ->
-          new Agreed(new Plan.Stay(rows.entry(row, deadline).orElseThrow()));
+          new Approval(new Plan.Stay(rows.entry(row, deadline).orElseThrow()));
       case Decision.Answer(Result.Unknown unknown) ->
           throw new IllegalStateException("a decision is never unknown");
       case Decision.Write(Stored next) ->
-          new Agreed(
+          new Approval(
               switch (operation.mutation()) {
                 case Mutation.Renew(Duration lease) -> renewal(row, next, lease, deadline);
                 case Mutation.Put put -> new Plan.Write(next, false);
@@ -118,7 +118,7 @@ final class EtcdMultiKey {
 
   /** If the remaining time is long enough, nothing changes. */
   private Plan renewal(EtcdRows.Row row, Stored next, Duration lease, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     long micros = EtcdFormat.micros(lease);
     if (next.leaseEndMicros() > micros) {
       Entry entry = rows.entry(row, deadline).orElseThrow();
@@ -133,7 +133,7 @@ final class EtcdMultiKey {
 
   private TxnResponse commit(
       List<Operation> operations, List<EtcdRows.Row> seen, List<Plan> plans, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     List<Cmp> unchanged = new ArrayList<>();
     List<Op> gets = new ArrayList<>();
     for (EtcdRows.Row row : seen) {
@@ -168,7 +168,7 @@ final class EtcdMultiKey {
   /** Entries of one operation share a lease, which is never revoked. */
   private List<Op> writes(
       Operation operation, Map<Duration, EtcdLeases.Granted> granted, boolean shared, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     return switch (operation.mutation()) {
       case Mutation.Put put ->
           single.puts(operation, put, lease(put.lease(), granted, deadline), shared);
@@ -179,7 +179,7 @@ final class EtcdMultiKey {
   }
 
   private long lease(Duration duration, Map<Duration, EtcdLeases.Granted> granted, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     EtcdLeases.Granted lease = granted.get(duration);
     if (lease == null) {
       lease = leases.take(duration, deadline);

@@ -83,7 +83,7 @@ final class EtcdRows {
   /** One transaction, one round trip. */
   TxnResponse commit(
       String what, List<Cmp> guards, List<Op> then, List<Op> otherwise, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     TxnResponse answer =
         calls.await(
             what,
@@ -99,7 +99,7 @@ final class EtcdRows {
 
   /** A transaction on one entry, which may share its round trip with others of this store. */
   EtcdGroupCommit.Answer commit(String what, EtcdGroupCommit.Step step, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     EtcdGroupCommit.Answer answer = group.commit(what, step, deadline);
     seen.accumulate(answer.revision());
     return answer;
@@ -130,23 +130,23 @@ final class EtcdRows {
     return got.getKvs().isEmpty() ? null : got.getKvs().get(0);
   }
 
-  Row read(String key, long deadline) throws EtcdCalls.Failure {
+  Row read(String key, long deadline) throws EtcdCallException {
     return readAll(List.of(key), deadline).get(0);
   }
 
   /** The current revision of etcd. */
-  long revision(long deadline) throws EtcdCalls.Failure {
+  long revision(long deadline) throws EtcdCallException {
     return commit("read the revision", List.of(), gets("any"), List.of(), deadline)
         .getHeader()
         .getRevision();
   }
 
   /** Compacts the history; returns the first remaining revision. */
-  long compact(long kept, long deadline) throws EtcdCalls.Failure {
+  long compact(long kept, long deadline) throws EtcdCallException {
     long first = Math.max(1, revision(deadline) - kept);
     try {
       calls.await("compact", kv.compact(first), deadline);
-    } catch (EtcdCalls.Failure failure) {
+    } catch (EtcdCallException failure) {
       if (!failure.is(Status.Code.OUT_OF_RANGE)) {
         throw failure;
       }
@@ -156,7 +156,7 @@ final class EtcdRows {
   }
 
   /** Reads rows at one revision, in one round trip. */
-  List<Row> readAll(List<String> wanted, long deadline) throws EtcdCalls.Failure {
+  List<Row> readAll(List<String> wanted, long deadline) throws EtcdCallException {
     List<Op> gets = new ArrayList<>();
     wanted.forEach(key -> gets.addAll(gets(key)));
     return rows(wanted, commit("read", List.of(), gets, List.of(), deadline));
@@ -172,7 +172,7 @@ final class EtcdRows {
   }
 
   /** Reads the remaining time of a lease, in a second round trip. */
-  Optional<Entry> entry(Row row, long deadline) throws EtcdCalls.Failure {
+  Optional<Entry> entry(Row row, long deadline) throws EtcdCallException {
     KeyValue held = row.held();
     if (held == null) {
       return row.entryAtMost();

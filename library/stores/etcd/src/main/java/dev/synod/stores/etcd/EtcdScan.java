@@ -30,7 +30,7 @@ final class EtcdScan {
    * half the limit.
    */
   List<Entry> byKey(String prefix, String after, int limit, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     List<Entry> found = new ArrayList<>();
     String last = after;
     long revision = 0;
@@ -40,7 +40,7 @@ final class EtcdScan {
       TxnResponse answer;
       try {
         answer = page(prefix, last, wanted, revision, deadline);
-      } catch (EtcdCalls.Failure failure) {
+      } catch (EtcdCallException failure) {
         if (!failure.is(Status.Code.RESOURCE_EXHAUSTED) || page == 1) {
           throw failure;
         }
@@ -60,7 +60,7 @@ final class EtcdScan {
 
   /** The first holds include those of the first entries, since each hold has an entry. */
   private TxnResponse page(String prefix, String after, int limit, long revision, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     List<Op> ranges = new ArrayList<>();
     for (EtcdKeys.Kind kind : List.of(EtcdKeys.Kind.BODY, EtcdKeys.Kind.HELD)) {
       GetOption upTo =

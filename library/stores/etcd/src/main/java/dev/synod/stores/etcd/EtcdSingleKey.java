@@ -42,7 +42,7 @@ final class EtcdSingleKey {
    * @return empty if the owner renews for a shorter time than that of the lease, or after somebody
    *     else did, so that the lease has to be read
    */
-  Optional<Result> apply(Operation operation, long deadline) throws EtcdCalls.Failure {
+  Optional<Result> apply(Operation operation, long deadline) throws EtcdCallException {
     return switch (operation.mutation()) {
       case Mutation.Put put -> Optional.of(put(operation, put, deadline));
       case Mutation.Release release -> Optional.of(release(operation, deadline));
@@ -51,7 +51,7 @@ final class EtcdSingleKey {
   }
 
   private Result put(Operation operation, Mutation.Put put, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     EtcdLeases.Granted granted = leases.take(put.lease(), deadline);
     EtcdGroupCommit.Answer answer =
         commitUnlessRepeated(
@@ -108,7 +108,7 @@ final class EtcdSingleKey {
         PutOption.builder().withLeaseId(lease).withPrevKV().build());
   }
 
-  private Result release(Operation operation, long deadline) throws EtcdCalls.Failure {
+  private Result release(Operation operation, long deadline) throws EtcdCallException {
     EtcdGroupCommit.Answer answer =
         commitUnlessRepeated("release", operation, true, releases(operation), deadline);
     if (answer.txn().isSucceeded()) {
@@ -146,7 +146,7 @@ final class EtcdSingleKey {
    * arrives late cannot replace a newer lease.
    */
   private Optional<Result> renew(Operation operation, Mutation.Renew renew, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     String key = operation.key();
     List<Op> gets = rows.gets(key);
     long seen = rows.seen();
@@ -175,7 +175,7 @@ final class EtcdSingleKey {
   /** Only reads the body if it already has the nonce. Otherwise writes if the guard holds. */
   private EtcdGroupCommit.Answer commitUnlessRepeated(
       String what, Operation operation, boolean released, List<Op> writes, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     List<Op> gets = rows.gets(operation.key());
     Op guarded =
         Op.txn(
@@ -213,7 +213,7 @@ final class EtcdSingleKey {
   }
 
   private Result repeated(Operation operation, TxnResponse answer, long deadline)
-      throws EtcdCalls.Failure {
+      throws EtcdCallException {
     EtcdRows.Row row = EtcdRows.row(operation.key(), answer.getGetResponses(), 0);
     return new Result.Applied(rows.entry(row, deadline).orElseThrow());
   }

@@ -163,7 +163,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
 
   /** A request to etcd. */
   private interface Call<T> {
-    T until(long deadlineNanos) throws EtcdCalls.Failure;
+    T until(long deadlineNanos) throws EtcdCallException;
   }
 
   /** The answer if the outcome is unknown. */
@@ -177,7 +177,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
     for (int attempt = 1; ; attempt++) {
       try {
         return call.until(deadline);
-      } catch (EtcdCalls.Failure failure) {
+      } catch (EtcdCallException failure) {
         if (failure.isPermanent()) {
           throw failure.thrown();
         }
@@ -228,7 +228,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
     checkOpen();
     try {
       return call.until(calls.deadlineNanos());
-    } catch (EtcdCalls.Failure failure) {
+    } catch (EtcdCallException failure) {
       throw failure.thrown();
     }
   }

@@ -24,7 +24,7 @@ final class EtcdWatch {
 
   private final Watch watch;
   private final EtcdKeys keys;
-  private final Set<Hints> open = ConcurrentHashMap.newKeySet();
+  private final Set<RestartingWatch> open = ConcurrentHashMap.newKeySet();
 
   EtcdWatch(Watch watch, EtcdKeys keys) {
     this.watch = watch;
@@ -33,27 +33,27 @@ final class EtcdWatch {
 
   /** Watches all changes from a revision on. */
   Subscription from(long revision, String prefix, Consumer<String> listener) {
-    Hints hints = new Hints(prefix, listener, revision);
+    RestartingWatch hints = new RestartingWatch(prefix, listener, revision);
     open.add(hints);
     hints.begin();
     return hints;
   }
 
   void close() {
-    open.forEach(Hints::close);
+    open.forEach(RestartingWatch::close);
   }
 
   /**
    * Restarts an ended watch where it stopped. jetcd reconnects by itself, but gives up if the
    * missed history has been compacted, or if etcd has no leader.
    */
-  private final class Hints implements Subscription {
+  private final class RestartingWatch implements Subscription {
     private final String prefix;
     private final Consumer<String> listener;
     private volatile long next;
     private volatile Watch.@Nullable Watcher watcher;
 
-    private Hints(String prefix, Consumer<String> listener, long next) {
+    private RestartingWatch(String prefix, Consumer<String> listener, long next) {
       this.prefix = prefix;
       this.listener = listener;
       this.next = next;

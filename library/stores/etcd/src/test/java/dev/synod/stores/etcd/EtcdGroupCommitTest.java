@@ -99,7 +99,7 @@ class EtcdGroupCommitTest implements StoreUnderTest {
         for (int cycle = 0; cycle < CYCLES; cycle++) {
           if (refused) {
             assertThatThrownBy(() -> group.commit("put", step, calls.deadlineNanos()))
-                .isInstanceOf(EtcdCalls.Failure.class)
+                .isInstanceOf(EtcdCallException.class)
                 .hasMessageContaining("lease not found");
           } else {
             assertThat(group.commit("put", step, calls.deadlineNanos()).revision()).isPositive();

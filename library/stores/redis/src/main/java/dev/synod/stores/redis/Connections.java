@@ -34,7 +34,7 @@ record Connections(
     Runnable onClose) {
 
   /** The first is there before it is listened to. */
-  private record Counting(AtomicLong reconnects) implements RedisConnectionStateListener {
+  private record ReconnectCounter(AtomicLong reconnects) implements RedisConnectionStateListener {
     @Override
     public void onRedisConnected(RedisChannelHandler<?, ?> connection, SocketAddress address) {
       reconnects.incrementAndGet();
@@ -45,7 +45,7 @@ record Connections(
     StatefulRedisConnection<byte[], byte[]> connection =
         client.connect(ByteArrayCodec.INSTANCE, uri);
     AtomicLong reconnects = new AtomicLong();
-    connection.addListener(new Counting(reconnects));
+    connection.addListener(new ReconnectCounter(reconnects));
     return new Connections(
         connection.async(),
         connection.async(),

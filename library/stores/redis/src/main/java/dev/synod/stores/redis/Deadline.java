@@ -22,7 +22,7 @@ record Deadline(long endNanos) {
    * Waits for an answer, and defers interrupts. A call without an answer is cancelled, so that the
    * client does not send it after a reconnect.
    */
-  <T> T await(RedisFuture<T> answer) throws Failure {
+  <T> T await(RedisFuture<T> answer) throws RedisCallException {
     boolean interrupted = false;
     try {
       while (true) {
@@ -32,12 +32,12 @@ record Deadline(long endNanos) {
           interrupted = true;
         } catch (TimeoutException tooLate) {
           answer.cancel(true);
-          throw Failure.timeout(tooLate);
+          throw RedisCallException.timeout(tooLate);
         } catch (ExecutionException failure) {
           Throwable cause = failure.getCause();
-          throw Failure.of(cause == null ? failure : cause);
+          throw RedisCallException.of(cause == null ? failure : cause);
         } catch (CancellationException cancelled) {
-          throw Failure.of(cancelled);
+          throw RedisCallException.of(cancelled);
         }
       }
     } finally {

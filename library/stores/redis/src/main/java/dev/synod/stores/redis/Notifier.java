@@ -44,7 +44,8 @@ final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
     this.server = server;
   }
 
-  Subscription subscribe(String prefix, Consumer<String> hints, Deadline deadline) throws Failure {
+  Subscription subscribe(String prefix, Consumer<String> hints, Deadline deadline)
+      throws RedisCallException {
     connecting.lock();
     try {
       if (connection == null && !closed) {
@@ -58,12 +59,12 @@ final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
     return () -> listeners.remove(listener);
   }
 
-  private void connect(Deadline deadline) throws Failure {
+  private void connect(Deadline deadline) throws RedisCallException {
     StatefulRedisPubSubConnection<byte[], byte[]> made;
     try {
       made = server.connections().hints().get();
     } catch (RuntimeException refused) {
-      throw Failure.of(refused);
+      throw RedisCallException.of(refused);
     }
     try {
       made.addListener(this);

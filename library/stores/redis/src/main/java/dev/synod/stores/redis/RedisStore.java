@@ -59,7 +59,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
 
   /** A call with a deadline. */
   private interface Action<T> {
-    T run(Deadline deadline) throws Failure;
+    T run(Deadline deadline) throws RedisCallException;
   }
 
   private RedisStore(Server server, Capabilities capabilities) {
@@ -127,12 +127,12 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     try {
       connections = connect.get();
     } catch (RedisException failure) {
-      throw Failure.of(failure).toStoreException("be connected to");
+      throw RedisCallException.of(failure).toStoreException("be connected to");
     }
     try {
       Server server = new Server(connections, settings);
       return new RedisStore(server, look(server));
-    } catch (Failure failure) {
+    } catch (RedisCallException failure) {
       connections.onClose().run();
       throw failure.toStoreException("be set up");
     } catch (RuntimeException failure) {
@@ -141,7 +141,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     }
   }
 
-  private static Capabilities look(Server server) throws Failure {
+  private static Capabilities look(Server server) throws RedisCallException {
     Deadline deadline = server.deadline();
     Connections connections = server.connections();
     ServerInfo info =
@@ -159,10 +159,10 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
    * If the settings cannot be read, as with managed servers, the store assumes the weakest ones.
    */
   private static Map<String, String> settings(Connections connections, Deadline deadline)
-      throws Failure {
+      throws RedisCallException {
     try {
       return deadline.await(connections.owner().configGet("*append*"));
-    } catch (Failure failure) {
+    } catch (RedisCallException failure) {
       if (failure.isPassing()) {
         throw failure;
       }
@@ -209,7 +209,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
         server.awaitReplicas(connection, deadline);
       }
       return answer;
-    } catch (Failure failure) {
+    } catch (RedisCallException failure) {
       checkOpen();
       if (failure.isPassing()) {
         return new Answer.Unknown("Redis: " + failure.getMessage());
@@ -311,7 +311,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     checkOpen();
     try {
       return action.run(server.deadline());
-    } catch (Failure failure) {
+    } catch (RedisCallException failure) {
       checkOpen();
       throw failure.toStoreException(what);
     }

@@ -57,12 +57,12 @@ final class Server {
 
   /** Runs a script by its digest, and by its source on a server that has not seen it before. */
   Object run(Script script, ScriptOutputType type, List<byte[]> arguments, Deadline deadline)
-      throws Failure {
+      throws RedisCallException {
     RedisClusterAsyncCommands<byte[], byte[]> commands = connections.commands();
     byte[][] sent = arguments.toArray(byte[][]::new);
     try {
       return ask(() -> commands.<Object>evalsha(script.digest(), type, keys, sent), deadline);
-    } catch (Failure failure) {
+    } catch (RedisCallException failure) {
       if (failure.getCause() instanceof RedisNoScriptException) {
         return ask(() -> commands.<Object>eval(script.source(), type, keys, sent), deadline);
       }
@@ -71,12 +71,13 @@ final class Server {
   }
 
   /** Treats immediate exceptions of the client like later errors of the server. */
-  private static <T> T ask(Supplier<RedisFuture<T>> command, Deadline deadline) throws Failure {
+  private static <T> T ask(Supplier<RedisFuture<T>> command, Deadline deadline)
+      throws RedisCallException {
     RedisFuture<T> answer;
     try {
       answer = command.get();
     } catch (RedisException refused) {
-      throw Failure.of(refused);
+      throw RedisCallException.of(refused);
     }
     return deadline.await(answer);
   }
@@ -87,7 +88,7 @@ final class Server {
    * @param connection the number of the connection that wrote, since the server tracks the writes
    *     of each connection
    */
-  void awaitReplicas(long connection, Deadline deadline) throws Failure {
+  void awaitReplicas(long connection, Deadline deadline) throws RedisCallException {
     if (settings.replicas() > 0) {
       long millis = Math.max(1, settings.patience().toMillis() / 2);
       long found =
@@ -95,10 +96,10 @@ final class Server {
               () -> connections.commands().waitForReplication(settings.replicas(), millis),
               deadline);
       if (found < settings.replicas()) {
-        throw Failure.tooFewReplicas(found, settings.replicas());
+        throw RedisCallException.tooFewReplicas(found, settings.replicas());
       }
       if (connection != connections.reconnects().get()) {
-        throw Failure.ofItsOwn("the connection was lost while waiting for replicas");
+        throw RedisCallException.ofItsOwn("the connection was lost while waiting for replicas");
       }
     }
   }

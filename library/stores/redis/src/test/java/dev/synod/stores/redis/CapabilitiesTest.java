@@ -110,7 +110,7 @@ class CapabilitiesTest {
         "Connection reset by peer|''"
       })
   void errorsHaveCodes(String message, String code) {
-    assertThat(Failure.code(message)).isEqualTo(code);
+    assertThat(RedisCallException.code(message)).isEqualTo(code);
   }
 
   @ParameterizedTest

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The handling of one request by an endpoint, in the calling thread. */
-final class Handling<X extends Exception> implements IdempotentAction<HttpResponse> {
+final class EndpointCall<X extends Exception> implements IdempotentAction<HttpResponse> {
 
   private final HttpRequest request;
   private final Endpoint<X> endpoint;
@@ -15,7 +15,7 @@ final class Handling<X extends Exception> implements IdempotentAction<HttpRespon
   private @Nullable HttpResponse response;
   private @Nullable Exception thrown;
 
-  Handling(HttpRequest request, Endpoint<X> endpoint, ResponsePolicy policy) {
+  EndpointCall(HttpRequest request, Endpoint<X> endpoint, ResponsePolicy policy) {
     this.request = request;
     this.endpoint = endpoint;
     this.policy = policy;

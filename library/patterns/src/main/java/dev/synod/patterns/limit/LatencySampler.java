@@ -6,7 +6,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Collects the latencies of calls, and adapts the limit when there are enough. A thread skips its
  * measurement while another one writes, since single measurements do not matter.
  */
-final class Measurement {
+final class LatencySampler {
 
   private static final long WINDOW_NANOS = 100_000_000;
   private static final long LONGEST_WINDOW_NANOS = 1_000_000_000;
@@ -31,7 +31,7 @@ final class Measurement {
   private volatile long latencyNanos;
   private volatile int oneIn = 1;
 
-  Measurement(LimitAlgorithm algorithm, Permits permits) {
+  LatencySampler(LimitAlgorithm algorithm, Permits permits) {
     this.algorithm = algorithm;
     this.permits = permits;
   }

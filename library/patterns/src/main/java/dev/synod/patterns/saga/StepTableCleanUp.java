@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * among some thousandth of all, which are next to it in the primary key. So no call reads many
  * rows, and the table needs no further index.
  */
-final class OldSteps {
+final class StepTableCleanUp {
 
   /** The digits of a hash, and how many of them the rows next to it share. */
   private static final int HASH = 64;
@@ -25,7 +25,7 @@ final class OldSteps {
   /** The characters of a date in a timestamp. */
   private static final int DATE = 10;
 
-  private OldSteps() {}
+  private StepTableCleanUp() {}
 
   /**
    * Deletes the rows next to a step that are too old, in a transaction of its own. If that fails, a

@@ -13,7 +13,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Limits the transactions that hold or wait for locks at once. Each has a connection, and the store
  * needs one of the same pool to release the lock that the others wait for.
  */
-final class TransactionPlaces {
+final class TransactionLimit {
 
   /** The names that pools have for their size: Commons DBCP, Tomcat and Druid, c3p0 and UCP. */
   private static final List<String> SIZES = List.of("maxTotal", "maxActive", "maxPoolSize");
@@ -22,15 +22,15 @@ final class TransactionPlaces {
   private final String pool;
   private final Semaphore free;
 
-  private TransactionPlaces(BooleanSupplier concerned, String pool, int places) {
+  private TransactionLimit(BooleanSupplier concerned, String pool, int places) {
     this.concerned = concerned;
     this.pool = pool;
     this.free = new Semaphore(places);
   }
 
   /** For a store with connections of its own. */
-  static TransactionPlaces unlimited() {
-    return new TransactionPlaces(() -> false, "", 0);
+  static TransactionLimit unlimited() {
+    return new TransactionLimit(() -> false, "", 0);
   }
 
   /**
@@ -38,14 +38,14 @@ final class TransactionPlaces {
    *
    * @param database by which transactions know the pool
    */
-  static TransactionPlaces in(DataSource pool, DataSource database) {
+  static TransactionLimit in(DataSource pool, DataSource database) {
     BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(pool);
     for (String name : SIZES) {
       if (bean.isReadableProperty(name)
           && bean.getPropertyValue(name) instanceof Integer size
           && size > 0) {
         String what = "%s with %s=%d".formatted(pool.getClass().getName(), name, size);
-        return new TransactionPlaces(
+        return new TransactionLimit(
             () -> TransactionSynchronizationManager.hasResource(database), what, size - 1);
       }
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A call without an answer, or with an error. An error of the server means that nothing was
  * changed, since scripts check before they write.
  */
-final class Failure extends Exception {
+final class RedisCallException extends Exception {
   private static final long serialVersionUID = 1;
 
   /** The permanent errors. All others are transient. */
@@ -37,30 +37,30 @@ final class Failure extends Exception {
 
   private final boolean passing;
 
-  private Failure(String message, boolean passing, @Nullable Throwable cause) {
+  private RedisCallException(String message, boolean passing, @Nullable Throwable cause) {
     super(message, cause);
     this.passing = passing;
   }
 
-  static Failure timeout(Throwable cause) {
-    return new Failure("no answer in time", true, cause);
+  static RedisCallException timeout(Throwable cause) {
+    return new RedisCallException("no answer in time", true, cause);
   }
 
   /** A lost connection, or an error of the server or the client. */
-  static Failure of(Throwable cause) {
+  static RedisCallException of(Throwable cause) {
     String message = String.valueOf(cause.getMessage());
     boolean permanent =
         cause instanceof RedisCommandExecutionException && PERMANENT.contains(code(message));
-    return new Failure(message, !permanent, cause);
+    return new RedisCallException(message, !permanent, cause);
   }
 
-  static Failure tooFewReplicas(long found, int expected) {
+  static RedisCallException tooFewReplicas(long found, int expected) {
     return ofItsOwn("%d replicas have it, expected %d".formatted(found, expected));
   }
 
   /** An unexpected exception. */
-  static Failure ofItsOwn(String message) {
-    return new Failure(message, true, null);
+  static RedisCallException ofItsOwn(String message) {
+    return new RedisCallException(message, true, null);
   }
 
   /** The code of an error of the server, as "READONLY"; empty if it has none. */

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Reports once that calls to a service exceed their deadlines, since attempts ignore interrupts.
  */
-final class Overrun {
+final class OverrunWarning {
 
   /** Attempts that end sooner were delayed by their process, or cleaned up. */
   private static final long TOLERATED_NANOS = 500_000_000;

@@ -19,15 +19,19 @@ import org.jspecify.annotations.Nullable;
 public final class Calls {
 
   private final Policy policy;
+  private final int maxAttempts;
+  private final @Nullable Hedge hedge;
+  private final boolean inOwnThreads;
   private final long firstTimeoutNanos;
   private final boolean plain;
-  private final boolean hedging;
 
-  Calls(Policy policy) {
+  Calls(Policy policy, int maxAttempts, @Nullable Hedge hedge, boolean inOwnThreads) {
     this.policy = policy;
+    this.maxAttempts = maxAttempts;
+    this.hedge = hedge;
+    this.inOwnThreads = inOwnThreads;
     firstTimeoutNanos = Math.min(policy.timeoutNanos(), policy.deadlineNanos());
     plain = policy.isPlain();
-    hedging = policy.hedge() != null;
   }
 
   /**
@@ -47,7 +51,7 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T idempotent(Attempt<T, X> attempt)
       throws X {
-    return call(hedging ? hedged(attempt) : apart(attempt), policy.maxAttempts());
+    return call(hedged(attempt), maxAttempts);
   }
 
   /**
@@ -81,7 +85,7 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T keyed(
       IdempotencyKey key, KeyedAttempt<T, X> attempt) throws X {
-    return call(apart(() -> attempt.run(key)), policy.maxAttempts());
+    return call(apart(() -> attempt.run(key)), maxAttempts);
   }
 
   /**
@@ -99,16 +103,16 @@ public final class Calls {
     return new AsyncCalls(this, policy.deadlines());
   }
 
+  /** Adds hedging to an attempt, if the settings enable it. */
   private <T extends @Nullable Object, X extends Exception> Attempt<T, X> hedged(
       Attempt<T, X> attempt) {
-    Hedge hedge = policy.hedge();
-    return hedge == null ? attempt : () -> hedge.run(policy, attempt);
+    return hedge == null ? apart(attempt) : () -> hedge.run(policy, attempt);
   }
 
-  /** An attempt in its own thread, if the settings say so. */
+  /** Moves an attempt to its own thread, if the settings enable it. */
   private <T extends @Nullable Object, X extends Exception> Attempt<T, X> apart(
       Attempt<T, X> attempt) {
-    return policy.apart() ? () -> Race.alone(policy, attempt) : attempt;
+    return inOwnThreads ? () -> Race.alone(policy, attempt) : attempt;
   }
 
   private <T extends @Nullable Object, X extends Exception> T call(

@@ -37,7 +37,7 @@ public final class CallsBuilder {
   private double tolerance = USUAL_TOLERANCE;
   private Predicate<? super Exception> passing = CallsBuilder::isTransient;
   private @Nullable Hedge hedge;
-  private boolean apart;
+  private boolean inOwnThreads;
   private @Nullable Admission admission;
 
   CallsBuilder(String service) {
@@ -144,7 +144,7 @@ public final class CallsBuilder {
    * until its own timeout. Default: attempts run in the calling thread.
    */
   public CallsBuilder inOwnThreads() {
-    apart = true;
+    inOwnThreads = true;
     return this;
   }
 
@@ -184,21 +184,19 @@ public final class CallsBuilder {
     long deadline =
         deadlineNanos == 0 ? backoff.longestNanos(maxAttempts, timeoutNanos) : deadlineNanos;
     deadlines.expect(Math.min(timeoutNanos, deadline));
-    return new Calls(
+    Policy policy =
         new Policy(
             service,
             deadlines,
-            maxAttempts,
             timeoutNanos,
             deadline,
             backoff,
             passing,
             new RecentCalls(deadlines::reading, retryBudget, tolerance),
-            hedge,
-            apart,
             admission,
             new OverrunWarning(),
-            List.copyOf(observers)));
+            List.copyOf(observers));
+    return new Calls(policy, maxAttempts, hedge, inOwnThreads);
   }
 
   private static long atLeastMilli(String what, Duration time) {

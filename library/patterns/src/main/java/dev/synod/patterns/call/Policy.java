@@ -7,13 +7,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of {@link CallsBuilder}, and the state that all calls to a service share.
+ * The settings that attempts and retries need, and the state that all calls to a service share.
  *
  * @param timeoutNanos of an attempt
  * @param deadlineNanos of all attempts together
  * @param passing whether a failure is transient
- * @param hedge null without hedging
- * @param apart whether attempts run in their own threads, also without hedging
  * @param admission null without a limit
  * @param overrun reports attempts that exceed their timeout
  * @param observers of events, called one after the other
@@ -21,14 +19,11 @@ import org.jspecify.annotations.Nullable;
 record Policy(
     String service,
     Deadlines deadlines,
-    int maxAttempts,
     long timeoutNanos,
     long deadlineNanos,
     Backoff backoff,
     Predicate<? super Exception> passing,
     RecentCalls recentCalls,
-    @Nullable Hedge hedge,
-    boolean apart,
     @Nullable Admission admission,
     OverrunWarning overrun,
     List<Consumer<? super CallEvent>> observers) {

@@ -147,7 +147,7 @@ public final class Keeper implements AutoCloseable {
     }
     boolean interrupted = false;
     while (phase.get() == Phase.REPORTING && reporter != Thread.currentThread()) {
-      interrupted |= waitThroughInterrupts(reported, leases.deadlineIn(LOOK));
+      interrupted |= Leases.awaitUninterruptibly(reported, leases.deadlineIn(LOOK));
     }
     reported.raise(); // wakes other threads in this method
     if (interrupted) {
@@ -160,18 +160,5 @@ public final class Keeper implements AutoCloseable {
   @Override
   public void close() {
     stop();
-  }
-
-  /** Returns whether the thread was interrupted meanwhile. */
-  private static boolean waitThroughInterrupts(Host.Signal signal, long until) {
-    boolean interrupted = false;
-    while (true) {
-      try {
-        signal.awaitUntil(until);
-        return interrupted;
-      } catch (InterruptedException again) {
-        interrupted = true;
-      }
-    }
   }
 }

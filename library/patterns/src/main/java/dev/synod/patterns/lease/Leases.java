@@ -93,7 +93,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     Host.Signal never = host.signal();
     Result result = attempt(operation);
     for (int failures = 1; result instanceof Result.Unknown; failures++) {
-      interrupted |= pauseThroughInterrupts(never, failures, deadline);
+      interrupted |= awaitUninterruptibly(never, pauseEnd(failures, deadline));
       if (hasPassed(deadline)) {
         break;
       }
@@ -247,7 +247,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
                 return;
               }
             }
-            pauseThroughInterrupts(never, failures, end);
+            awaitUninterruptibly(never, pauseEnd(failures, end));
           }
         });
   }
@@ -300,9 +300,8 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     signal.awaitUntil(pauseEnd(failures, deadline));
   }
 
-  /** Returns whether the thread was interrupted meanwhile. */
-  private boolean pauseThroughInterrupts(Host.Signal signal, int failures, long deadline) {
-    long end = pauseEnd(failures, deadline);
+  /** Waits for a signal or an instant; returns whether the thread was interrupted meanwhile. */
+  static boolean awaitUninterruptibly(Host.Signal signal, long end) {
     boolean interrupted = false;
     while (true) {
       try {

@@ -130,31 +130,19 @@ final class LockAcquirer {
       }
     }
     WaitQueues.Waiter waiter = queues.join(request.queue());
-    try {
-      if (!waiter.awaitTurn(deadline)) {
-        return Optional.empty();
-      }
-      return asFirst(request.keys(), waiter.signal(), deadline, attempt);
-    } finally {
-      queues.leave(waiter);
-    }
-  }
-
-  private Optional<Outcome.Granted> asFirst(
-      String keys, Host.Signal chance, long deadline, Attempt attempt) throws InterruptedException {
-    try (RetryWait retry = new RetryWait(leases, keys, chance, deadline)) {
-      while (true) {
-        switch (attempt.attempt(deadline, chance)) {
+    try (RetryWait retry = new RetryWait(leases, request.keys(), waiter.signal(), deadline)) {
+      boolean mayTry = waiter.awaitTurn(deadline);
+      while (mayTry) {
+        switch (attempt.attempt(deadline, waiter.signal())) {
           case Outcome.Granted granted -> {
             return Optional.of(granted);
           }
-          case Outcome.Busy busy -> {
-            if (!retry.await(busy)) {
-              return Optional.empty();
-            }
-          }
+          case Outcome.Busy busy -> mayTry = retry.await(busy);
         }
       }
+      return Optional.empty();
+    } finally {
+      queues.leave(waiter);
     }
   }
 }

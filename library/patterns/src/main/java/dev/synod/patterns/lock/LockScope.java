@@ -2,6 +2,7 @@ package dev.synod.patterns.lock;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.lease.Keeper;
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
@@ -15,27 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockScope {
 
-  private final LockHandle handle;
-  private final Host host;
-  private final Observer observer;
-
-  private LockScope(LockHandle handle) {
-    this.handle = handle;
-    this.host = handle.hold().leases().host();
-    this.observer = handle.hold().leases().observer();
-  }
+  private LockScope() {}
 
   /** Runs an action, if the lock was acquired. */
   static <T extends @Nullable Object, X extends Exception> T run(
       Optional<LockHandle> acquired, String resource, Duration wait, Action<T, X> action) throws X {
     LockHandle handle = acquired.orElseThrow(() -> new LockNotAcquiredException(resource, wait));
-    return new LockScope(handle).run(action);
-  }
-
-  private <T extends @Nullable Object, X extends Exception> T run(Action<T, X> action) throws X {
-    Host.Task self = host.current();
+    Leases leases = handle.hold().leases();
+    Host.Task self = leases.host().current();
     Observer.Span span =
-        observer.begin(new Activity.GuardedWork(handle.resource(), handle.token()));
+        leases.observer().begin(new Activity.GuardedWork(handle.resource(), handle.token()));
     Keeper keeper;
     try {
       keeper = handle.lease().keep(reason -> self.interrupt());
@@ -48,14 +38,14 @@ final class LockScope {
     try {
       result = action.run(handle);
     } catch (Throwable failure) {
-      Optional<String> loss = end(keeper);
+      Optional<String> loss = end(handle, keeper);
       span.end(failure);
       if (loss.isPresent()) {
         throw new LeaseLostException(handle, loss.get(), null, failure);
       }
       throw failure;
     }
-    Optional<String> loss = end(keeper);
+    Optional<String> loss = end(handle, keeper);
     if (loss.isPresent()) {
       LeaseLostException lost = new LeaseLostException(handle, loss.get(), result, null);
       span.end(lost);
@@ -69,21 +59,24 @@ final class LockScope {
    * Ends the renewals and releases the lock; returns why the lease was lost, if it was lost during
    * the action.
    */
-  private Optional<String> end(Keeper keeper) {
+  private static Optional<String> end(LockHandle handle, Keeper keeper) {
+    Leases leases = handle.hold().leases();
     boolean reported = keeper.stop();
     Optional<String> loss = handle.lossReason();
     if (reported) {
-      clearInterrupt();
+      clearInterrupt(leases.host());
     } else {
       loss.ifPresent(reason ->
-          observer.happened(new Event.LeaseLost(handle.resource(), handle.token(), reason)));
+          leases
+              .observer()
+              .happened(new Event.LeaseLost(handle.resource(), handle.token(), reason)));
     }
     handle.release();
     return loss;
   }
 
   /** Clears the interrupt of a loss that the action has not noticed. */
-  private void clearInterrupt() {
+  private static void clearInterrupt(Host host) {
     try {
       host.throwIfInterrupted();
     } catch (InterruptedException ofTheLoss) {

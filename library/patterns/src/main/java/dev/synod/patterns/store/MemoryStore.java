@@ -9,7 +9,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,23 +33,12 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
           Replication.SINGLE_NODE, Revisions.STORE_COUNTER, Durability.MEMORY, Limits.STANDARD);
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Subscriptions subscriptions = new Subscriptions();
   private final InstantSource clock;
   private final MemoryRows rows = new MemoryRows();
   private long nowMicros = Long.MIN_VALUE;
   private long lastRevision;
   private volatile boolean closed;
-
-  /** Not a record: subscriptions are compared by identity. */
-  private static final class Listener {
-    private final String prefix;
-    private final Consumer<String> hints;
-
-    Listener(String prefix, Consumer<String> hints) {
-      this.prefix = prefix;
-      this.hints = hints;
-    }
-  }
 
   /**
    * An empty store.
@@ -126,22 +114,8 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
           case Mutation.Release release -> false;
           case Mutation.Renew renew -> true;
         };
-    if (silent) {
-      return;
-    }
-    for (Listener listener : listeners) {
-      if (operation.key().startsWith(listener.prefix)) {
-        deliver(listener, operation.key());
-      }
-    }
-  }
-
-  /** The operation is applied, so a failing listener must not make the call fail. */
-  private static void deliver(Listener listener, String key) {
-    try {
-      listener.hints.accept(key);
-    } catch (RuntimeException dropped) {
-      // The contract of watch allows lost notifications.
+    if (!silent) {
+      subscriptions.publish(operation.key(), Runnable::run);
     }
   }
 
@@ -183,11 +157,7 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
   @Override
   public Subscription watch(String prefix, Consumer<String> hints) {
     CAPABILITIES.limits().checkPrefix(prefix);
-    Listener listener = new Listener(prefix, hints);
-    return locked(() -> {
-      listeners.add(listener);
-      return () -> listeners.remove(listener);
-    });
+    return locked(() -> subscriptions.add(prefix, hints));
   }
 
   @Override
@@ -208,7 +178,7 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
   @Override
   public void close() {
     closed = true;
-    listeners.clear();
+    subscriptions.clear();
   }
 
   private long now() {

@@ -2,15 +2,14 @@ package dev.synod.stores.postgres;
 
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.Subscriptions;
 import dev.synod.patterns.store.Watch;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,21 +34,10 @@ final class PostgresWatch implements Watch {
   private static final int ANSWER_SECONDS = 2;
 
   private final DataSource connections;
-  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Subscriptions subscriptions = new Subscriptions();
   private final ReentrantLock lock = new ReentrantLock();
   private @Nullable Thread thread;
   private volatile boolean closed;
-
-  /** Not a record: subscriptions are compared by identity. */
-  private static final class Listener {
-    private final String prefix;
-    private final Consumer<String> hints;
-
-    Listener(String prefix, Consumer<String> hints) {
-      this.prefix = prefix;
-      this.hints = hints;
-    }
-  }
 
   PostgresWatch(DataSource connections) {
     this.connections = connections;
@@ -58,7 +46,6 @@ final class PostgresWatch implements Watch {
   @Override
   public Subscription watch(String prefix, Consumer<String> hints) {
     Limits.STANDARD.checkPrefix(prefix);
-    Listener listener = new Listener(prefix, hints);
     lock.lock();
     try {
       if (closed) {
@@ -68,18 +55,17 @@ final class PostgresWatch implements Watch {
         Connection connection = listening();
         thread = Thread.ofPlatform().daemon().name("synod-hints").start(() -> run(connection));
       }
-      listeners.add(listener);
+      return subscriptions.add(prefix, hints);
     } catch (SQLException failure) {
       throw PostgresDialect.ERRORS.failed("listen", failure);
     } finally {
       lock.unlock();
     }
-    return () -> listeners.remove(listener);
   }
 
   void close() {
     closed = true;
-    listeners.clear();
+    subscriptions.clear();
   }
 
   private Connection listening() throws SQLException {
@@ -117,7 +103,8 @@ final class PostgresWatch implements Watch {
       if (notifications != null && notifications.length > 0) {
         quiet = 0;
         for (PGNotification notification : notifications) {
-          key(notification.getParameter()).ifPresent(this::deliver);
+          key(notification.getParameter())
+              .ifPresent(key -> subscriptions.publish(key, Runnable::run));
         }
       } else if (++quiet == LOOKS_BEFORE_ASKING) {
         quiet = 0;
@@ -138,18 +125,6 @@ final class PostgresWatch implements Watch {
       return Optional.of(new String(utf8, StandardCharsets.UTF_8));
     } catch (IllegalArgumentException foreign) {
       return Optional.empty();
-    }
-  }
-
-  private void deliver(String key) {
-    for (Listener listener : listeners) {
-      if (key.startsWith(listener.prefix)) {
-        try {
-          listener.hints.accept(key);
-        } catch (RuntimeException dropped) {
-          // The contract of watch allows lost notifications.
-        }
-      }
     }
   }
 

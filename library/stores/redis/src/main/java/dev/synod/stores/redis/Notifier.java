@@ -1,11 +1,10 @@
 package dev.synod.stores.redis;
 
+import dev.synod.patterns.store.Subscriptions;
 import dev.synod.patterns.store.Watch.Subscription;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
 
   private final Server server;
-  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Subscriptions subscriptions = new Subscriptions();
   private final ReentrantLock connecting = new ReentrantLock();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
@@ -28,17 +27,6 @@ final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
 
   private @Nullable StatefulRedisPubSubConnection<byte[], byte[]> connection;
   private boolean closed;
-
-  /** Not a record: subscriptions are compared by identity. */
-  private static final class Listener {
-    private final String prefix;
-    private final Consumer<String> hints;
-
-    Listener(String prefix, Consumer<String> hints) {
-      this.prefix = prefix;
-      this.hints = hints;
-    }
-  }
 
   Notifier(Server server) {
     this.server = server;
@@ -54,9 +42,7 @@ final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
     } finally {
       connecting.unlock();
     }
-    Listener listener = new Listener(prefix, hints);
-    listeners.add(listener);
-    return () -> listeners.remove(listener);
+    return subscriptions.add(prefix, hints);
   }
 
   private void connect(Deadline deadline) throws RedisCallException {
@@ -80,27 +66,17 @@ final class Notifier extends RedisPubSubAdapter<byte[], byte[]> {
   @Override
   public void message(byte[] channel, byte[] message) {
     String key = new String(message, StandardCharsets.UTF_8);
-    for (Listener listener : listeners) {
-      if (!key.isEmpty() && key.startsWith(listener.prefix)) {
-        try {
-          thread.execute(() -> deliver(listener, key));
-        } catch (RejectedExecutionException ended) {
-          // Notifications end with the store.
-        }
-      }
-    }
-  }
-
-  private static void deliver(Listener listener, String key) {
     try {
-      listener.hints.accept(key);
-    } catch (RuntimeException dropped) {
-      // The contract of watch allows lost notifications.
+      if (!key.isEmpty()) {
+        subscriptions.publish(key, thread::execute);
+      }
+    } catch (RejectedExecutionException closed) {
+      // Notifications end with the store.
     }
   }
 
   void close() {
-    listeners.clear();
+    subscriptions.clear();
     thread.shutdown();
     connecting.lock();
     try {

@@ -1,9 +1,8 @@
 package dev.synod.stores.zookeeper;
 
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.Subscriptions;
 import dev.synod.patterns.store.Watch.Subscription;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,23 +22,12 @@ final class Notifier implements Watcher, ConnectionStateListener {
 
   private final Ensemble ensemble;
   private final ZnodePaths znodes;
-  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Subscriptions subscriptions = new Subscriptions();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           Thread.ofVirtual().name("notifications of ZooKeeper").factory());
 
   private volatile boolean watching;
-
-  /** Not a record: subscriptions are compared by identity. */
-  private static final class Listener {
-    private final String prefix;
-    private final Consumer<String> hints;
-
-    Listener(String prefix, Consumer<String> hints) {
-      this.prefix = prefix;
-      this.hints = hints;
-    }
-  }
 
   Notifier(Ensemble ensemble, ZnodePaths znodes) {
     this.ensemble = ensemble;
@@ -51,9 +39,7 @@ final class Notifier implements Watcher, ConnectionStateListener {
       throws KeeperException {
     watching = true;
     deadline.await(ensemble.requests().watch(znodes.entries(), this));
-    Listener listener = new Listener(prefix, hints);
-    listeners.add(listener);
-    return () -> listeners.remove(listener);
+    return subscriptions.add(prefix, hints);
   }
 
   @Override
@@ -75,22 +61,10 @@ final class Notifier implements Watcher, ConnectionStateListener {
   }
 
   private void hint(String key) {
-    for (Listener listener : listeners) {
-      if (key.startsWith(listener.prefix)) {
-        try {
-          thread.execute(() -> deliver(listener, key));
-        } catch (RejectedExecutionException closed) {
-          // Notifications end with the store.
-        }
-      }
-    }
-  }
-
-  private static void deliver(Listener listener, String key) {
     try {
-      listener.hints.accept(key);
-    } catch (RuntimeException dropped) {
-      // The contract of watch allows lost notifications.
+      subscriptions.publish(key, thread::execute);
+    } catch (RejectedExecutionException closed) {
+      // Notifications end with the store.
     }
   }
 
@@ -108,7 +82,7 @@ final class Notifier implements Watcher, ConnectionStateListener {
 
   /** Removes the watch, since the application's client may stay open. */
   void close() {
-    listeners.clear();
+    subscriptions.clear();
     thread.shutdown();
     if (watching) {
       watching = false;

@@ -98,7 +98,7 @@ public final class SagaOperator {
    * @throws IllegalStateException if the store has no scan by key
    */
   public Page listOpen(String after, int most) {
-    return list(after, most, progress -> !progress.phase().isOver());
+    return list(after, most, SagaOperator::isOpen);
   }
 
   /**
@@ -125,15 +125,37 @@ public final class SagaOperator {
    * @throws IllegalStateException if the store has no scan by key
    */
   public Page listCancellable(String after, int most) {
-    return list(
-        after,
-        most,
-        progress ->
-            (progress.phase() == Phase.FORWARD || progress.phase() == Phase.PARKED_FORWARD)
-                && progress.at(Phase.FORWARD, progress.index()).canBeUndone());
+    return list(after, most, SagaOperator::isCancellable);
+  }
+
+  /**
+   * A page of sagas that have not ended, with the decisions that apply to them.
+   *
+   * @param page as {@link #listOpen} returns it
+   * @param parked the keys of those of its cases that are parked
+   * @param cancellable the keys of those of its cases that {@link #cancel} can undo
+   */
+  public record Summary(Page page, List<String> parked, List<String> cancellable) {
+    public Summary {
+      parked = List.copyOf(parked);
+      cancellable = List.copyOf(cancellable);
+    }
+  }
+
+  /**
+   * Like {@link #listOpen}, and tells from the same scan which sagas are parked or cancellable.
+   *
+   * @throws IllegalStateException if the store has no scan by key
+   */
+  public Summary summarize(String after, int most) {
+    return scan(after, most, SagaOperator::isOpen);
   }
 
   private Page list(String after, int most, Predicate<Progress> which) {
+    return scan(after, most, which).page();
+  }
+
+  private Summary scan(String after, int most, Predicate<Progress> which) {
     KeyScan scan =
         leases
             .store()
@@ -141,21 +163,28 @@ public final class SagaOperator {
             .orElseThrow(() -> new IllegalStateException("this store has no scan by key"));
     List<Case> cases = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
-    Optional<String> next =
-        scan.select(
-            PREFIX,
-            after,
-            most,
-            entry -> {
-              try {
-                Optional<Case> found = open(entry, which);
-                found.ifPresent(cases::add);
-                return found.isPresent();
-              } catch (IllegalStateException broken) {
-                return unreadable.add(entry.key());
-              }
-            });
-    return new Page(cases, unreadable, next);
+    List<String> parked = new ArrayList<>();
+    List<String> cancellable = new ArrayList<>();
+    Predicate<Entry> selection =
+        entry -> {
+          try {
+            Progress progress = progress(entry).filter(which).orElse(null);
+            if (progress == null) {
+              return false;
+            }
+            if (isParked(progress)) {
+              parked.add(entry.key());
+            }
+            if (isCancellable(progress)) {
+              cancellable.add(entry.key());
+            }
+            return cases.add(toCase(entry, progress));
+          } catch (IllegalStateException broken) {
+            return unreadable.add(entry.key());
+          }
+        };
+    Optional<String> next = scan.select(PREFIX, after, most, selection);
+    return new Summary(new Page(cases, unreadable, next), parked, cancellable);
   }
 
   /**
@@ -165,9 +194,7 @@ public final class SagaOperator {
    * @return empty if there is none, or it is not parked
    */
   public Optional<Case> find(String key) throws InterruptedException {
-    return leases
-        .read(key, leases.deadline())
-        .flatMap(entry -> open(entry, SagaOperator::isParked));
+    return find(key, SagaOperator::isParked);
   }
 
   /**
@@ -177,9 +204,22 @@ public final class SagaOperator {
    * @return empty if there is none, or it has ended
    */
   public Optional<Case> findOpen(String key) throws InterruptedException {
+    return find(key, SagaOperator::isOpen);
+  }
+
+  private Optional<Case> find(String key, Predicate<Progress> which) throws InterruptedException {
     return leases
         .read(key, leases.deadline())
-        .flatMap(entry -> open(entry, progress -> !progress.phase().isOver()));
+        .flatMap(entry -> progress(entry).filter(which).map(progress -> toCase(entry, progress)));
+  }
+
+  private static boolean isOpen(Progress progress) {
+    return !progress.phase().isOver();
+  }
+
+  private static boolean isCancellable(Progress progress) {
+    return (progress.phase() == Phase.FORWARD || progress.phase() == Phase.PARKED_FORWARD)
+        && progress.kind(progress.index()) == Saga.Kind.COMPENSABLE;
   }
 
   private static boolean isParked(Progress progress) {
@@ -190,23 +230,20 @@ public final class SagaOperator {
     return entry.held() && progress.phase().isUnderWay() && !progress.attempt().failed();
   }
 
-  private static Optional<Case> open(Entry entry, Predicate<Progress> which) {
-    if (entry.released()) {
-      return Optional.empty();
-    }
-    Progress progress = Progress.decode(entry.key(), entry.value());
-    boolean compensating =
-        progress.phase() == Phase.PARKED_BACKWARD || progress.phase() == Phase.BACKWARD;
-    return which.test(progress)
-        ? Optional.of(
-            new Case(
-                entry.key(),
-                entry.revision(),
-                progress.step(),
-                compensating,
-                isParked(progress) ? progress.reason() : waitsFor(entry, progress),
-                progress.interventions()))
-        : Optional.empty();
+  private static Optional<Progress> progress(Entry entry) {
+    return entry.released()
+        ? Optional.empty()
+        : Optional.of(Progress.decode(entry.key(), entry.value()));
+  }
+
+  private static Case toCase(Entry entry, Progress progress) {
+    return new Case(
+        entry.key(),
+        entry.revision(),
+        progress.step(),
+        progress.phase() == Phase.PARKED_BACKWARD || progress.phase() == Phase.BACKWARD,
+        isParked(progress) ? progress.reason() : waitsFor(entry, progress),
+        progress.interventions());
   }
 
   private static String waitsFor(Entry entry, Progress progress) {
@@ -265,7 +302,7 @@ public final class SagaOperator {
         who,
         CANCEL,
         progress -> {
-          if (progress.phase() != Phase.FORWARD || !progress.canBeUndone()) {
+          if (!isCancellable(progress)) {
             throw new IllegalArgumentException(
                 "cancel '%s': it is at '%s', expected a saga that can be undone and is not yet"
                     .formatted(open.key(), (open.compensating() ? "to undo " : "") + open.step()));

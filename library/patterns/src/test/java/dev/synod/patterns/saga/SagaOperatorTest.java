@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.patterns.saga.SagaOperator.Case;
+import dev.synod.patterns.saga.SagaOperator.Summary;
 import dev.synod.patterns.saga.Shop.Order;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,6 +106,8 @@ class SagaOperatorTest {
       shop.host.sleep(Duration.ofSeconds(1));
       Case running = shop.operator().findOpen(KEY).orElseThrow();
       assertThat(shop.operator().listCancellable("", 10).cases()).containsExactly(running);
+      assertThat(shop.operator().summarize("", 10))
+          .isEqualTo(new Summary(shop.operator().listOpen("", 10), List.of(), List.of(KEY)));
       assertThatIllegalArgumentException()
           .isThrownBy(() -> shop.operator().skip(running, "ann"))
           .withMessageContaining("a process is at work on it");
@@ -126,6 +129,8 @@ class SagaOperatorTest {
       Case parked = shop.operator().findOpen(KEY).orElseThrow();
 
       assertThat(shop.operator().listCancellable("", 10).cases()).isEmpty();
+      assertThat(shop.operator().summarize("", 10))
+          .isEqualTo(new Summary(shop.operator().listOpen("", 10), List.of(KEY), List.of()));
       assertThatIllegalArgumentException()
           .isThrownBy(() -> shop.operator().cancel(parked, "ann"))
           .withMessage(

@@ -16,8 +16,6 @@ import dev.synod.spring.store.StoreDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads what an operator wants to know from the store. */
@@ -68,7 +66,8 @@ final class StoreReader {
     boolean allJobs = holdings(JOB, jobs);
     boolean allLeaders = holdings(ELECTION, leaders);
     Reconciliation.Page open = requests.list("", most);
-    SagaOperator.Page unfinished = sagas.listOpen("", most);
+    SagaOperator.Summary summary = sagas.summarize("", most);
+    SagaOperator.Page unfinished = summary.page();
     return new Overview(
         new StoreDescription(store).toString(),
         user,
@@ -78,30 +77,24 @@ final class StoreReader {
         open.cases().stream()
             .map(each -> new OpenRequest(each.storeKey(), text(each.token()), each.reason()))
             .toList(),
-        sagas(unfinished),
+        sagas(summary),
         Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
         allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.next().isEmpty());
   }
 
-  private List<OpenSaga> sagas(SagaOperator.Page page) {
-    Set<String> parked = keys(sagas.list("", most));
-    Set<String> cancellable = keys(sagas.listCancellable("", most));
-    return page.cases().stream()
+  private static List<OpenSaga> sagas(SagaOperator.Summary summary) {
+    return summary.page().cases().stream()
         .map(each ->
             new OpenSaga(
                 each.key(),
                 text(each.token()),
                 each.step(),
                 each.compensating(),
-                parked.contains(each.key()),
-                cancellable.contains(each.key()),
+                summary.parked().contains(each.key()),
+                summary.cancellable().contains(each.key()),
                 each.reason(),
                 each.interventions()))
         .toList();
-  }
-
-  private static Set<String> keys(SagaOperator.Page page) {
-    return page.cases().stream().map(SagaOperator.Case::key).collect(Collectors.toSet());
   }
 
   /** Adds what is held; false if there is more. */

@@ -79,7 +79,10 @@ public record Comparison(Conditions conditions, List<Profile> profiles) {
       latencies = List.copyOf(latencies);
     }
 
-    /** The strongest consistency that clients are promised: several, if none implies the others. */
+    /**
+     * The strongest consistency models that the protocol guarantees; several if none implies the
+     * others.
+     */
     public List<Consistency> strongest() {
       return Guarantee.strongest(
           guarantees.stream()
@@ -98,11 +101,11 @@ public record Comparison(Conditions conditions, List<Profile> profiles) {
   public record Cost(double messages, double syncs) {}
 
   /**
-   * How long some clients have no write answered once a node has crashed: of each seed, the node
-   * whose loss hurts most, and the clients and the key that it hurts most.
+   * How long writes get no answer after a node has crashed. Each seed counts with its worst case of
+   * node, clients and key.
    *
-   * @param medianMillis over the seeds; infinite if most runs ended before
-   * @param worstMillis over the seeds; infinite if a run ended before
+   * @param medianMillis over the seeds; infinite if most runs ended before a write was answered
+   * @param worstMillis over the seeds; infinite if a run ended before a write was answered
    */
   public record Outage(double medianMillis, double worstMillis) {}
 

@@ -43,7 +43,7 @@ public record Evidence(
     double availability,
     @Nullable Counterexample counterexample) {
 
-  /** Without anything about staleness and losses. */
+  /** Creates evidence without figures for staleness and losses. */
   public Evidence(
       String subject,
       String scenario,
@@ -137,23 +137,23 @@ public record Evidence(
   /**
    * How soon clients in a region see a write that was acknowledged.
    *
-   * @param soonMillis so soon after the acknowledgement the first of them can ask
-   * @param samples how many reads the simulated values are of
+   * @param soonMillis the earliest time after the acknowledgement at which one of them can read
+   * @param samples the number of simulated reads
    */
   public record Staleness(
       String region, double soonMillis, Visibility predicted, Visibility simulated, long samples) {}
 
   /**
-   * When a write is seen.
+   * How soon a write becomes visible.
    *
    * @param soon the share of the first reads that see it
-   * @param p99Millis so long after the acknowledgement 99 % of reads see it
+   * @param p99Millis the time after the acknowledgement at which 99 % of reads see it
    */
   public record Visibility(double soon, double p99Millis) {}
 
   /**
-   * The acknowledged writes that are lost with a place, if all is lost that is on its way from
-   * there.
+   * The acknowledged writes that are lost with a place, if all messages in transit from there are
+   * lost too.
    *
    * @param place a region, or a region and a zone
    * @param failures how often it was lost in simulations
@@ -164,7 +164,7 @@ public record Evidence(
    * How much is lost.
    *
    * @param writes how many writes, on average
-   * @param p99Millis how long before the loss 99 % of them were acknowledged, at the most
+   * @param p99Millis the 99th percentile of the time from their acknowledgement to the loss
    */
   public record Extent(double writes, double p99Millis) {}
 

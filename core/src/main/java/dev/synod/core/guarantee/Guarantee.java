@@ -3,7 +3,7 @@ package dev.synod.core.guarantee;
 import java.util.Collection;
 import java.util.List;
 
-/** Something that is promised and can be checked. */
+/** A property that a system guarantees and a checker can check. */
 public sealed interface Guarantee
     permits Consistency, Isolation, Guarantee.Safety, Guarantee.Liveness {
 
@@ -26,7 +26,7 @@ public sealed interface Guarantee
   /** Whether every history that satisfies this guarantee satisfies the other. */
   boolean implies(Guarantee other);
 
-  /** Those of the guarantees that no stronger one among them implies, in their order. */
+  /** Returns those guarantees that no stronger one among them implies, in their order. */
   static <G extends Guarantee> List<G> strongest(Collection<G> guarantees) {
     return guarantees.stream()
         .filter(one ->

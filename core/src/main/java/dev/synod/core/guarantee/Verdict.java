@@ -6,7 +6,7 @@ public sealed interface Verdict {
   /** The guarantee holds for all that was checked. */
   record Holds(Effort effort) implements Verdict {}
 
-  /** The guarantee is broken, and this shows it. */
+  /** The guarantee is violated, as the witness shows. */
   record Violated(Witness witness) implements Verdict {}
 
   /** The checker could not find out, for example because its budget ran out. */

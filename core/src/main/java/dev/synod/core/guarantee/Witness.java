@@ -3,7 +3,7 @@ package dev.synod.core.guarantee;
 import dev.synod.core.history.Call;
 import java.util.List;
 
-/** The smallest thing found that shows a guarantee broken. */
+/** The smallest evidence found for the violation of a guarantee. */
 public sealed interface Witness {
 
   /** The guarantee that is broken. */
@@ -30,7 +30,7 @@ public sealed interface Witness {
       calls = List.copyOf(calls);
     }
 
-    /** Calls before whose impossible one the state is not known. */
+    /** Creates a witness without the state before the impossible call. */
     public OfCalls(Guarantee guarantee, String explanation, List<Call> calls, Call impossible) {
       this(guarantee, explanation, calls, impossible, "");
     }
@@ -46,7 +46,7 @@ public sealed interface Witness {
       implements Witness {}
 
   /**
-   * Transactions each of which has to come before the next, and the last before the first.
+   * A cycle of transactions: each has to come before the next, and the last before the first.
    *
    * @param anomaly the name of the class of such cycles, such as G1c or G-single-item
    * @param steps the dependencies in the order of the cycle: each begins where the one before ends
@@ -72,10 +72,10 @@ public sealed interface Witness {
    * One dependency of a cycle.
    *
    * @param from the transaction that has to come first
-   * @param dependency why
+   * @param dependency the kind of dependency
    * @param key the key that both read or write; empty where the dependency is not of a key
    * @param to the transaction that has to come later
-   * @param reason why, in a sentence for a person
+   * @param reason the dependency in a sentence
    */
   record Step(Call from, Dependency dependency, String key, Call to, String reason) {}
 

@@ -73,7 +73,7 @@ public final class CallTable extends AbstractList<Call> implements RandomAccess 
         completed[index]);
   }
 
-  /** Collects calls. For one thread; of no use once the table is made. */
+  /** Collects calls. Not thread-safe, and unusable after the table is built. */
   public static final class Builder {
     private int size;
     private int[] processes = new int[16];

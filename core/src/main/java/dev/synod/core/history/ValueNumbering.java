@@ -8,7 +8,9 @@ final class ValueNumbering<T> {
 
   private final List<T> values = new ArrayList<>();
 
-  /** By hash, with linear probing: the number plus one, 0 where there is none. */
+  /**
+   * A hash table with linear probing. A slot has the value's number plus one, or 0 if it is empty.
+   */
   private int[] slots = new int[64];
 
   /** The number of this value, which is new if no equal value came before. */

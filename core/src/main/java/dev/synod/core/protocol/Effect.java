@@ -2,7 +2,10 @@ package dev.synod.core.protocol;
 
 import java.util.List;
 
-/** Something that a node wants done. Drivers do it in the order of emission. */
+/**
+ * An action that a node asks its driver to execute. Drivers execute effects in the order of
+ * emission.
+ */
 public sealed interface Effect {
 
   /**
@@ -12,8 +15,8 @@ public sealed interface Effect {
   record Send(NodeId to, Message message) implements Effect {}
 
   /**
-   * Sets a timer to run out after a span drawn by the driver between the two bounds, measured by
-   * the node's own clock. Setting a timer that is set replaces it.
+   * Sets a timer to expire after a span drawn by the driver between the two bounds, measured by the
+   * node's own clock. Setting a timer that is set replaces it.
    */
   record SetTimer(Timer timer, long minimumNanos, long maximumNanos) implements Effect {
     public SetTimer {
@@ -31,9 +34,9 @@ public sealed interface Effect {
   record Append(JournalRecord record) implements Effect {}
 
   /**
-   * Replaces the whole journal by these records, all or nothing, as a file that is written aside,
-   * synced and renamed. One write. Until it is reported as flushed a crash may bring back the
-   * journal as it was.
+   * Replaces the whole journal by these records, all or nothing, like a temporary file that is
+   * synced and renamed. It counts as one write. Until it is reported as flushed a crash may bring
+   * back the journal as it was.
    */
   record Checkpoint(List<JournalRecord> records) implements Effect {
     public Checkpoint {
@@ -44,7 +47,7 @@ public sealed interface Effect {
   /** Makes all writes emitted so far durable; {@link Event.Flushed} reports it. One fsync. */
   record Sync() implements Effect {
 
-    /** The only value there is. */
+    /** The only instance. */
     public static final Sync SYNC = new Sync();
   }
 

@@ -20,18 +20,19 @@ public sealed interface Event {
   /** A message arrived. It may be late, out of order, or a duplicate. */
   record Received(NodeId from, Message message) implements Event {}
 
-  /** A timer ran out, and is no longer set. */
+  /** A timer expired, and is no longer set. */
   record Fired(Timer timer) implements Event {}
 
   /**
    * The first {@code writes} writes that the node emitted since it started are durable. A write is
-   * an {@link Effect.Append} or an {@link Effect.Checkpoint}; each counts one. Positions reported
-   * never fall.
+   * an {@link Effect.Append} or an {@link Effect.Checkpoint}; each counts one. The reported
+   * positions never decrease.
    */
   record Flushed(long writes) implements Event {}
 
   /**
-   * A client asks. The answer is an {@link Effect.Reply} with the same ticket, now, later or never.
+   * A client's request arrived. The answer is an {@link Effect.Reply} with the same ticket, now,
+   * later or never.
    *
    * @param ticket names the request at this node until it crashes; at all nodes if clients compare
    *     {@linkplain Protocol#equalAnswers equal answers}

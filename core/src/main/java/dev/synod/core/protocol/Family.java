@@ -29,7 +29,7 @@ public interface Family {
   }
 
   /**
-   * Whether operators can hand leadership around. Clusters of such a protocol may begin with
+   * Whether operators can transfer the leadership. Clusters of such a protocol may begin with
    * learners.
    */
   default boolean transfersLeadership() {
@@ -46,7 +46,7 @@ public interface Family {
     return Collections.emptySortedMap();
   }
 
-  /** Answers questions of configuration. */
+  /** The source of configuration options. */
   interface Choices {
 
     /** A number between the bounds, both included. {@code usual} is the default for users. */
@@ -63,7 +63,10 @@ public interface Family {
       return usual;
     }
 
-    /** A number on which the guarantees depend, likewise. */
+    /**
+     * A number on which the guarantees depend: {@code usual}, unless a user sets it or a seed draws
+     * one of the variants.
+     */
     default long number(String what, long low, long high, long usual) {
       return usual;
     }

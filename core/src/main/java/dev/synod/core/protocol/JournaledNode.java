@@ -27,7 +27,7 @@ public final class JournaledNode<M extends JournaledNode.Member> implements Node
     /** Every later step. */
     void on(long nowNanos, Event event);
 
-    /** The state, for a person. */
+    /** A short description of the state. */
     String summary();
   }
 

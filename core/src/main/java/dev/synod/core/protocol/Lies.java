@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Lies {
 
-  /** How many members may lie while all is kept that is promised. */
+  /** How many members may lie while all guarantees still hold. */
   int tolerated();
 
   /**
@@ -28,12 +28,15 @@ public interface Lies {
    * Ignores some requests of clients, always of the same kind.
    *
    * @param received what the liar receives
-   * @return what it takes note of; null for nothing
+   * @return the event that it processes instead; null to ignore it
    */
   default @Nullable Event neglect(Event received) {
     return received;
   }
 
-  /** Speaks in the name of others, as far as one can; otherwise the same. */
+  /**
+   * Forges messages in the name of other members, as far as the protocol's assumptions allow. The
+   * parameters are those of {@link #equivocate}.
+   */
   List<Message> forge(NodeId self, NodeId to, Message honest, long chance);
 }

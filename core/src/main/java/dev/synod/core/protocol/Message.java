@@ -11,7 +11,9 @@ public interface Message {
     return 64;
   }
 
-  /** How many operations it brings to be written, for drivers that model the time this takes. */
+  /**
+   * The number of operations to write that it carries, for drivers that model the time this takes.
+   */
   default int writes() {
     return 0;
   }

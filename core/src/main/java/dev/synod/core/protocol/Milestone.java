@@ -1,8 +1,8 @@
 package dev.synod.core.protocol;
 
 /**
- * Something of note in the life of a node: it became leader, granted a vote, committed. A
- * protocol's milestones are a sealed interface of records that extends this one.
+ * A notable state change of a node, for example that it became leader, granted a vote or committed.
+ * A protocol's milestones are a sealed interface of records that extends this one.
  */
 public interface Milestone {
 

@@ -19,6 +19,6 @@ public interface Node {
    */
   void on(long nowNanos, Event event, Consumer<? super Effect> effects);
 
-  /** The state in a few words for a person, such as {@code leader term 3 commit 17}. */
+  /** A short description of the state, such as {@code leader term 3 commit 17}. */
   String summary();
 }

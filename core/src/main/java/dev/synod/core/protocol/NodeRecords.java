@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The records that {@link Invariants} keep of each node between its steps. A node that restarts
  * gets a new record. The lookup is by the node's number, and costs a few nanoseconds.
  *
- * @param <N> the nodes, or what acts for the protocol in them
+ * @param <N> the type of the nodes, or of the protocol's members inside them
  * @param <R> the records
  */
 public final class NodeRecords<N, R> {
@@ -73,7 +73,7 @@ public final class NodeRecords<N, R> {
     return latest(id.number());
   }
 
-  @SuppressWarnings("unchecked") // only records are put there
+  @SuppressWarnings("unchecked") // the array contains only records
   private @Nullable R latest(int number) {
     return number < records.length ? (R) records[number] : null;
   }

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Emits the effects of a node's steps, counts its writes, and sees to it that those of a step are
- * synced once.
+ * Emits the effects of a node's steps, counts its writes, and syncs the writes of each step once.
  */
 public final class Outbox {
 
@@ -16,12 +15,12 @@ public final class Outbox {
   /** An outbox for all steps of one node. */
   public Outbox() {}
 
-  /** A step begins, whose effects go there. */
+  /** Begins a step, whose effects go to the given receiver. */
   public void beginStep(Consumer<? super Effect> receiver) {
     effects = receiver;
   }
 
-  /** The step is over: what it wrote is to be synced. */
+  /** Ends the step, and emits a sync if it wrote anything. */
   public void endStep() {
     if (unsynced) {
       unsynced = false;
@@ -39,7 +38,7 @@ public final class Outbox {
     write(new Effect.Append(record));
   }
 
-  /** Puts records in the place of the whole journal. */
+  /** Replaces the whole journal by these records. */
   public void checkpoint(List<JournalRecord> records) {
     write(new Effect.Checkpoint(records));
   }
@@ -51,7 +50,7 @@ public final class Outbox {
     unsynced = true;
   }
 
-  /** Emits what is no write. */
+  /** Emits an effect that is not a write. */
   public void emit(Effect effect) {
     effects.accept(effect);
   }
@@ -71,7 +70,7 @@ public final class Outbox {
     reply(ticket, new Response.Refused(reason));
   }
 
-  /** Says that the node has come to a milestone. */
+  /** Announces a milestone. */
   public void announce(Milestone milestone) {
     effects.accept(new Effect.Announce(milestone));
   }

@@ -46,21 +46,21 @@ public interface Protocol {
     return false;
   }
 
-  /** Nodes beside the members that decide who leads; none if the members do. */
+  /** The additional nodes that choose the leader; none if the members elect it. */
   default List<NodeId> coordinators() {
     return List.of();
   }
 
   /**
-   * How many members have to answer the same before a client believes it. Clients of such a
+   * How many members have to give the same answer before a client accepts it. Clients of such a
    * protocol send each request to all members, where it has the same ticket until the client has
-   * its answer; 0 where a client asks one member and believes that.
+   * its answer; 0 where a client accepts the answer of one member.
    */
   default int equalAnswers() {
     return 0;
   }
 
-  /** How members may lie; null if the protocol takes them for honest. */
+  /** The lies of Byzantine members; null if the protocol assumes honest members. */
   default @Nullable Lies lies() {
     return null;
   }
@@ -91,14 +91,14 @@ public interface Protocol {
     return 0;
   }
 
-  /** How long after the last write, without faults, all members return the same. */
+  /** The time after the last write within which all members converge, without faults. */
   default long convergenceNanos() {
     return 0;
   }
 
   /**
-   * What the members still have to do some time after the faults have ended, while no client asks
-   * for anything: a member has to catch up, or a change of members to end.
+   * Describes work that is still unfinished some time after the faults have ended and the clients
+   * have stopped, such as a lagging member or an incomplete reconfiguration.
    *
    * @param running the honest members that are up
    * @return null if nothing is left, or if the protocol cannot tell
@@ -110,6 +110,6 @@ public interface Protocol {
   /** A node that waits for its {@link Event.Started}. */
   Node create(NodeId self);
 
-  /** Observers of one run, with no memory of any other. */
+  /** Creates the invariants for one run; they share no state with other runs. */
   Invariants invariants();
 }

@@ -16,7 +16,7 @@ public sealed interface Response {
    */
   record Answered(Value result, SessionToken seen) implements Response {
 
-    /** An answer of a store that has one order of writes, and how far it had come. */
+    /** An answer of a store with a total order of writes, at a position in that order. */
     public Answered(Value result, long position) {
       this(result, new SessionToken.Position(position));
     }

@@ -17,10 +17,10 @@ public interface SessionToken {
    */
   SessionToken and(SessionToken other);
 
-  /** A number that equal tokens share in every process, for the trace of a run. */
+  /** A hash that is the same in every process, for the trace of a run. */
   int fingerprint();
 
-  /** How far a store's one order of writes had come. */
+  /** A position in a store's total order of writes. */
   record Position(long index) implements SessionToken {
 
     @Override

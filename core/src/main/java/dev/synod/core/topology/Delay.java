@@ -18,10 +18,10 @@ public sealed interface Delay {
   /** The mean span in nanoseconds. */
   double meanNanos();
 
-  /** The shortest span there is, in nanoseconds. */
+  /** The minimum span, in nanoseconds. */
   double minimumNanos();
 
-  /** The same span always. */
+  /** A constant span. */
   record Constant(double nanos) implements Delay {
     public Constant {
       requireSpan("constant", nanos);

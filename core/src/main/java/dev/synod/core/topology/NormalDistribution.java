@@ -8,7 +8,7 @@ package dev.synod.core.topology;
  * Hart's approximation ("Better approximations to cumulative normal functions", Wilmott 2005), with
  * an absolute error of about 1e-15.
  */
-@SuppressWarnings("FloatingPointLiteralPrecision") // the coefficients stand as they were published
+@SuppressWarnings("FloatingPointLiteralPrecision") // the coefficients keep their published digits
 final class NormalDistribution {
 
   private NormalDistribution() {}

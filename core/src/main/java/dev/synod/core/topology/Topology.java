@@ -27,13 +27,13 @@ public record Topology(
   }
 
   /**
-   * Checks that the matrix has no hole.
+   * Checks that every pair of regions has a delay.
    *
    * @throws IllegalArgumentException naming the first ordered pair of regions without a delay
    */
   public Topology {
     regions = List.copyOf(regions);
-    // Sorted for those who iterate, and hashed for those who look up.
+    // Iterates in sorted order, and looks up by hash.
     links = Collections.unmodifiableMap(new LinkedHashMap<>(new TreeMap<>(links)));
     for (String from : regions) {
       for (String to : regions) {

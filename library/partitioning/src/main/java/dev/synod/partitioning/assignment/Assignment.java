@@ -16,7 +16,7 @@ public final class Assignment {
   private final int[][] replicas;
 
   /**
-   * An assignment.
+   * Creates an assignment.
    *
    * @param replicas for each partition the indices of its members in the cluster, the primary first
    * @throws IllegalArgumentException if there is no partition, or one has no member, one that is
@@ -55,7 +55,7 @@ public final class Assignment {
     return new Assignment(placement.cluster(), all);
   }
 
-  /** The members that it speaks of. */
+  /** The cluster whose members hold the partitions. */
   public Cluster cluster() {
     return cluster;
   }

@@ -12,15 +12,14 @@ import java.util.stream.IntStream;
 
 /**
  * Copyset replication: replicas are taken from few sets of members, made beforehand. If several
- * members fail at once, data are lost only if one of these sets is among them, so the fewer sets
- * there are the rarer is a loss, and the more it takes with it. How few they may be is bounded by
- * recovery: a member that fails is restored from the scatter width S, the other members that it
- * shares sets with.
+ * members fail at once, data are lost only if one of these sets is among them, so fewer sets make a
+ * loss rarer, but larger. Recovery limits how few they can be: a failed member is restored from the
+ * S other members with which it shares sets (the scatter width).
  *
  * <p>⌈S / (R - 1)⌉ permutations of the members are cut into sets of R, so that a member is in about
- * that many sets. A set that is more crowded in failure domains than it need be is mended by taking
- * the next members of the permutation that fit; members that are left over at its end fill up with
- * some from its beginning.
+ * that many sets. If a set has more members in one failure domain than necessary, it takes the next
+ * fitting members of the permutation instead. The members left over at the end form a set with some
+ * from the beginning.
  *
  * <p>Source: Cidon et al., Copysets: Reducing the Frequency of Data Loss in Cloud Storage, ATC
  * 2013, section 4.
@@ -90,7 +89,7 @@ public final class Copysets {
     return sets;
   }
 
-  /** The first that fits of those left; if none does, of all. */
+  /** Returns the first fitting member among the unused ones, or among all if none of those fits. */
   private static int next(
       List<Integer> left, List<Integer> all, int[] set, int count, Spread spread) {
     for (List<Integer> members : List.of(left, all)) {

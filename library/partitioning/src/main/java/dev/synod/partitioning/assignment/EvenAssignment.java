@@ -111,7 +111,7 @@ public final class EvenAssignment {
   }
 
   /**
-   * The least loaded member; of equal ones a random one, so that each member shares partitions with
+   * The least loaded member. Ties are broken at random, so that each member shares partitions with
    * many others.
    */
   private int leastLoaded(int partition, int[] members, int count) {
@@ -142,9 +142,10 @@ public final class EvenAssignment {
   }
 
   /**
-   * Moves copies that are in a domain more crowded than it need be, to those below their quota.
+   * Moves copies out of overcrowded failure domains, to members below their quota.
    *
-   * @param cheaply only from those above their quota, which have to give something anyway
+   * @param cheaply whether to take copies only from members above their quota, which have to give
+   *     some up anyway
    */
   private void spreadOut(boolean cheaply) {
     for (int partition = 0; partition < replicas.length; partition++) {
@@ -158,7 +159,9 @@ public final class EvenAssignment {
     }
   }
 
-  /** The members of a partition with the one at a place left out, before the last. */
+  /**
+   * Returns the members of a partition without the one at a position; the last element is unused.
+   */
   private int[] without(int partition, int place) {
     int[] others = replicas[partition].clone();
     others[place] = others[others.length - 1];
@@ -169,7 +172,10 @@ public final class EvenAssignment {
     return replicas[partition].length - 1;
   }
 
-  /** Moves copies from those above their quota to those below, while that leaves none crowded. */
+  /**
+   * Moves copies from members above their quota to members below, as long as no failure domain
+   * becomes overcrowded.
+   */
   private void level() {
     boolean moved = true;
     while (moved) {
@@ -208,7 +214,7 @@ public final class EvenAssignment {
     return true;
   }
 
-  /** Makes the members primaries in proportion to their weights, changing few. */
+  /** Distributes the primaries in proportion to the weights, with few changes. */
   private void dealPrimaries() {
     int[] primaries = new int[cluster.size()];
     for (int[] members : replicas) {

@@ -12,8 +12,8 @@ final class Quotas {
 
   /**
    * Divides a number among members by weight, up to a bound for each. The rest from rounding goes
-   * to those with the largest remainders (Hamilton's method), of equal ones to those that have more
-   * already.
+   * to those with the largest remainders (Hamilton's method), and in a tie to those that already
+   * have more.
    *
    * @param total at most the bound times the number of members
    * @param held the current number of each member

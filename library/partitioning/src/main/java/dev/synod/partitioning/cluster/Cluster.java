@@ -15,7 +15,7 @@ public final class Cluster {
   private final double weight;
 
   /**
-   * A cluster of these.
+   * Creates a cluster of these members.
    *
    * @throws IllegalArgumentException if there is none, or two have the same name
    */
@@ -35,12 +35,12 @@ public final class Cluster {
     weight = sum;
   }
 
-  /** As many members of weight 1, node-0 and so on, in one zone. */
+  /** Creates a cluster in one zone, with members of weight 1 named node-0, node-1 and so on. */
   public static Cluster of(int members) {
     return of(members, 1);
   }
 
-  /** As many members of weight 1, node-0 and so on, dealt to as many zones of one region. */
+  /** The same with the members assigned round-robin to the zones of one region. */
   public static Cluster of(int members, int zones) {
     List<Member> all = new ArrayList<>();
     for (int index = 0; index < members; index++) {
@@ -54,7 +54,7 @@ public final class Cluster {
     return members;
   }
 
-  /** How many there are. */
+  /** The number of members. */
   public int size() {
     return members.size();
   }
@@ -86,9 +86,9 @@ public final class Cluster {
   }
 
   /**
-   * The same with one more, at the end.
+   * Returns this cluster with one more member, at the end.
    *
-   * @throws IllegalArgumentException if there is one of its name
+   * @throws IllegalArgumentException if a member has the same name
    */
   public Cluster with(Member member) {
     List<Member> more = new ArrayList<>(members);
@@ -97,9 +97,9 @@ public final class Cluster {
   }
 
   /**
-   * The same without one; the order of the others stays.
+   * Returns this cluster without a member; the order of the others stays.
    *
-   * @throws IllegalArgumentException if there is none of this name, or no other
+   * @throws IllegalArgumentException if no member has this name, or it is the only one
    */
   public Cluster without(String name) {
     if (indexOf(name) < 0) {

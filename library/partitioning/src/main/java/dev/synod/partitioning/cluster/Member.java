@@ -5,13 +5,13 @@ import dev.synod.core.topology.Place;
 /**
  * A node of a cluster.
  *
- * @param name unique in its cluster, and never reused for another: hashes are taken of it
+ * @param name unique in its cluster, and never reused for another: placements hash it
  * @param place its failure domains, a zone of a region
  * @param weight its share of the data relative to other members, 1e-9 to 1e9
  */
 public record Member(String name, Place place, double weight) {
 
-  /** Wide enough for anything, and sums and quotients of weights stay exact enough. */
+  /** The range of weights. Within it, their sums and quotients stay precise enough. */
   private static final double SMALLEST_WEIGHT = 1e-9;
 
   private static final double LARGEST_WEIGHT = 1e9;

@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Takes replicas out of an order of preference, across failure domains: each is the first member in
- * that order whose region holds the fewest replicas so far, of the regions that have members left,
- * and whose zone holds the fewest of that region's zones that have members left. So a set of
- * replicas is in as many regions as it can be, and within each region in as many zones; and a
- * longer set begins with the shorter one.
+ * Chooses replicas from an order of preference, across failure domains. Each replica is the first
+ * member in that order that is in a region with the fewest replicas so far, and in a zone of that
+ * region with the fewest. Only regions and zones with unused members count. So a set of replicas is
+ * in as many regions as it can be, and within each region in as many zones; and a longer set begins
+ * with the shorter one.
  */
 public final class Spread {
 
@@ -23,7 +23,7 @@ public final class Spread {
   private final int[] zoneSize;
   private final int[][] zonesOfRegion;
 
-  /** For the members of a cluster. */
+  /** Creates a spread over the members of a cluster. */
   public Spread(Cluster cluster) {
     this.cluster = cluster;
     regionOf = new int[cluster.size()];
@@ -79,7 +79,7 @@ public final class Spread {
   }
 
   /**
-   * Chooses the members that score highest; of equal ones the lowest index.
+   * Chooses the members that score highest; in a tie, the lowest index wins.
    *
    * @throws IllegalArgumentException if there are fewer members
    */
@@ -123,7 +123,10 @@ public final class Spread {
     return member;
   }
 
-  /** Whether a member may join those chosen so far without leaving a better domain idle. */
+  /**
+   * Whether a member may join those chosen so far without skipping a failure domain that has fewer
+   * replicas.
+   */
   public boolean mayFollow(int member, int[] chosen, int count) {
     return mayFollow(member, chosen, count, fewestInARegion(chosen, count));
   }

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * A partitioning per region, with residency rules: a key is in the first allowed region that
- * exists. The partitions of the regions are numbered through, in the order given.
+ * exists. The partitions of the regions are numbered consecutively, in the order given.
  */
 public final class Geographic implements Partitioning {
 

@@ -6,9 +6,9 @@ public final class Bits {
   private Bits() {}
 
   /**
-   * A bijection after which every bit depends on every bit.
+   * A bijection in which every output bit depends on every input bit.
    *
-   * <p>Source: Stafford, Better bit mixing, 2011, variant 13; the finish of SplitMix64.
+   * <p>Source: Stafford, Better bit mixing, 2011, variant 13; the finalizer of SplitMix64.
    */
   public static long mix(long number) {
     long mixed = (number ^ (number >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -17,7 +17,8 @@ public final class Bits {
   }
 
   /**
-   * Another hash of the same key, for every attempt one: where a first choice cannot be taken.
+   * Derives a further hash of the same key for each attempt, for when the first choice is
+   * unsuitable.
    *
    * @param attempt 0 for the hash itself
    */

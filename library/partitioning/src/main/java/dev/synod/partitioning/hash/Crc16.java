@@ -1,8 +1,8 @@
 package dev.synod.partitioning.hash;
 
 /**
- * CRC16 as Redis Cluster uses it: the variant XMODEM, with the polynomial 1021, that begins with
- * zero and reflects nothing.
+ * CRC16 as Redis Cluster uses it: the variant XMODEM, with the polynomial 0x1021, the initial value
+ * zero, and no reflection.
  *
  * <p>Source: Redis Cluster specification, appendix A.
  */

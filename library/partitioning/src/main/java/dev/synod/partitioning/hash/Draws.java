@@ -18,7 +18,7 @@ public final class Draws {
   }
 
   /**
-   * The next number of 0 to before the bound, even to within the bound divided by 2^64.
+   * The next number from 0 to below the bound, with a bias of at most the bound divided by 2^64.
    *
    * @param bound positive
    */

@@ -60,7 +60,10 @@ public final class CompositeKey implements Comparable<CompositeKey> {
     return prefix(partitionKey, END).toByteArray();
   }
 
-  /** The end of all keys of a partition key, encoded: greater than each, and itself none. */
+  /**
+   * The end of all keys of a partition key, encoded: greater than all of them, and not a valid key
+   * itself.
+   */
   public static byte[] endOf(byte[] partitionKey) {
     return prefix(partitionKey, END + 1).toByteArray();
   }
@@ -81,7 +84,7 @@ public final class CompositeKey implements Comparable<CompositeKey> {
   /**
    * Reads an encoded key.
    *
-   * @throws IllegalArgumentException if these bytes are none
+   * @throws IllegalArgumentException if the bytes are not an encoded key
    */
   public static CompositeKey parse(byte[] bytes) {
     ByteArrayOutputStream partitionKey = new ByteArrayOutputStream();

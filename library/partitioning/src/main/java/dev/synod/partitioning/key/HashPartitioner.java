@@ -4,8 +4,8 @@ import dev.synod.partitioning.hash.Bits;
 import dev.synod.partitioning.hash.XxHash64;
 
 /**
- * A fixed number of partitions by the hash of the key. Even for any keys, hot ones aside; no scan
- * finds keys in order.
+ * A fixed number of partitions by the hash of the key. It spreads any keys evenly, but not the load
+ * of hot ones, and does not support scans in key order.
  *
  * @param partitions how many, at least 1
  * @param seed of the hash; part of the stored format

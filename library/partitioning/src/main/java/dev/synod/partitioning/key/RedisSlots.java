@@ -4,8 +4,8 @@ import dev.synod.partitioning.hash.Crc16;
 
 /**
  * The 16384 hash slots of Redis Cluster. If a key holds an opening brace, and after the first one a
- * closing brace that does not follow it at once, only what is between these two is hashed: its hash
- * tag, by which keys can be kept together.
+ * closing brace that does not follow it at once, only the hash tag between these two is hashed, so
+ * that keys with the same tag are in one slot.
  *
  * <p>Source: Redis Cluster specification, "Key distribution model" and "Hash tags".
  */

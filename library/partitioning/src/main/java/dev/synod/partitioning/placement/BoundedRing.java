@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * keys are where a ring without bounds has them, and few keys move: in expectation O(1/ε²) for each
  * key that comes or goes, for ε below 1 (as the paper proves).
  *
- * <p>Other than in the paper, members have virtual nodes and weights, and every capacity is rounded
- * up, where the paper rounds some down so that their sum is ⌈(1 + ε)m⌉.
+ * <p>Unlike in the paper, members have virtual nodes and weights, and every capacity is rounded up,
+ * where the paper rounds some down so that their sum is ⌈(1 + ε)m⌉.
  *
  * <p>Keys with the same point count as one key. Not thread-safe.
  *
@@ -146,7 +146,10 @@ public final class BoundedRing {
     }
   }
 
-  /** Goes on with other members: those of a name known stay, with the weight that they have now. */
+  /**
+   * Changes the members. Members with a known name keep their keys where possible, and get their
+   * new weight.
+   */
   public void change(Cluster cluster) {
     Ring changed = new Ring(cluster, virtualNodes, seed);
     Map<String, Bin> known = new LinkedHashMap<>();
@@ -180,7 +183,7 @@ public final class BoundedRing {
     bins.forEach(bin -> bin.capacity = (long) Math.ceil(factor * bin.member.weight()));
   }
 
-  /** Notes which bins a key that stays passes on its way, by the ring as it is now. */
+  /** Records which bins of the current ring a key skips before its own. */
   private void recordPassed(Key key) {
     key.passed.clear();
     int first = ring.virtualNode(key.point);
@@ -221,7 +224,7 @@ public final class BoundedRing {
     }
   }
 
-  /** Passes on what is above the capacities, the last key first. */
+  /** Moves the keys that exceed the capacities to later bins, the last key first. */
   private void evict() {
     for (Bin bin : bins) {
       while (bin.held.size() > bin.capacity) {
@@ -232,9 +235,7 @@ public final class BoundedRing {
     }
   }
 
-  /**
-   * While a bin has room, calls back the keys that it passed on, which may leave room elsewhere.
-   */
+  /** While a bin has room, takes back the keys that skipped it, which may leave room elsewhere. */
   private void callBack() {
     boolean moved = true;
     while (moved) {

@@ -5,19 +5,22 @@ import dev.synod.partitioning.cluster.Spread;
 import dev.synod.partitioning.hash.Bits;
 
 /**
- * Jump consistent hash: no memory at all, about ln n steps, and as even and as steady as can be.
- * Its price: members are numbered buckets, so that a member can come only at the end and only the
- * last can go; to take away another, its bucket has to be given to the last one. It has no weights.
+ * Jump consistent hash: no memory, about ln n steps, and optimal balance and movement. In return,
+ * members are numbered buckets: a member can only be added at the end, and only the last one can be
+ * removed. To remove another member, give its bucket to the last one. It has no weights.
  *
  * <p>Further replicas are the buckets of further hashes of the point (not in the paper). When a
- * member comes at the end, replicas move to it and, where two of the hashes meet on it, now and
- * then one to another member.
+ * member is added, replicas move to it. If two hashes of a point both hit the new member, one
+ * replica may move to another member.
  *
  * <p>Source: Lamping, Veach, A Fast, Minimal Memory, Consistent Hash Algorithm, 2014, section 2.
  */
 public final class Jump implements Placement {
 
-  /** Attempts for each member; one that was not met by then is taken in the order of indices. */
+  /**
+   * The number of hashes tried per member. After that, missing replicas are chosen in the order of
+   * indices.
+   */
   private static final int PATIENCE = 32;
 
   private static final double TWO_TO_31 = 1L << 31;

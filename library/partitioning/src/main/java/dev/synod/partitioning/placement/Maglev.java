@@ -14,10 +14,9 @@ import java.util.stream.IntStream;
  * of the table differ by one entry at most. Its price is disruption: a change of members moves a
  * few entries more than it must, the fewer the larger the table is.
  *
- * <p>The table depends on the names and weights of the members, not on their order. A member of
- * weight w takes w turns while the heaviest takes as many as its own weight (not in the paper).
- * Further replicas are the entries of further hashes of the point (neither). An entry is found by
- * multiplication instead of the remainder.
+ * <p>The table depends on the names and weights of the members, not on their order. Members take
+ * turns in proportion to their weights, and further replicas are the entries of further hashes of
+ * the point; the paper has neither. An entry is found by multiplication instead of the remainder.
  *
  * <p>Source: Eisenbud et al., Maglev: A Fast and Reliable Software Network Load Balancer, NSDI
  * 2016, section 3.4.
@@ -33,7 +32,10 @@ public final class Maglev implements Placement {
   /** The largest table; 40 MB. */
   public static final int LARGEST_TABLE = 10_000_019;
 
-  /** Attempts for each member; one that was not met by then is taken in the order of indices. */
+  /**
+   * The number of hashes tried per member. After that, missing replicas are chosen in the order of
+   * indices.
+   */
   private static final int PATIENCE = 32;
 
   private final Cluster cluster;
@@ -45,7 +47,8 @@ public final class Maglev implements Placement {
    *
    * @param size how many entries, a prime larger than the number of members; a hundred times as
    *     large makes the shares differ by at most a hundredth
-   * @throws IllegalArgumentException if the size is none of that, or above {@link #LARGEST_TABLE}
+   * @throws IllegalArgumentException if the size is not such a prime, or above {@link
+   *     #LARGEST_TABLE}
    */
   public Maglev(Cluster cluster, int size, long seed) {
     if (size <= cluster.size() || size > LARGEST_TABLE || !isPrime(size)) {

@@ -4,10 +4,9 @@ import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.cluster.Spread;
 
 /**
- * The remainder of the point by the number of members: as even as the hash, and the fastest to
- * write down. When the number of members changes from n to n + 1, all but one of n + 1 keys move;
- * that is what the other schemes are for. Weights are not heeded. Further replicas are the members
- * that follow.
+ * The point modulo the number of members: as even as the hash, and the simplest scheme. When the
+ * number of members changes from n to n + 1, n of n + 1 keys move, which the other schemes avoid.
+ * It has no weights. Further replicas are the following members.
  */
 public final class Modulo implements Placement {
 
@@ -15,7 +14,7 @@ public final class Modulo implements Placement {
   private final Spread spread;
 
   /**
-   * Over a cluster.
+   * Creates the placement for a cluster.
    *
    * @throws IllegalArgumentException if the members' weights differ
    */

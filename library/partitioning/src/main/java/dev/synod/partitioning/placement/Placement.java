@@ -62,7 +62,7 @@ public interface Placement {
   }
 
   /** The index in the cluster of the member that holds a point first. */
-  @SuppressWarnings("deprecation") // Schemes written for earlier versions implement primary.
+  @SuppressWarnings("deprecation") // Schemes for earlier versions implement primary().
   default int indexAt(long point) {
     return primary(point);
   }
@@ -74,7 +74,7 @@ public interface Placement {
    * @param replicas 1 to the number of members
    * @throws IllegalArgumentException if there are fewer members
    */
-  @SuppressWarnings("deprecation") // As above.
+  @SuppressWarnings("deprecation") // Schemes for earlier versions implement replicas().
   default int[] indicesAt(long point, int replicas) {
     return replicas(point, replicas);
   }

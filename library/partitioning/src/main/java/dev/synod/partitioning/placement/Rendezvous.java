@@ -6,10 +6,10 @@ import dev.synod.partitioning.hash.Bits;
 import dev.synod.partitioning.hash.XxHash64;
 
 /**
- * Rendezvous hashing: every member scores every point, and the highest score wins. As even and as
- * steady as can be: when a member comes, keys move only to it; when one goes, only its own move,
- * and to all others evenly. Any member can go. A lookup asks all members, about a nanosecond each;
- * nothing is stored but a hash a member.
+ * Rendezvous hashing: every member scores every point, and the highest score wins. Balance and
+ * movement are optimal: when a member is added, keys move only to it; when one is removed, only its
+ * keys move, evenly to all others. Any member can be removed. A lookup scores all members, at about
+ * a nanosecond each, and the only state is one hash per member.
  *
  * <p>With weights the score is -w / ln h, with h the point's hash for the member between 0 and 1,
  * so that each member wins its share exactly in expectation, and a change of one weight moves keys
@@ -29,7 +29,7 @@ public final class Rendezvous implements Placement {
   private final double[] weights;
   private final boolean uniform;
 
-  /** Over a cluster; with another seed every point falls elsewhere. */
+  /** Creates the placement for a cluster. Different seeds give independent placements. */
   public Rendezvous(Cluster cluster, long seed) {
     this.cluster = cluster;
     spread = new Spread(cluster);
@@ -84,7 +84,7 @@ public final class Rendezvous implements Placement {
   public int[] indicesAt(long point, int replicas) {
     long[] scores = new long[hashes.length];
     for (int member = 0; member < scores.length; member++) {
-      // The bits of positive doubles are in the order of the doubles.
+      // The bits of positive doubles sort like their values.
       scores[member] =
           uniform
               ? Bits.mix(point ^ hashes[member])

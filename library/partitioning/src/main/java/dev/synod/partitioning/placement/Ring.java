@@ -7,11 +7,11 @@ import dev.synod.partitioning.hash.XxHash64;
 import java.util.Arrays;
 
 /**
- * Consistent hashing: members stand at many points of a ring, their virtual nodes, and a key
- * belongs to the first one at or after its own point. When a member comes, keys move only to it,
- * when one goes, only its own. How even it is depends on the number v of virtual nodes: a member's
- * share deviates by about 1/√v from what it should be, with 128 by 9 %, with 4,096 by 1.6 %.
- * Weights multiply the virtual nodes. Further replicas are the members that follow on the ring.
+ * Consistent hashing: each member has many points on a ring, its virtual nodes, and a key belongs
+ * to the first one at or after its own point. When a member is added, keys move only to it; when
+ * one is removed, only its keys move. How even it is depends on the number v of virtual nodes: a
+ * member's share deviates by about 1/√v from what it should be, with 128 by 9 %, with 4,096 by 1.6
+ * %. Weights multiply the virtual nodes. Further replicas are the members that follow on the ring.
  *
  * <p>The virtual nodes are a sorted array, and a table over the leading bits of the point says
  * where to begin, about two entries for each virtual node, so that a lookup takes about two steps
@@ -25,7 +25,9 @@ public final class Ring implements Placement {
   /** How many virtual nodes a member of weight 1 usually has. */
   public static final int USUAL_VIRTUAL_NODES = 128;
 
-  /** The most virtual nodes that a ring may have in all; 450 MB, and 1 GB to make it. */
+  /**
+   * The maximum number of virtual nodes. Such a ring takes 450 MB, and 1 GB during construction.
+   */
   public static final int MOST_VIRTUAL_NODES = 1 << 24;
 
   private final Cluster cluster;
@@ -42,7 +44,7 @@ public final class Ring implements Placement {
   private final int shift;
 
   /**
-   * A ring.
+   * Creates a ring.
    *
    * @param virtualNodes how many a member of weight 1 has; one of weight w has w times as many,
    *     rounded, at least one
@@ -141,7 +143,7 @@ public final class Ring implements Placement {
     return index == points.length ? 0 : index;
   }
 
-  /** The member that has the virtual node so many after another. */
+  /** The member of the virtual node that is a number of steps after another. */
   int owner(int virtualNode, int further) {
     int index = virtualNode + further;
     return owners[index < owners.length ? index : index - owners.length];

@@ -2,7 +2,7 @@ package dev.synod.partitioning.placement;
 
 import dev.synod.partitioning.cluster.Cluster;
 
-/** What schemes ask of weights. */
+/** Checks the weights for schemes that need equal ones. */
 final class Weights {
 
   private Weights() {}

@@ -4,8 +4,8 @@
  *
  * <table>
  *   <caption>The schemes, for n members</caption>
- *   <tr><th>scheme</th><th>lookup</th><th>memory</th><th>evenness</th><th>moved beside the
- *     minimum</th><th>weights</th><th>who may go</th></tr>
+ *   <tr><th>scheme</th><th>lookup</th><th>memory</th><th>evenness</th>
+ *   <th>moved beyond the minimum</th><th>weights</th><th>removable members</th></tr>
  *   <tr><td>{@link dev.synod.partitioning.placement.Modulo}</td><td>1 step</td><td>none</td>
  *     <td>that of the hash</td><td>almost all</td><td>no</td><td>any</td></tr>
  *   <tr><td>{@link dev.synod.partitioning.placement.Ring}</td><td>2 steps</td>

@@ -12,9 +12,9 @@ public final class Balance {
   private final double total;
 
   /**
-   * What members bear.
+   * The balance of given amounts.
    *
-   * @param amounts for each member how much
+   * @param amounts the amount of each member
    * @throws IllegalArgumentException if there is not one for each member, or they are all 0
    */
   public Balance(Cluster cluster, double[] amounts) {
@@ -28,7 +28,7 @@ public final class Balance {
     }
   }
 
-  /** What members bear as primaries: the load of a key goes to its first member. */
+  /** The balance of the load on primaries: the load of a key goes to its first member. */
   public static Balance ofPrimaries(Locations locations, IntToDoubleFunction load) {
     double[] amounts = new double[locations.cluster().size()];
     for (int key = 0; key < locations.keys(); key++) {
@@ -37,7 +37,7 @@ public final class Balance {
     return new Balance(locations.cluster(), amounts);
   }
 
-  /** What members store: each replica of a key counts. */
+  /** The balance of stored copies: each replica of a key counts. */
   public static Balance ofCopies(Locations locations) {
     double[] amounts = new double[locations.cluster().size()];
     for (int key = 0; key < locations.keys(); key++) {
@@ -48,40 +48,40 @@ public final class Balance {
     return new Balance(locations.cluster(), amounts);
   }
 
-  /** What each member bears. */
+  /** The amount of each member. */
   public double[] amounts() {
     return amounts.clone();
   }
 
-  /** What a member bears in relation to its share by weight: 1 is just that. */
+  /** The amount of a member relative to its share by weight; 1 is exactly its share. */
   public double relative(int member) {
     return amounts[member] / (total * cluster.share(member));
   }
 
-  /** All of them, member by member. */
+  /** The relative amounts of all members. */
   public double[] relatives() {
     double[] relatives = new double[amounts.length];
     Arrays.setAll(relatives, this::relative);
     return relatives;
   }
 
-  /** The largest of them: the peak-to-average load. At least 1. */
+  /** The largest relative amount: the peak-to-average load. At least 1. */
   public double peakToAverage() {
     return Arrays.stream(relatives()).max().orElseThrow();
   }
 
-  /** The smallest of them, 0 to 1. */
+  /** The smallest relative amount, 0 to 1. */
   public double leastToAverage() {
     return Arrays.stream(relatives()).min().orElseThrow();
   }
 
-  /** Their standard deviation. */
+  /** The standard deviation of the relative amounts. */
   public double deviation() {
     double squares = Arrays.stream(relatives()).map(each -> (each - 1) * (each - 1)).sum();
     return Math.sqrt(squares / amounts.length);
   }
 
-  /** The index of the member that bears the most in relation to its share. */
+  /** The index of the member with the largest relative amount. */
   public int peak() {
     double[] relatives = relatives();
     int peak = 0;

@@ -2,12 +2,12 @@ package dev.synod.partitioning.quality;
 
 import java.math.BigInteger;
 
-/** Numbers of ways to choose. */
+/** Binomial coefficients. */
 final class Combinations {
 
   private Combinations() {}
 
-  /** How many sets of so many there are, exact below 2^53, infinite above what a double holds. */
+  /** The binomial coefficient: exact below 2^53, infinite above what a double holds. */
   static double choose(int of, int many) {
     if (many < 0 || many > of) {
       return 0;

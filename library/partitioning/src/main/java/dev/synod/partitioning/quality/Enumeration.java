@@ -5,15 +5,15 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Counts the choices of failed members that hold a whole set. Members are chosen in ascending
- * order; as soon as a set is whole, all ways to go on are counted at once.
+ * Counts the combinations of failed members that contain a complete replica set. It chooses members
+ * in ascending order; as soon as a set is complete, it counts all continuations at once.
  */
 final class Enumeration {
 
   private final int members;
   private final int failures;
 
-  /** The sets by their greatest member: with it they become whole. */
+  /** The sets by their greatest member: choosing that member can complete them. */
   private final List<List<int[]>> byGreatest = new ArrayList<>();
 
   private final BitSet failed;
@@ -30,7 +30,7 @@ final class Enumeration {
     }
   }
 
-  /** The part of all choices that hold a whole set. */
+  /** The fraction of all combinations that contain a complete set. */
   double share() {
     return count(0, failures) / Combinations.choose(members, failures);
   }

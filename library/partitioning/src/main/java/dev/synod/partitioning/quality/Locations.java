@@ -32,9 +32,9 @@ public final class Locations {
   }
 
   /**
-   * The same.
+   * The same, with progress reports.
    *
-   * @param progress told each index before its key is looked for
+   * @param progress called with each index before its key is looked up
    */
   public static Locations of(
       Cluster cluster, int keys, int replicas, IntFunction<int[]> where, IntConsumer progress) {

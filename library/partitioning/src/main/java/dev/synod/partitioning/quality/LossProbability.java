@@ -21,28 +21,30 @@ public record LossProbability(double value, double error, Basis basis) {
   public enum Basis {
     /** By counting all cases. */
     EXACT,
-    /** By counting some cases, drawn by chance from a seed. */
+    /** By counting a random sample of cases, drawn from a seed. */
     SAMPLED,
-    /** As the sum over all sets, which it cannot exceed, and which is close where it is small. */
+    /**
+     * As the union bound: the sum over all sets, which is close to the exact value if it is small.
+     */
     BOUNDED
   }
 
-  /** The most cases that are counted one by one. */
+  /** The maximum number of cases that are enumerated. */
   private static final double MOST_CASES = 3e6;
 
   private static final int SAMPLES = 100_000;
   private static final double MOST_STEPS = 2e8;
 
-  /** Below this a sample would see too few losses to say how many there are. */
+  /** Below this probability, a sample would contain too few losses for an estimate. */
   private static final double RARE = 1e-3;
 
   private static final LossProbability NEVER = new LossProbability(0, 0, Basis.EXACT);
   private static final LossProbability ALWAYS = new LossProbability(1, 0, Basis.EXACT);
 
   /**
-   * Counts exactly if as many members fail as a set has, if no two sets meet, or if the cases are
-   * few. Otherwise the sum over all sets bounds the probability from above; where that is not small
-   * a sample is drawn.
+   * Counts exactly if as many members fail as a set has, if the sets are disjoint, or if the cases
+   * are few. Otherwise the sum over all sets bounds the probability from above; where that is not
+   * small a sample is drawn.
    */
   static LossProbability of(ReplicaSets sets, int failures, long seed) {
     int members = sets.members();
@@ -108,7 +110,10 @@ public record LossProbability(double value, double error, Basis basis) {
     return true;
   }
 
-  /** Multiplies for each set the ways to lose some of it but not all, by how many are lost. */
+  /**
+   * For disjoint sets: multiplies the polynomials that count, by number of failures, the ways in
+   * which a set survives.
+   */
   private static double ofDisjoint(int members, int[] sizes, int failures) {
     BigInteger[] ways = new BigInteger[failures + 1];
     Arrays.fill(ways, BigInteger.ZERO);

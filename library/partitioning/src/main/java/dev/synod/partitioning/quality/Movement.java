@@ -66,7 +66,7 @@ public record Movement(double moved, double minimum) {
     return Arrays.stream(shares).sum();
   }
 
-  /** How much more moves than has to: 1 is nothing more. */
+  /** The ratio of the moved data to the minimum; 1 is optimal. */
   public double ratio() {
     return moved == minimum ? 1 : moved / minimum;
   }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * The different sets of members that hold the replicas of some data: copysets. Data are lost when
- * all members of one of them are.
+ * all members of one set fail.
  *
  * <p>Source: Cidon et al., Copysets: Reducing the Frequency of Data Loss in Cloud Storage, ATC
  * 2013, section 3.
@@ -26,11 +26,11 @@ public final class ReplicaSets {
   }
 
   /**
-   * The different ones of these sets.
+   * Collects the distinct sets.
    *
    * @param members how many members there are
    * @param sets each of different indices from 0 to before that, in any order
-   * @throws IllegalArgumentException if a set is empty, or holds an index that is not one, or twice
+   * @throws IllegalArgumentException if a set is empty, or has an invalid or repeated index
    */
   public static ReplicaSets of(int members, Collection<int[]> sets) {
     TreeSet<int[]> different = new TreeSet<>(Arrays::compare);
@@ -97,8 +97,8 @@ public final class ReplicaSets {
   }
 
   /**
-   * The probability that so many members that fail at once, any of them as likely as any other,
-   * hold all replicas of some data.
+   * The probability that this many simultaneous failures, of uniformly random members, lose all
+   * replicas of some data.
    *
    * @param failures 0 to the number of members
    * @param seed of the sample, where one is needed

@@ -45,7 +45,7 @@ public record Survey(
    */
   public record Change(String name, Movement movement, double peakToAverage) {
 
-    /** What lies between these two. */
+    /** Measures the change between the locations before and after it. */
     public static Change of(String name, Locations before, Locations after) {
       return new Change(
           name,

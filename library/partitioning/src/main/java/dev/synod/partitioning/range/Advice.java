@@ -25,7 +25,7 @@ public sealed interface Advice {
   record Merge(int range, double share) implements Advice {}
 
   /**
-   * No cut helps: one key bears the load. Cache it, or write it under several keys.
+   * No split helps, since one key causes the load. Cache it, or write it under several keys.
    *
    * @param share the range's share of the total load
    * @param key the key

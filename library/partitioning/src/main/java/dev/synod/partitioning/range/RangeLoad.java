@@ -11,7 +11,7 @@ import java.util.List;
  * its range they fall is known from a sample of keys, of a fixed number for each range (reservoir
  * sampling, Vitter 1985, algorithm R), so that memory does not grow with the load.
  *
- * <p>Chance comes from the seed alone. Not safe for use by several threads at once.
+ * <p>The seed determines all random choices. Not safe for use by several threads at once.
  */
 public final class RangeLoad {
 
@@ -23,7 +23,7 @@ public final class RangeLoad {
   private long total;
 
   /**
-   * Nothing is measured yet.
+   * Creates an empty measurement.
    *
    * @param sampleSize how many keys are kept for each range, at least 16; with k of them the cut is
    *     off the true middle by about 1/(2√k) of the load
@@ -43,7 +43,7 @@ public final class RangeLoad {
     draws = new Draws(seed);
   }
 
-  /** A key was asked for, or written. */
+  /** Records a read or write of a key. */
   public void record(byte[] key) {
     int range = ranges.partitionOf(key);
     counts[range]++;
@@ -59,12 +59,12 @@ public final class RangeLoad {
     }
   }
 
-  /** How often a range was asked for. */
+  /** The number of requests to a range. */
   public long count(int range) {
     return counts[range];
   }
 
-  /** How often any was asked for. */
+  /** The number of requests to all ranges. */
   public long total() {
     return total;
   }

@@ -139,7 +139,7 @@ public final class Ranges implements Partitioner {
   }
 
   /**
-   * The same with one range cut in two; the numbers of those after it grow by one.
+   * Returns these ranges with one split in two; the numbers of those after it grow by one.
    *
    * @param at the key with which the second part begins
    * @throws IllegalArgumentException if the key is not inside the range, or its beginning
@@ -154,7 +154,7 @@ public final class Ranges implements Partitioner {
   }
 
   /**
-   * The same with one range and the one after it as one; the numbers of those after them shrink by
+   * Returns these ranges with one merged with the next; the numbers of those after them shrink by
    * one.
    *
    * @throws IllegalArgumentException if there is none after it

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * first stage that has room for it. A partition's copies need not be in one stage; a holder is
  * released in the stage of the copy that replaces it.
  *
- * <p>A copy replaces a holder in its own zone if one goes there, or else one in its own region, or
- * else any. Zones that are left after the first step only lose replicas of the partition or only
- * gain some, so that after each stage every zone has at most as many as it had before the plan or
- * will have after it, whichever is more; and so has every region.
+ * <p>A new copy replaces a departing holder in its own zone if possible, otherwise one in its own
+ * region, otherwise any. After the pairs within zones are formed, each zone only loses or only
+ * gains replicas of the partition. So after each stage, no zone or region has more replicas than it
+ * has before or after the plan, whichever is more.
  */
 final class Planner {
 
@@ -88,7 +88,9 @@ final class Planner {
     gone.forEach(from -> surplus.add(new Release(partition, from)));
   }
 
-  /** Makes tasks of those that fit, and takes them off both lists. */
+  /**
+   * Pairs new and departing holders whose places fit into tasks, and removes them from both lists.
+   */
   private void pair(
       int partition,
       List<String> added,

@@ -11,9 +11,9 @@ import java.util.function.LongConsumer;
 
 /**
  * Reads keys, one in each line: each line is one request for its key. A line ends with a line feed,
- * or a carriage return and a line feed, or the end of the file; empty lines are passed over. The
- * bytes of a line are the key, whatever they are; a mark of UTF-8 at the beginning is no part of
- * it, and a mark of UTF-16 is refused, because its lines would be cut in the middle of characters.
+ * or a carriage return and a line feed, or the end of the file; empty lines are skipped. The bytes
+ * of a line are the key, whatever they are; a UTF-8 byte order mark at the beginning is skipped,
+ * and one of UTF-16 is refused, because its lines would be cut in the middle of characters.
  *
  * <p>Keys are told apart by a 64-bit hash: of a million keys, two would be taken for one in one of
  * 37 million files.
@@ -25,7 +25,7 @@ public final class KeyLines {
 
   private static final int BUFFER = 1 << 16;
 
-  /** How many bytes are read between two looks at whether to stop. */
+  /** How many bytes are read between two checks for cancellation. */
   private final byte[] buffer = new byte[BUFFER];
 
   private final String source;
@@ -50,7 +50,7 @@ public final class KeyLines {
    * Reads to the end, or until it is to stop.
    *
    * @param source what to call the input in messages
-   * @param progress told now and then how many bytes have been read
+   * @param progress called periodically with the number of bytes read
    * @param stop whether to stop before the end, asked after every 64 KiB; what was read so far is
    *     returned
    * @throws IOException if the input cannot be read
@@ -109,7 +109,7 @@ public final class KeyLines {
   }
 
   private void append(byte each) throws KeyFormatException {
-    // One more, for a carriage return that is no part of the key.
+    // One more byte, for a carriage return that is not part of the key.
     if (length > LONGEST_KEY) {
       throw tooLong();
     }

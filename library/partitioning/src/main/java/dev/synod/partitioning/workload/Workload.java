@@ -18,7 +18,7 @@ public final class Workload {
   private final double total;
 
   /**
-   * A workload.
+   * Creates a workload.
    *
    * @param keys different ones; not copied
    * @param loads how often each is asked for, not negative, their sum positive
@@ -38,7 +38,7 @@ public final class Workload {
   /**
    * Keys whose loads follow Zipf's law: the load of the k-th is in proportion to 1 / k^s. The keys
    * are the word user and a number without order, so that hot ones are not neighbours. The loads
-   * are the law's own, not drawn by chance.
+   * follow the law exactly; they are not sampled.
    *
    * @param count how many, 1 to {@link #MOST_KEYS}
    * @param exponent s, 0 to 10; with 0 all loads are equal
@@ -79,12 +79,12 @@ public final class Workload {
     return loads[index];
   }
 
-  /** How often any key is asked for. */
+  /** The total number of requests. */
   public double total() {
     return total;
   }
 
-  /** The index of the key that is asked for most; of equal ones the first. */
+  /** The index of the key that is asked for most; the first one in a tie. */
   public int hottest() {
     int hottest = 0;
     for (int index = 1; index < loads.length; index++) {

@@ -66,7 +66,7 @@ public final class CausalBroadcast<P> {
    * Receives a message from the network.
    *
    * @throws IllegalArgumentException if the sender, or a node in its timestamp, is not a member, or
-   *     it counts messages of this member that there are not; nothing has changed
+   *     the timestamp counts more messages of this member than it has sent; nothing has changed
    */
   public Reception<CausalMessage<P>> receive(CausalMessage<P> message) {
     check(message);
@@ -131,7 +131,10 @@ public final class CausalBroadcast<P> {
     return messages;
   }
 
-  /** Takes a message that need not wait any longer; of each sender only the next one can be it. */
+  /**
+   * Removes a held message that has become deliverable. Only the next message of each sender can be
+   * one.
+   */
   private @Nullable CausalMessage<P> release() {
     for (Map.Entry<Long, Map<Long, CausalMessage<P>>> sender : waiting.entrySet()) {
       long sequence = delivered.counter(sender.getKey()) + 1;

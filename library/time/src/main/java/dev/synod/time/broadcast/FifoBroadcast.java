@@ -59,8 +59,8 @@ public final class FifoBroadcast<P> {
   /**
    * Receives a message from the network.
    *
-   * @throws IllegalArgumentException if its sender is not a member, or it bears this member's name
-   *     without being one of its messages; nothing has changed
+   * @throws IllegalArgumentException if its sender is not a member, or it names this member as
+   *     sender, but this member has not sent it; nothing has changed
    */
   public Reception<FifoMessage<P>> receive(FifoMessage<P> message) {
     Map<Long, FifoMessage<P>> queue = waiting.get(message.sender());

@@ -45,7 +45,7 @@ public interface TotalOrderBroadcast<P> {
    * @return completes with the message's position, 1 or more, when this member knows that the
    *     position is decided; delivery follows. Completes exceptionally if this member cannot tell
    *     the outcome (it is shutting down, has lost its quorum for too long, or its message may have
-   *     been lost): the message <em>may</em> still be delivered. Whoever tries again may have it
+   *     been lost): the message <em>may</em> still be delivered. A caller that retries may have it
    *     delivered twice, as two messages, and should give payloads an identity of their own
    * @throws NullPointerException if the payload is null
    */
@@ -64,7 +64,7 @@ public interface TotalOrderBroadcast<P> {
    */
   void deliverFrom(long position, Delivery<P> delivery);
 
-  /** The application's side. */
+  /** The application's callback for delivered messages. */
   @FunctionalInterface
   interface Delivery<P> {
 
@@ -72,7 +72,7 @@ public interface TotalOrderBroadcast<P> {
      * Takes the message at the next position.
      *
      * <p>If this throws, the message counts as not delivered: delivery stops at this member, since
-     * to go on without it would part the member from the others.
+     * skipping the message would make this member diverge from the others.
      */
     void deliver(long position, P payload);
   }

@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Entries as bytes. */
+/** Encodes and decodes entries. */
 final class DottedEncoding {
   private DottedEncoding() {}
 

@@ -103,8 +103,8 @@ public final class DottedVersionVectorSet<V> {
   }
 
   /**
-   * One value of all siblings, for a reader; nothing is written, so replicas that hold the same
-   * siblings give the same answer.
+   * Merges the siblings into one value for a reader; nothing is written, so replicas that hold the
+   * same siblings give the same answer.
    *
    * @throws IllegalStateException if there are no values
    */

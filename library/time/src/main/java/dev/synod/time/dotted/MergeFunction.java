@@ -12,15 +12,13 @@ import java.util.function.BinaryOperator;
 public interface MergeFunction<V> {
 
   /**
-   * The one value.
+   * Returns the merged value.
    *
    * @param siblings one or more, pairwise concurrent; not to be changed
    */
   V merge(List<V> siblings);
 
-  /**
-   * Merges two by two, by a function that is associative and commutative, such as a set's union.
-   */
+  /** Merges pairwise, by a function that is associative and commutative, such as a set's union. */
   static <V> MergeFunction<V> folding(BinaryOperator<V> merge) {
     return siblings -> siblings.stream().reduce(merge).orElseThrow();
   }
@@ -29,7 +27,7 @@ public interface MergeFunction<V> {
    * Keeps the greatest value and <b>loses the others</b>, although its writer had not seen them. If
    * values are ordered by time, the writer with the fastest clock wins.
    *
-   * @param order total: values that it holds equal are equal, or replicas will disagree
+   * @param order a total order that is consistent with equals; otherwise replicas diverge
    */
   static <V> MergeFunction<V> lastWriterWins(Comparator<? super V> order) {
     return siblings -> siblings.stream().max(order).orElseThrow();

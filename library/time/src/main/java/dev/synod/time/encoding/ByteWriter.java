@@ -1,9 +1,9 @@
 package dev.synod.time.encoding;
 
 /**
- * Writes numbers in base 128, low digits first, with the high bit of each byte but the last set
- * (unsigned LEB128), always in their shortest form. Sizes are computed beforehand, so that what is
- * written is allocated once. Not thread-safe.
+ * Writes numbers as unsigned LEB128 (base 128, low digits first, the high bit set in all bytes but
+ * the last), always in their shortest form. Sizes are computed beforehand, so that what is written
+ * is allocated once. Not thread-safe.
  */
 public final class ByteWriter {
   private final byte[] bytes;

@@ -2,7 +2,7 @@ package dev.synod.time.hybrid;
 
 import java.io.Serial;
 
-/** A remote timestamp is further ahead of this machine's clock than clocks may be apart. */
+/** A remote timestamp is further ahead of this machine's clock than the maximum offset allows. */
 public final class ClockOffsetException extends RuntimeException {
   @Serial private static final long serialVersionUID = 1;
 

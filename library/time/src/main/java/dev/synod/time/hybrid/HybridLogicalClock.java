@@ -30,14 +30,14 @@ public final class HybridLogicalClock {
   private final ReentrantLock reserving = new ReentrantLock();
   private final AtomicLong last;
 
-  /** Packed; only timestamps below may be issued, until a higher bound is durable. */
+  /** The durable upper bound, packed. The clock issues only timestamps below it. */
   private volatile long limit;
 
   /**
    * Creates a clock without persistence. After a restart its timestamps are greater than the old
    * ones only if the physical clock has passed them in the meantime.
    *
-   * @param maximumOffset that physical clocks of the group are apart, 0 or more
+   * @param maximumOffset the maximum difference between the physical clocks of the group, 0 or more
    */
   public HybridLogicalClock(PhysicalClock physical, Duration maximumOffset) {
     this(physical, maximumOffset, Duration.ofMillis(1), null);
@@ -47,9 +47,9 @@ public final class HybridLogicalClock {
    * Creates a clock that is monotonic across restarts: it issues only timestamps below a durable
    * bound, and starts at the stored bound.
    *
-   * @param maximumOffset that physical clocks of the group are apart, 0 or more
-   * @param reservation how far ahead bounds are stored, 1 ms or more: a store every so often, and
-   *     after a restart a clock that is ahead by so much at most; a few seconds are usual
+   * @param maximumOffset the maximum difference between the physical clocks of the group, 0 or more
+   * @param reservation how far ahead bounds are stored, 1 ms or more: the clock stores a bound once
+   *     in this time, and is ahead by at most this time after a restart; a few seconds are usual
    */
   public HybridLogicalClock(
       PhysicalClock physical,
@@ -122,9 +122,8 @@ public final class HybridLogicalClock {
   }
 
   /**
-   * Stores the next bound if half of the reservation is used up. Called from time to time by a
-   * thread of its own, such as four times a reservation, it spares {@link #now} from ever waiting
-   * for the store.
+   * Stores the next bound if half of the reservation is used up. Call it from a background thread,
+   * for example four times per reservation, so that {@link #now} never has to wait for the store.
    */
   public void reserve() {
     if (upperBound != null) {
@@ -144,8 +143,9 @@ public final class HybridLogicalClock {
   }
 
   /**
-   * With counter and milliseconds in one number the four cases of the algorithm are one: the
-   * greatest of the successor of what was issued, that of what was seen, and the physical time.
+   * With counter and milliseconds packed in one number, the four cases of the algorithm become one:
+   * the maximum of the last issued timestamp plus one, the received timestamp plus one, and the
+   * physical time.
    */
   private long advance(long seen, long physicalMillis) {
     while (true) {

@@ -11,7 +11,7 @@ import java.time.Instant;
  * that of the encoded bytes is the order of the timestamps; milliseconds last until the year 6429.
  *
  * <p>If one event happened before another, its timestamp is less. Events of different nodes may
- * have equal timestamps: who needs a total order breaks ties by node.
+ * have equal timestamps: for a total order, break ties by node.
  *
  * @param packed not negative
  */

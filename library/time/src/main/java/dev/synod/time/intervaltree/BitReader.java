@@ -15,7 +15,7 @@ final class BitReader {
     this.bytes = bytes;
   }
 
-  /** Reads a number of so many bits, 0 to 63. */
+  /** Reads a number of 0 to 63 bits. */
   long read(int count) {
     if (count > bytes.length * 8 - position) {
       throw new MalformedEncodingException(bytes.length, "the end", "more bits");
@@ -29,7 +29,7 @@ final class BitReader {
     return number;
   }
 
-  /** Expects what a writer fills up with, and nothing else. */
+  /** Checks that only the writer's zero padding remains. */
   void end() {
     int left = bytes.length * 8 - position;
     if (left >= 8 || read(left) != 0) {

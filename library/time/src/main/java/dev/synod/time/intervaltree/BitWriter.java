@@ -2,7 +2,7 @@ package dev.synod.time.intervaltree;
 
 import java.util.Arrays;
 
-/** Bits in a row, the most significant of each byte first. */
+/** Writes a sequence of bits, the most significant of each byte first. */
 final class BitWriter {
   private byte[] bytes = new byte[16];
   private int length;
@@ -24,7 +24,7 @@ final class BitWriter {
     }
   }
 
-  /** What was written, filled up with zeros. */
+  /** Returns the written bits, padded with zeros. */
   byte[] bytes(int maximum) {
     int size = (length + 7) / 8;
     if (size > maximum) {

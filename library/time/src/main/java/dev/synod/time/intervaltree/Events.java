@@ -21,7 +21,10 @@ sealed interface Events {
 
   /** A number that is added to those of both halves. */
   record Node(long base, Events left, Events right) implements Events {
-    /** Written out, since the one that records come with takes many frames for each level. */
+    /**
+     * Explicit, since the generated method of a record uses many stack frames for each level of the
+     * tree.
+     */
     @Override
     public boolean equals(Object other) {
       return this == other
@@ -51,7 +54,7 @@ sealed interface Events {
     return new Node(base + least, left.lift(-least), right.lift(-least));
   }
 
-  /** The tree with so much added everywhere ({@code lift}, {@code sink}). */
+  /** The tree with a number added everywhere ({@code lift}, {@code sink}). */
   default Events lift(long more) {
     if (more == 0) {
       return this;

@@ -18,7 +18,10 @@ sealed interface Id {
 
   /** Parts of the two halves. */
   record Node(Id left, Id right) implements Id {
-    /** Written out, since the one that records come with takes many frames for each level. */
+    /**
+     * Explicit, since the generated method of a record uses many stack frames for each level of the
+     * tree.
+     */
     @Override
     public boolean equals(Object other) {
       return this == other

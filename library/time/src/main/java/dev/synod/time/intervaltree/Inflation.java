@@ -1,9 +1,9 @@
 package dev.synod.time.intervaltree;
 
 /**
- * How a stamp's events grow by one event within what its id owns ({@code fill} and {@code grow} of
- * the paper): if the tree can be made simpler by raising what is owned, that is the event; if not,
- * a number is raised where that makes the tree grow least.
+ * Adds one event within the part that a stamp's id owns ({@code fill} and {@code grow} of the
+ * paper). If raising the owned part simplifies the tree, that counts as the event. Otherwise it
+ * increments the number that makes the tree grow least.
  */
 final class Inflation {
 
@@ -15,13 +15,13 @@ final class Inflation {
   /** A tree that has grown, and at what cost. */
   private record Growth(Events events, long cost) {}
 
-  /** The events after one more at an id that owns something. */
+  /** Returns the events with one more at an id, which must own a part of the interval. */
   static Events event(Id id, Events events) {
     Events filled = fill(id, events);
     return filled.equals(events) ? grow(id, events).events : filled;
   }
 
-  /** Raises what is owned as far as makes the tree simpler and no event up ({@code fill}). */
+  /** Raises the owned part wherever that simplifies the tree ({@code fill}). */
   private static Events fill(Id id, Events events) {
     if (id.isNone()) {
       return events;

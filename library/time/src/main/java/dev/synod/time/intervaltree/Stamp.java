@@ -17,7 +17,7 @@ import dev.synod.time.causality.Order;
  */
 public final class Stamp {
 
-  /** The depth of an id that is never exceeded: {@link #fork} and {@link #decode} refuse more. */
+  /** The maximum depth of an id: {@link #fork} and {@link #decode} refuse more. */
   public static final int MAXIMUM_DEPTH = 1024;
 
   /** How many events any part of the interval can count: 2^62. */
@@ -36,7 +36,7 @@ public final class Stamp {
     this.events = events;
   }
 
-  /** Two stamps that come of one: one to keep, one to give away. */
+  /** Two stamps that result from one operation: one to keep, and one to pass on. */
   public record Pair(Stamp first, Stamp second) {}
 
   /** The stamp that a group begins with, once: owns everything, knows no events. */
@@ -117,7 +117,7 @@ public final class Stamp {
     return id.isNone();
   }
 
-  /** How the events that this stamp knows stand to those that another knows. */
+  /** Compares the events that this stamp knows with those that another knows. */
   public Order compare(Stamp other) {
     return Order.of(events.atMost(other.events), other.events.atMost(events));
   }
@@ -133,9 +133,8 @@ public final class Stamp {
   }
 
   /**
-   * The stamp as bytes, in the authors' bit code (their {@code itc.erl}), filled up with zeros: the
-   * id takes 2 or 3 bits a node, an event count 4 bits and up. Canonical: equal stamps, equal
-   * bytes.
+   * The stamp as bytes, in the authors' bit code (their {@code itc.erl}), padded with zeros: the id
+   * takes 2 or 3 bits a node, an event count 4 bits and up. Canonical: equal stamps, equal bytes.
    *
    * @throws IllegalStateException if it is longer than {@link #MAXIMUM_BYTES}
    */

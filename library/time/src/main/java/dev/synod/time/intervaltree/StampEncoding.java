@@ -5,10 +5,10 @@ package dev.synod.time.intervaltree;
  * form are written, and each in one way, only those are read.
  */
 final class StampEncoding {
-  /** The fewest bits of a number; each failure to fit costs one more of prefix and of number. */
+  /** The minimum width of a number. Each further bit of width also adds one bit to the prefix. */
   private static final int LEAST_BITS = 2;
 
-  /** As many as {@link Stamp#MAXIMUM_EVENTS} takes. */
+  /** The maximum width of a number, that of {@link Stamp#MAXIMUM_EVENTS}. */
   private static final int MOST_BITS = 62;
 
   private StampEncoding() {}
@@ -126,7 +126,7 @@ final class StampEncoding {
     return new Events.Node(base, left, right);
   }
 
-  /** After the first one of the prefix. */
+  /** Reads a number whose first prefix bit has already been read. */
   private static long readNumber(BitReader bits, long most) {
     int count = LEAST_BITS;
     long less = 0;

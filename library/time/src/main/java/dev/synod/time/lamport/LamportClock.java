@@ -19,7 +19,7 @@ public final class LamportClock {
     this(new LamportTimestamp(0, node));
   }
 
-  /** A clock that goes on after a timestamp that this node has written down. */
+  /** A clock that continues after a timestamp that this node has stored. */
   public LamportClock(LamportTimestamp last) {
     this.node = last.node();
     this.counter = new AtomicLong(last.counter());
@@ -37,8 +37,8 @@ public final class LamportClock {
 
   /**
    * Takes the timestamp of the receipt of a message, greater than the message's and than all before
-   * it here (IR2). A peer that sends timestamps out of thin air advances the clock that far: accept
-   * them from peers that you trust.
+   * it here (IR2). A peer can advance the clock arbitrarily far, so accept timestamps only from
+   * trusted peers.
    *
    * @throws IllegalStateException if the counter of either is at {@link Long#MAX_VALUE}; the clock
    *     stays as it was

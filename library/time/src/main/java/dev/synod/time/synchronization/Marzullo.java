@@ -70,7 +70,8 @@ public final class Marzullo {
   }
 
   /**
-   * Of a point, as many intervals hold it as have begun there, less those that have ended before.
+   * The number of intervals that contain a point is the number that begin at or before it, minus
+   * those that end before it.
    */
   private static int greatestOverlap(long[] starts, long[] ends) {
     int most = 0;
@@ -84,7 +85,7 @@ public final class Marzullo {
     return most;
   }
 
-  /** The first point that so many intervals hold: one where an interval begins. */
+  /** The first point that this many intervals contain; it is always the start of an interval. */
   private static long firstCovered(long[] starts, long[] ends, int required) {
     int ended = 0;
     int begun = 1;
@@ -99,12 +100,12 @@ public final class Marzullo {
     }
   }
 
-  /** The last such point, by looking from the other side. */
+  /** The last such point, found by mirroring the intervals. */
   private static long lastCovered(long[] starts, long[] ends, int required) {
     return ~firstCovered(mirrored(ends), mirrored(starts), required);
   }
 
-  /** In the opposite order; complement, unlike negation, has no overflow. */
+  /** Mirrors the values. The bitwise complement, unlike negation, has no overflow. */
   private static long[] mirrored(long[] points) {
     return Arrays.stream(points).map(point -> ~point).sorted().toArray();
   }

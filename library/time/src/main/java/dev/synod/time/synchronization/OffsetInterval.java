@@ -30,29 +30,31 @@ public record OffsetInterval(long lowNanos, long highNanos) {
   }
 
   /**
-   * Whether this says more than an older interval: it is no wider, or the two have nothing in
+   * Whether this interval should replace an older one: it is no wider, or the two have nothing in
    * common.
    */
   boolean supersedes(OffsetInterval older) {
     boolean disjoint = highNanos < older.lowNanos || older.highNanos < lowNanos;
-    // As unsigned numbers, differences of what is in order never overflow.
+    // Compares the widths as unsigned numbers, which cannot overflow.
     return disjoint
         || Long.compareUnsigned(highNanos - lowNanos, older.highNanos - older.lowNanos) <= 0;
   }
 
-  /** The interval with so much more at each end, 0 or more; up to the ends of the range. */
+  /**
+   * Widens the interval at each end by a non-negative amount, saturating at the range of a long.
+   */
   OffsetInterval widen(long nanos) {
     return new OffsetInterval(difference(lowNanos, nanos), sum(highNanos, nanos));
   }
 
-  /** The sum, or the end of the range that it is beyond. */
+  /** Saturating addition. */
   static long sum(long nanos, long more) {
     long sum = nanos + more;
     boolean overflown = ((nanos ^ sum) & (more ^ sum)) < 0;
     return overflown ? end(nanos) : sum;
   }
 
-  /** The difference, or the end of the range that it is beyond. */
+  /** Saturating subtraction. */
   static long difference(long nanos, long less) {
     long difference = nanos - less;
     boolean overflown = ((nanos ^ less) & (nanos ^ difference)) < 0;

@@ -34,8 +34,8 @@ public record OffsetSample(
 
   /**
    * Bounds on the offset of true time at a later reading of the local clock, if the peer told the
-   * truth. Each bound widens from its own timestamps on, as the local clock drifts. Bounds beyond
-   * what a {@code long} holds, which only a broken peer can cause, end where its range ends.
+   * truth. Each bound widens from its own timestamps on, as the local clock drifts. Bounds saturate
+   * at the range of a {@code long}, which only a broken peer can exceed.
    *
    * @param localNanos not before the answer arrived
    * @throws IllegalArgumentException if the peer's timestamps are impossible: it took longer

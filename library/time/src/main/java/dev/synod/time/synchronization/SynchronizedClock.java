@@ -34,7 +34,7 @@ public final class SynchronizedClock implements UncertainClock {
   /**
    * @param local reads nanoseconds since any instant and never goes back, such as {@code
    *     System::nanoTime}
-   * @param peers who may be asked
+   * @param peers the numbers of the peers whose samples are accepted
    * @param falseTickers how many of them may be wrong, less than half
    */
   public SynchronizedClock(
@@ -51,14 +51,15 @@ public final class SynchronizedClock implements UncertainClock {
   }
 
   /**
-   * Takes an exchange into account. Of each peer the sample is kept that says most by now. Once
-   * there are samples of more than twice {@code falseTickers} peers, what all but that many agree
-   * on becomes the estimate, unless the one before is still narrower. Where old and new contradict
-   * each other the new holds: a clock was set, or this machine has slept. O(n log n).
+   * Records an exchange, and keeps the most precise sample of each peer. Once more than twice
+   * {@code falseTickers} peers have samples, the interval on which all but {@code falseTickers}
+   * agree becomes the estimate, unless the previous estimate is still narrower. If the two
+   * contradict each other, the new one wins: a clock was set, or this machine was suspended. O(n
+   * log n).
    *
    * @return whether the peers agree. If not, more of them are wrong than was assumed; the clock
-   *     goes on from the estimate before, ever wider
-   * @throws IllegalArgumentException if the sample is of a stranger, or impossible
+   *     keeps the previous estimate, which continues to widen
+   * @throws IllegalArgumentException if the sample is from an unknown peer, or impossible
    * @throws IllegalStateException if by the local clock the sample's answer has not arrived yet
    */
   public boolean record(OffsetSample sample) {

@@ -24,7 +24,7 @@ public final class CommitWait {
   private final AtomicLong last = new AtomicLong(Long.MIN_VALUE);
 
   /**
-   * @param pause lets the clock go on
+   * @param pause waits, so that the clock advances
    */
   public CommitWait(UncertainClock clock, Pause pause) {
     this.clock = clock;
@@ -32,8 +32,8 @@ public final class CommitWait {
   }
 
   /**
-   * Takes a timestamp, in nanoseconds since 1970: the latest time that it may be, or one more than
-   * the timestamp before, if that is greater. Call it when all locks are held.
+   * Takes a timestamp, in nanoseconds since 1970: the upper bound of the current time, or the
+   * previous timestamp plus one, if that is greater. Call it when all locks are held.
    */
   public long assign() {
     long latest = clock.now().latestNanos();

@@ -8,7 +8,7 @@ package dev.synod.time.uncertainty;
 public interface Pause {
 
   /**
-   * Lets about so much time pass; less or more is harmless.
+   * Waits for about this time; a shorter or longer wait is harmless.
    *
    * @param nanos 1 or more
    */

@@ -3,8 +3,8 @@ package dev.synod.time.vector;
 import dev.synod.time.causality.Order;
 
 /**
- * A vector clock less what it has in common with a {@link StableCut}. Clocks pruned by the same cut
- * are compared and merged as they are; the full clock can be had back. Immutable.
+ * A vector clock without the entries that it shares with a {@link StableCut}. Clocks pruned by the
+ * same cut are compared and merged as they are; the full clock can be restored. Immutable.
  */
 public final class PrunedClock {
   private final StableCut cut;
@@ -31,7 +31,7 @@ public final class PrunedClock {
   }
 
   /**
-   * How the full clock stands to another. O(n + m) in the entries that are left.
+   * Compares the full clocks. O(n + m) in the entries that are left.
    *
    * @throws IllegalArgumentException if the other was pruned by another cut
    */

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 
 /**
  * Events that every member of a group is known to have seen: they are <em>causally stable</em>
- * (Baquero, Almeida and Shoker, "Making Operation-Based CRDTs Operation-Based", DAIS 2014). The
- * only ground on which this library removes entries from clocks.
+ * (Baquero, Almeida and Shoker, "Making Operation-Based CRDTs Operation-Based", DAIS 2014). This
+ * library removes entries from clocks only below such a cut.
  *
  * <p><b>Why it is sound.</b> Let {@code s} be the cut. Each member's clock dominates {@code s} and
  * clocks of members never shrink, so the clock of every event from now on dominates {@code s} too.
@@ -15,13 +15,12 @@ import java.util.TreeSet;
  * the entries that equal those of {@code s}. For a node whose entry is absent from both {@code a'}
  * and {@code b'} the counters are equal; for one absent from {@code a'} only, {@code a}'s counter
  * equals {@code s}'s and {@code b}'s is greater, as 0 is less than the one that {@code b'} has
- * kept. So {@code a'} and {@code b'} stand to each other as {@code a} and {@code b} do, their merge
- * is that of {@code a} and {@code b} without {@code s}, and {@code a} can be had back. Nothing is
- * lost; the entries of nodes that have left for good are gone from every clock that is stored or
- * sent.
+ * kept. So {@code a'} and {@code b'} compare as {@code a} and {@code b} do, their merge is that of
+ * {@code a} and {@code b} without {@code s}, and {@code a} can be restored. Nothing is lost; the
+ * entries of nodes that have left for good are gone from every clock that is stored or sent.
  *
  * <p>Removing entries because there are many, or old ones, has no such proof: a clock that loses an
- * entry stops dominating what it has overwritten, and values come back from the dead.
+ * entry stops dominating what it has overwritten, and overwritten values reappear.
  */
 public final class StableCut {
   private final VectorClock clock;
@@ -33,12 +32,11 @@ public final class StableCut {
   /**
    * The events that all members have seen, as far as is known. O(members × n).
    *
-   * @param members the nodes that may still issue events. Whoever joins later begins with a clock
-   *     that dominates the cut, such as a member's
+   * @param members the nodes that may still issue events. A node that joins later must begin with a
+   *     clock that dominates the cut, such as a member's
    * @param latest the latest clock that came from each member, its own included; those of other
    *     nodes are not looked at
-   * @throws IllegalArgumentException if there are no members, or one's clock is not known: about it
-   *     nothing can be said
+   * @throws IllegalArgumentException if there are no members, or the clock of a member is missing
    */
   public static StableCut of(SortedSet<Long> members, Map<Long, VectorClock> latest) {
     if (members.isEmpty()) {

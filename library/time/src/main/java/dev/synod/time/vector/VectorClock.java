@@ -28,7 +28,7 @@ public final class VectorClock {
   /** Strictly increasing. Neither array is ever written to again; the nodes may be shared. */
   private final long[] nodes;
 
-  /** Of the node at the same index, 1 or more. */
+  /** The counter of the node at the same index, 1 or more. */
   private final long[] counters;
 
   VectorClock(long[] nodes, long[] counters) {
@@ -116,13 +116,13 @@ public final class VectorClock {
     return new VectorClock(more, counts);
   }
 
-  /** How this clock stands to another. O(n + m), allocates nothing. */
+  /** Compares this clock with another. O(n + m), allocates nothing. */
   public Order compare(VectorClock other) {
     return hasNodesOf(other) ? compareCounters(other.counters) : orderOf(relate(other));
   }
 
   private boolean hasNodesOf(VectorClock other) {
-    return Arrays.equals(nodes, other.nodes); // at once, if it is the same array
+    return Arrays.equals(nodes, other.nodes); // returns at once for the same array
   }
 
   /**
@@ -141,8 +141,9 @@ public final class VectorClock {
   }
 
   /**
-   * One pass over both: the number of shared nodes above two bits, the lower one set if this clock
-   * is not less than the other or equal to it, the upper one if the other is not.
+   * Compares in one pass, and returns a packed result. Bit 0 is set if this clock has an event that
+   * the other lacks, and bit 1 in the opposite case. The higher bits are the number of shared
+   * nodes.
    */
   private long relate(VectorClock other) {
     int index = 0;
@@ -324,7 +325,7 @@ public final class VectorClock {
   }
 
   /**
-   * The clock that was encoded, if it has at most so many entries: as many as there can be nodes.
+   * The clock that was encoded, with a limit on its entries, such as the maximum number of nodes.
    *
    * @throws dev.synod.time.encoding.MalformedEncodingException if it has more, or {@link #encode}
    *     never writes these bytes

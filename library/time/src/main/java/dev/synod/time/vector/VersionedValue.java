@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A value with the version vector of the update that wrote it: what a store that keeps one clock a
- * value (Dynamo, Voldemort) hands out. A store that takes writes from many clients should rather
- * keep a {@link dev.synod.time.dotted.DottedVersionVectorSet}, which needs no entry for a client.
+ * A value with the version vector of the update that wrote it: as stores with one clock per value
+ * (Dynamo, Voldemort) return it. A store that takes writes from many clients should rather keep a
+ * {@link dev.synod.time.dotted.DottedVersionVectorSet}, which needs no entry for a client.
  */
 public record VersionedValue<V>(V value, VectorClock version) {
 
-  /** How this version stands to another. */
+  /** Compares this version with another. */
   public Order compare(VersionedValue<V> other) {
     return version.compare(other.version);
   }

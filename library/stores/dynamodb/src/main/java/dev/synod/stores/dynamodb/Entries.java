@@ -51,7 +51,7 @@ final class Entries {
   }
 
   /**
-   * The floor is read while a placeholder stands, which the entry then replaces. So the floor
+   * Writes a placeholder, reads the floor, and replaces the placeholder by the entry. So the floor
    * covers every entry that had this key before, however long this process pauses.
    */
   private Optional<Result> create(Seen seen, Operation operation) {
@@ -98,7 +98,7 @@ final class Entries {
     return found;
   }
 
-  /** The index may be behind a renewal, so the table has the last word on each entry. */
+  /** The index may lag behind a renewal, so each entry is checked against the table. */
   List<Entry> due(String prefix, int limit) {
     List<Entry> due = new ArrayList<>();
     fromIndex(
@@ -117,8 +117,8 @@ final class Entries {
   }
 
   /**
-   * Raises the floor, and then deletes the items that are still as the index shows them. It goes on
-   * past the others, since callers take a short count for the end of the work.
+   * Raises the floor, and then deletes the items that are still as the index shows them. It skips
+   * changed items and continues, since callers stop when fewer than the limit were deleted.
    */
   int cleanUp(int limit) {
     List<Item> deleted = new ArrayList<>();
@@ -136,7 +136,10 @@ final class Entries {
     return deleted.size();
   }
 
-  /** Passes pages of the items whose instant in the index has come, while more are wanted. */
+  /**
+   * Passes pages of the items that are due in an index to a callback, for as long as it asks for
+   * more.
+   */
   private void fromIndex(String index, Predicate<List<Item>> wantsMore) {
     ServiceTime now = table.floor().time();
     Page page = table.until(now, index, Map.of());

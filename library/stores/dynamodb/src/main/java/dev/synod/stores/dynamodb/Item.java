@@ -74,7 +74,7 @@ record Item(Map<String, AttributeValue> attributes) {
     return Map.of(NAMESPACE, fromS(namespace), KEY, fromS(key));
   }
 
-  /** Digits that sort as their instants do. */
+  /** Formats an instant with a fixed width, so that the texts sort like the instants. */
   static String sortable(long micros) {
     return String.format(Locale.ROOT, "%019d", micros);
   }
@@ -91,7 +91,7 @@ record Item(Map<String, AttributeValue> attributes) {
     return get(KEY).s();
   }
 
-  /** Zero if there is none. */
+  /** The revision; zero if there is none. */
   long revision() {
     return attributes.containsKey(REVISION) ? Long.parseLong(get(REVISION).n()) : 0;
   }

@@ -13,12 +13,15 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Runs requests in threads of the store, since an interrupt would make the SDK give them up, and
- * turns their failures into those of the contract.
+ * Runs requests in threads of the store, since an interrupt would make the SDK abort them, and
+ * converts their failures to {@code StoreException}.
  */
 final class Requests implements AutoCloseable {
 
-  /** All other failures may pass, also refused credentials, which are rotated. */
+  /**
+   * The codes of permanent errors. All others are transient, including refused credentials, since
+   * these are rotated.
+   */
   private static final List<String> LASTING =
       List.of("ResourceNotFoundException", "AccessDeniedException", "ValidationException");
 

@@ -28,7 +28,10 @@ record Schema(DynamoDbClient client, Settings settings) {
   private static final List<String> PROJECTED = List.of(Item.VERSION, Item.REVISION);
   private static final int SECONDS_FOR_A_TABLE = 300;
 
-  /** Looks first, so that a process without the right to create tables can call it too. */
+  /**
+   * Checks for the table first, so that a process without the right to create tables can call it
+   * too.
+   */
   void create() {
     try {
       client.describeTable(description());

@@ -19,22 +19,25 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.SdkResponse;
 
 /**
- * The time of the service when it read an item, in whole seconds. Conditions of DynamoDB know no
- * clock, but the header {@code Date} of each answer shows one.
+ * The time of the service when it read an item, in whole seconds. Conditions of DynamoDB cannot
+ * refer to a clock, but the header {@code Date} of each answer shows one.
  *
- * @param micros the earliest time that it may have been, since 1970
- * @param margin by how much it may have been later
+ * @param micros the lower bound of the time, since 1970
+ * @param margin the distance to the upper bound
  */
 record ServiceTime(long micros, Duration margin) {
 
-  /** A second that the header cuts off, and a second by which Amazon's servers may disagree. */
+  /**
+   * One second for the resolution of the header, and one by which the clocks of Amazon's servers
+   * may differ.
+   */
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private static final Duration INSTANT = ChronoUnit.MICROS.getDuration();
 
   /**
-   * Reads the header. A slow answer may be dated long after the read, and must not make a lease
-   * seem ended that was renewed in between.
+   * Reads the header. A slow answer may be dated long after the read, and its date must not end a
+   * lease that was renewed in between.
    *
    * @param took from sending the request to its answer
    * @throws StoreException if there is none
@@ -62,7 +65,8 @@ record ServiceTime(long micros, Duration margin) {
         && current != null
         && current.isHeld(micros)
         && !current.isHeld(dated)) {
-      // Others may have seen the lease ended before this slow request was sent.
+      // Use the later time: other clients may have seen the lease as ended before this slow request
+      // was sent.
       return new ServiceTime(dated, MARGIN).decide(current, operation, floor);
     }
     Mutation longer =
@@ -87,7 +91,7 @@ record ServiceTime(long micros, Duration margin) {
             : new Result.Refused(entry));
   }
 
-  /** So that the retention does not end early. */
+  /** Adds the margin, so that the retention does not end early. */
   private Stored releasedAtTheLatest(Stored tombstone) {
     return new Stored(
         tombstone.key(),
@@ -99,7 +103,10 @@ record ServiceTime(long micros, Duration margin) {
         tombstone.retentionMicros());
   }
 
-  /** The entry with the lease that is surely left. During the margin it is held for an instant. */
+  /**
+   * Returns the entry with a lower bound of its remaining lease, which is one microsecond during
+   * the margin.
+   */
   Entry entry(Stored stored) {
     Duration left = Duration.ZERO;
     if (stored.isHeld(micros)) {

@@ -24,7 +24,10 @@ final class Table {
 
   private static final RetryStrategy NEVER = AwsRetryStrategy.doNotRetry();
 
-  /** A repeated write would fail its condition because of the first, and seem to be refused. */
+  /**
+   * Disables the SDK's retries: a repeated write would fail its condition because of the first one,
+   * and look refused.
+   */
   private static final SdkPlugin WITHOUT_RETRIES =
       client ->
           client.overrideConfiguration(
@@ -82,7 +85,9 @@ final class Table {
     return new Seen(new Item(response.item()), ServiceTime.of(response, since(sent)));
   }
 
-  /** In a partition of its own, which scans do not see. No namespace has this name. */
+  /**
+   * The floor is in a partition of its own, which scans do not read. No namespace has this name.
+   */
   private Map<String, AttributeValue> floorKey() {
     return Item.primaryKey(namespace + "#floor", "floor");
   }
@@ -157,7 +162,9 @@ final class Table {
         : page(where(query, "begins_with(#sort, :bound)", Item.KEY, prefix), after);
   }
 
-  /** Keys, versions and revisions from an index, which may be behind, up to an instant. */
+  /**
+   * Keys, versions and revisions from an index, which may lag behind the table, up to an instant.
+   */
   Page until(ServiceTime time, String index, Map<String, AttributeValue> after) {
     QueryRequest.Builder query = QueryRequest.builder().indexName(index).limit(PAGE);
     return page(where(query, "#sort < :bound", index, Item.sortable(time.micros() + 1)), after);

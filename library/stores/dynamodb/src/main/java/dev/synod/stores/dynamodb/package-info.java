@@ -44,9 +44,9 @@
  *   <li><em>Writes are sent once</em>, whatever the client's retry strategy is; reads use it. After
  *       a timeout or throttling the outcome is unknown, and the patterns repeat the operation. Use
  *       an HTTP client that repeats nothing by itself, such as the SDK's default one.
- *   <li><em>A scan is not a snapshot.</em> One by key shows all that was acknowledged before it
- *       began. One of what is due reads each entry from the table, but may miss some for as long as
- *       the index is behind.
+ *   <li><em>A scan is not a snapshot.</em> A scan by key shows all that was acknowledged before it
+ *       began. A scan for expired entries reads each entry from the table, but may miss some for as
+ *       long as the index is behind.
  *   <li>There are no notifications, so waiters poll, and no operations on several keys.
  * </ul>
  *

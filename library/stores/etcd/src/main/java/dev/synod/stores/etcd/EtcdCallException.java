@@ -40,7 +40,7 @@ final class EtcdCallException extends Exception {
     };
   }
 
-  /** For people. */
+  /** A description of the failure. */
   String reason() {
     return reason;
   }

@@ -33,7 +33,7 @@ final class EtcdCalls {
   }
 
   /**
-   * Waits for an answer, interrupted or not.
+   * Waits for an answer, and defers interrupts.
    *
    * @param deadlineNanos from {@link #deadlineNanos}
    */
@@ -81,7 +81,7 @@ final class EtcdCalls {
     return told.isPermanent() || told.isLeaseGone();
   }
 
-  /** The exception of a future. */
+  /** Converts the exception of a future. */
   private static EtcdCallException failure(String what, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

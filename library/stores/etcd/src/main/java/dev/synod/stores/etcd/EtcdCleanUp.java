@@ -22,15 +22,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Deletes entries in two passes. The first one that finds an entry ended starts its retention, as a
- * lease of etcd; one after the end of that lease deletes the entry. So the retention follows the
- * store's clock, without a cost for other operations.
+ * Deletes entries in two passes. The first pass that finds an ended entry starts its retention, as
+ * a lease of etcd. A pass after the end of that lease deletes the entry. So the retention follows
+ * the store's clock, without a cost for other operations.
  */
 final class EtcdCleanUp {
 
   private static final int MOST_LOOKED_AT = 1_000;
 
-  /** Of etcd's 128 operations in a transaction, each inner one takes four. */
+  /**
+   * etcd allows 128 operations in a transaction, and each nested transaction here counts as four.
+   */
   private static final int MOST_AT_ONCE = 100;
 
   private final EtcdKeys keys;
@@ -53,7 +55,7 @@ final class EtcdCleanUp {
    * The result of a pass.
    *
    * @param forgettable entries to delete
-   * @param unnoticed entries whose retention has to start, by its microseconds
+   * @param unnoticed entries whose retention has to start, by the retention in microseconds
    */
   private record Found(List<Ended> forgettable, Map<Long, List<Ended>> unnoticed) {}
 

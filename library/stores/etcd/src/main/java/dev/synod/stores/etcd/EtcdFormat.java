@@ -19,7 +19,10 @@ final class EtcdFormat {
   private static final byte RELEASED = 'r';
   private static final int NONCE_END = 1 + 2 * Long.BYTES;
 
-  /** Between nonce and value; greater than nothing, so that no body equals its lower bound. */
+  /**
+   * The byte between nonce and value. It makes each body longer than its lower bound, and so
+   * greater.
+   */
   private static final byte VERSION = 1;
 
   private static final int HEADER = NONCE_END + 1;
@@ -53,16 +56,22 @@ final class EtcdFormat {
     return new Body(bytes[0] == RELEASED, nonce, value);
   }
 
-  /** Less than every body with this nonce, and greater than every lesser one. */
+  /**
+   * The lower bound: less than every body with this nonce, and greater than all that sort before
+   * them.
+   */
   static ByteSequence lowerBound(boolean released, Nonce nonce) {
     return ByteSequence.from(start(released, nonce));
   }
 
-  /** Greater than every body with this nonce, and less than every greater one. */
+  /**
+   * The upper bound: greater than every body with this nonce, and less than all that sort after
+   * them.
+   */
   static ByteSequence upperBound(boolean released, Nonce nonce) {
     byte[] bytes = start(released, nonce);
     int index = bytes.length - 1;
-    // The first byte is no 0xFF, so the carry ends there at the latest.
+    // The first byte is never 0xFF, so the carry ends there at the latest.
     while (++bytes[index] == 0) {
       index--;
     }
@@ -77,7 +86,7 @@ final class EtcdFormat {
         .array();
   }
 
-  /** A number, not negative; the order of the bytes is that of the numbers. */
+  /** Encodes a non-negative number, so that the bytes sort like the numbers. */
   static ByteSequence number(long number) {
     return ByteSequence.from(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
   }
@@ -98,7 +107,7 @@ final class EtcdFormat {
    */
   record Hold(long leaseMicros, boolean shared) {}
 
-  /** Encodes the hold. The order of the bytes is that of the durations. */
+  /** Encodes the hold. The bytes sort like the durations. */
   static ByteSequence hold(Hold hold) {
     return ByteSequence.from(
         ByteBuffer.allocate(HOLD)
@@ -121,7 +130,7 @@ final class EtcdFormat {
     return new Hold(buffer.getLong(), buffer.get() != 0);
   }
 
-  /** Rounded down. */
+  /** Converts to microseconds, rounded down. */
   static long micros(Duration duration) {
     return duration.getSeconds() * 1_000_000 + duration.getNano() / 1_000;
   }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Group commit: operations that arrive during a transaction are combined in the next one, each as a
- * nested transaction. They share a round trip and a forced write. A single thread never waits.
+ * nested transaction. They share a round trip and a forced write. A thread that is the only caller
+ * never waits.
  */
 final class EtcdGroupCommit {
 
@@ -55,8 +56,8 @@ final class EtcdGroupCommit {
    *
    * @param key of the entry; etcd allows no two writes of one key in a transaction
    * @param guards that all have to hold
-   * @param then what to do if so
-   * @param otherwise what to do if not
+   * @param then the operations if they hold
+   * @param otherwise the operations if one does not hold
    */
   record Step(String key, List<Cmp> guards, List<Op> then, List<Op> otherwise) {
     Txn in(Txn txn) {

@@ -6,7 +6,10 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.KeyValue;
 import java.util.Arrays;
 
-/** The keys of etcd that belong to a key of the store. Their order by bytes is that of UTF-8. */
+/**
+ * The keys of etcd that belong to a key of the store. They sort by the bytes of the store's key in
+ * UTF-8.
+ */
 final class EtcdKeys {
 
   /** The kinds of keys of an entry. */

@@ -30,7 +30,7 @@ final class EtcdMultiKey {
 
   private static final int ATTEMPTS = 32;
 
-  /** Beside 100 comparisons, etcd takes 28 operations in each of several inner transactions. */
+  /** After 100 comparisons, etcd's limit leaves 28 operations for each nested transaction. */
   private static final int OPERATIONS_IN_ONE = 8;
 
   private final EtcdKeys keys;
@@ -58,7 +58,7 @@ final class EtcdMultiKey {
     /**
      * The entry is written.
      *
-     * @param next what it will be; its revision counts only if it is kept
+     * @param next the new state; its revision is valid only if {@code keepsRevision} is true
      * @param keepsRevision whether it is only renewed
      */
     record Write(Stored next, boolean keepsRevision) implements Plan {}

@@ -121,7 +121,7 @@ final class EtcdRows {
         Op.get(keys.of(EtcdKeys.Kind.HELD, key), GetOption.DEFAULT));
   }
 
-  /** The row from these results. */
+  /** Builds a row from the results of its reads. */
   static Row row(String key, List<GetResponse> gets, int first) {
     return new Row(key, only(gets.get(first)), only(gets.get(first + 1)));
   }

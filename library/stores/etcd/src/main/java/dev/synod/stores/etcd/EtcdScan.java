@@ -58,7 +58,10 @@ final class EtcdScan {
     return found;
   }
 
-  /** The first holds include those of the first entries, since each hold has an entry. */
+  /**
+   * Reads a page of bodies and a page of holds. Each hold has a body, so the page of holds covers
+   * all bodies of the page.
+   */
   private TxnResponse page(String prefix, String after, int limit, long revision, long deadline)
       throws EtcdCallException {
     List<Op> ranges = new ArrayList<>();

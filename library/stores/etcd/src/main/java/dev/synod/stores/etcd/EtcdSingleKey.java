@@ -81,7 +81,10 @@ final class EtcdSingleKey {
             rounded(put.lease())));
   }
 
-  /** The writes of a put. The old value has the lease that is no longer needed. */
+  /**
+   * The writes of a put. The previous value in the response names the lease that can be reused or
+   * revoked.
+   */
   List<Op> puts(Operation operation, Mutation.Put put, long lease, boolean shared) {
     String key = operation.key();
     ByteSequence body = EtcdFormat.body(false, operation.nonce(), put.value());
@@ -91,7 +94,7 @@ final class EtcdSingleKey {
         retention(key, put.retention()));
   }
 
-  /** The retention seldom changes, and etcd would store each write in its history. */
+  /** Writes the retention only if it has changed, since etcd keeps each write in its history. */
   private Op retention(String key, Duration duration) {
     ByteSequence where = keys.of(EtcdKeys.Kind.RETENTION, key);
     ByteSequence retention = EtcdFormat.number(EtcdFormat.micros(duration));

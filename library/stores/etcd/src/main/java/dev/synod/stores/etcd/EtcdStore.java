@@ -41,7 +41,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
       new Capabilities(
           Replication.LINEARIZABLE, Revisions.STORE_COUNTER, Durability.POWER_LOSS, LIMITS);
 
-  /** etcd takes requests of 1.5 MiB. */
+  /** etcd accepts requests of up to 1.5 MiB. */
   private static final int MOST_VALUE_BYTES_TOGETHER = 1 << 20;
 
   /** The maximum number of leases in a row that may end before they are attached. */

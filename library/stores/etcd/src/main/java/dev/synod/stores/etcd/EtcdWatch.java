@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts events of etcd to notifications. */
 final class EtcdWatch {
 
-  /** As long as jetcd waits before it connects again. */
+  /** The same delay as jetcd's own before it reconnects. */
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 

@@ -112,7 +112,7 @@
  *
  * <p>Concurrent operations on different keys are combined, up to 16 in one transaction, and share
  * its round trip and its forced write. An operation waits for a running transaction, at most 10 ms,
- * plus 0.2 ms for others to join. A single thread never waits.
+ * plus 0.2 ms for others to join. A thread that is the only caller never waits.
  *
  * <h2>Limits</h2>
  *

@@ -20,7 +20,7 @@ public interface Dialect {
     T run(Connection connection) throws SQLException;
   }
 
-  /** The classification of its errors. */
+  /** The classification of the database's errors. */
   Errors errors();
 
   /** Runs an action in a new transaction, on a connection of the store. */

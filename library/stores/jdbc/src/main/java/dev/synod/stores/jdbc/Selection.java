@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** The statements that read entries, each one round trip. */
 public final class Selection {
 
-  /** Greater than every key: no UTF-8 has such a byte. */
+  /** An upper bound for keys: UTF-8 never contains this byte. */
   private static final byte BEYOND_UTF8 = (byte) 0xFF;
 
-  /** Decides whether an answer with warnings counts. */
+  /** Decides whether to accept a result that has warnings. */
   public interface WarningCheck {
     void check(@Nullable SQLWarning first) throws SQLException;
   }
@@ -40,7 +40,7 @@ public final class Selection {
     this(start, clock, ignored -> {});
   }
 
-  /** The same for an engine some of whose warnings mean that the answer may be wrong. */
+  /** The same for an engine whose warnings can mean that a result is wrong. */
   public Selection(String start, String clock, WarningCheck warnings) {
     this.warnings = warnings;
     String range = " and e.entry_key >= ? and e.entry_key < ?";

@@ -43,10 +43,13 @@ record MariadbDialect(DataSource connections, boolean replicated) implements Dia
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int DEADLOCK = 1213;
 
-  /** A limit on connections, which has the SQL state of missing rights. */
+  /** The error code for too many connections. Its SQL state is the same as for missing rights. */
   private static final int TOO_MANY_USER_CONNECTIONS = 1203;
 
-  /** A limit on what a user may do in an hour, which has the SQL state of missing rights. */
+  /**
+   * The error code for a user's hourly resource limit. Its SQL state is the same as for missing
+   * rights.
+   */
   private static final int USER_LIMIT_REACHED = 1226;
 
   /** Each attempt costs a round trip, or a wait for a lock until the server's timeout. */
@@ -75,10 +78,15 @@ record MariadbDialect(DataSource connections, boolean replicated) implements Dia
 
   private static final String FORGET = "call synod_forget(?, ?)";
 
-  /** The least that is a change: a floor may be higher than it has to be. */
+  /**
+   * A minimal write, which makes the commit wait for the replica. Raising the floor is always safe.
+   */
   private static final String CONFIRM = "update synod_floor set revision = revision + 1";
 
-  /** In a transaction, this locks no row that another one needs. */
+  /**
+   * The same inside a transaction. It writes a row of this connection, and so blocks no other
+   * transaction.
+   */
   private static final String INSERT_OWN_ROW =
       "insert into synod_entry (entry_key, entry_value, revision, nonce_high, nonce_low, released,"
           + " lease_end, retention) select concat('synod-wait/', connection_id()), '', 1, 0, 0,"
@@ -189,7 +197,8 @@ record MariadbDialect(DataSource connections, boolean replicated) implements Dia
           return new Result.Refused(row.map(Row::entry));
         }
         if (replicated && !isWrittenSince(calledNanos, operation, row.orElseThrow())) {
-          // An administrator may have cancelled the wait of the earlier write: this one waits.
+          // An administrator may have cancelled the wait of the earlier write, so wait for the
+          // replica again.
           if (within) {
             confirmAtCommit(connection, "true");
           } else {

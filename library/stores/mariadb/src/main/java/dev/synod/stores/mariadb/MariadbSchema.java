@@ -61,7 +61,7 @@ final class MariadbSchema {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     } catch (SQLException failure) {
-      // Another process was faster.
+      // Another process may have created the procedure concurrently.
       if (failure.getErrorCode() != PROCEDURE_EXISTS) {
         throw failure;
       }

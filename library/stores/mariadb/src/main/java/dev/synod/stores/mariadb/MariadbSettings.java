@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record MariadbSettings(Map<String, String> values, int replicas) {
 
-  /** The greatest value, escaped, and the rest of the statement. */
+  /** The size of a statement with the largest value in escaped form. */
   private static final long LEAST_PACKET_BYTES = 4 << 20;
 
   /** A primary with such a long timeout practically never continues without a replica. */
@@ -52,7 +52,10 @@ record MariadbSettings(Map<String, String> values, int replicas) {
     return new MariadbSettings(values, replicas(connection, values));
   }
 
-  /** MariaDB counts them for every user; MySQL lists them for users with that right. */
+  /**
+   * Counts the replicas. MariaDB shows their number to every user; MySQL lists them only for users
+   * with the privilege.
+   */
   private static int replicas(Connection connection, Map<String, String> values) {
     String connected = values.get("slaves_connected");
     if (connected != null) {
@@ -149,7 +152,7 @@ record MariadbSettings(Map<String, String> values, int replicas) {
     return values.getOrDefault(name, "");
   }
 
-  /** Unsigned, as some of the server's greatest values are. */
+  /** Parses an unsigned number, since some maximum values of the server exceed a signed long. */
   private long number(String name) {
     String value = value(name);
     try {

@@ -16,7 +16,8 @@ create table if not exists synod_entry (
 ) engine = InnoDB row_format = dynamic
 //
 
--- One row: no revision of an entry that was forgotten is greater. New entries start above it.
+-- The floor, in a single row: an upper bound of the revisions of all deleted entries. New entries
+-- get greater revisions.
 create table if not exists synod_floor (
   id tinyint not null primary key,
   revision bigint not null
@@ -26,14 +27,14 @@ create table if not exists synod_floor (
 insert ignore into synod_floor (id, revision) values (0, 0)
 //
 
--- One operation. It answers with one row: what became of it, the clock, and the entry as it is.
+-- Applies one operation. It returns one row: the outcome, the server's time, and the current entry.
 --   in_guard     'free', 'owner' (in_guard_high, _low, _revision) or 'revision' (in_guard_revision)
 --   in_mutation  'put' (in_value, in_lease, in_retention), 'renew' (in_lease) or 'release'
---   in_joined    whether the caller's transaction is under way; else this begins one and commits it
+--   in_joined    whether it runs in the caller's transaction; otherwise it commits one of its own
 --
--- Nothing is locked before the decision, so what is refused neither writes nor waits. What is
--- applied names the revision and the end of the lease that the decision saw; whoever finds them
--- changed has lost to somebody who won, and decides again.
+-- It decides without a lock, so a refused operation neither writes nor waits. A write is
+-- conditional on the revision and the lease end that were read. If another operation has changed
+-- them meanwhile, the procedure reads the row and decides again.
 create procedure synod_apply (
   in_key varbinary(512),
   in_nonce_high bigint,
@@ -114,14 +115,16 @@ begin
       end if;
 
       if old_revision is null then
-        -- Of another's row this changes nothing. Then it is read again: ours has our nonce.
+        -- If another client has inserted the row first, this changes nothing. The next iteration
+        -- reads the row again, and its nonce shows who inserted it.
         insert into synod_entry (entry_key, entry_value, revision, nonce_high, nonce_low, released,
             lease_end, retention)
           values (in_key, new_value, new_revision, new_high, new_low, new_released, new_end,
             new_retention)
           on duplicate key update synod_entry.revision = synod_entry.revision;
-        -- Since the floor was read, others may have written, released and forgotten the key. Now
-        -- that its row is locked no more of that can happen.
+        -- Between the read of the floor and the insert, other clients may have written and released
+        -- this key, and a clean-up may have deleted it. The row lock now blocks them, so read the
+        -- floor again and raise the revision above it.
         select revision into floor_revision from synod_floor;
         if floor_revision >= new_revision then
           update synod_entry set revision = floor_revision + 1
@@ -129,7 +132,8 @@ begin
               and nonce_high = in_nonce_high and nonce_low = in_nonce_low;
         end if;
       elseif new_revision = old_revision and new_end = old_end then
-        -- A renewal that would shorten the lease. What it found has to hold until the commit.
+        -- A renewal that does not extend the lease writes nothing. It locks the row, so that the
+        -- state that it read stays valid until the commit.
         select count(*) = 1 into is_decided from synod_entry
           where entry_key = in_key and revision = old_revision and lease_end = old_end
           for update;
@@ -158,8 +162,9 @@ begin
 end
 //
 
--- Forgets up to in_limit entries whose retention is over, but none that another transaction works
--- on, and raises the floor above their revisions. It answers with how many they were.
+-- Deletes up to in_limit entries whose retention is over, and raises the floor to their greatest
+-- revision. It skips rows that other transactions have locked, and returns the number of deleted
+-- entries.
 create procedure synod_forget (in_limit integer, in_joined boolean)
   modifies sql data
   sql security invoker

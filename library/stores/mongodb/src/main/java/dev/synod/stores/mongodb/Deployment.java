@@ -9,7 +9,7 @@ import org.bson.Document;
  * The servers, as one of them describes them.
  *
  * @param replicaSet whether they are a replica set, even of one member
- * @param replication what a write survives that a majority has
+ * @param replication what a write survives once a majority has acknowledged it
  */
 record Deployment(boolean replicaSet, Replication replication) {
 

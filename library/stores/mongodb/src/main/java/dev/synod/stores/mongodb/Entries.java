@@ -52,7 +52,7 @@ final class Entries {
   /** A placeholder is only lost if a clean-up deletes the key between two requests. */
   private static final int MOST_UPDATES = 16;
 
-  /** With a prefix before it, no key with that prefix is greater. */
+  /** Appended to a prefix, it gives an upper bound for all keys with that prefix. */
   private static final String GREATEST =
       Character.toString(Character.MAX_CODE_POINT).repeat(Limits.STANDARD.keyBytes() / 4);
 
@@ -63,7 +63,10 @@ final class Entries {
   private final MongoCollection<Document> documents;
   private final Deployment deployment;
 
-  /** Asks the server what it is. The client's own concerns and preferences do not count. */
+  /**
+   * Asks the server for its topology. It overrides the client's read and write concerns and read
+   * preference.
+   */
   Entries(MongoClient client, Settings settings) {
     this.client = client;
     this.database =
@@ -136,7 +139,7 @@ final class Entries {
     return scan(ended, limit, LEASE_END, KEY).stream().filter(entry -> !entry.held()).toList();
   }
 
-  /** Raises the floor, and then deletes only what is below it. */
+  /** Raises the floor, and then deletes only entries whose revisions it covers. */
   int cleanUp(int limit) {
     Bson forgettable = lte(FORGET_AT, nowMicros());
     List<Document> found =
@@ -193,7 +196,10 @@ final class Entries {
     return Fields.number(document, FLOOR);
   }
 
-  /** A constant lets a query use its index, which a comparison with the clock may not. */
+  /**
+   * Reads the server's clock. A query can use its index for a constant, but perhaps not for an
+   * expression with the clock.
+   */
   @SuppressWarnings("JavaUtilDate") // the driver's type
   private long nowMicros() {
     return MILLISECONDS.toMicros(hello().getDate("localTime").getTime());

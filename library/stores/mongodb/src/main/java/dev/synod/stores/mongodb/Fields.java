@@ -28,7 +28,7 @@ final class Fields {
   /** The request that inserted the document; it tells documents apart that had the same key. */
   static final String CREATED_BY = "createdBy";
 
-  /** The last request, its instant, and what it came to. */
+  /** The last request, its instant, and its result. */
   static final String CHECKED_BY = "checkedBy";
 
   static final String CHECKED_AT = "checkedAt";
@@ -69,7 +69,9 @@ final class Fields {
     return Optional.of(stored.entry(number(document, CHECKED_AT)));
   }
 
-  /** Zero if it is missing. A dump and restore may narrow small numbers to 32 bits. */
+  /**
+   * Reads a number; zero if it is missing. A dump and restore may narrow small numbers to 32 bits.
+   */
   static long number(Document document, String field) {
     return document.get(field) instanceof Number number ? number.longValue() : 0;
   }

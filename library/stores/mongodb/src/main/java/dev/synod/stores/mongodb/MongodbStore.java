@@ -142,7 +142,7 @@ public final class MongodbStore implements CoordinationStore, OrderedScan {
     closeClient.run();
   }
 
-  /** In another thread, since an interrupt would make the driver give up the call. */
+  /** Runs a call in another thread, since an interrupt would make the driver abort it. */
   private <T> T call(String action, Supplier<T> call) {
     try {
       return CompletableFuture.supplyAsync(() -> explained(action, call), threads).join();
@@ -153,12 +153,15 @@ public final class MongodbStore implements CoordinationStore, OrderedScan {
     }
   }
 
-  /** A refused login passes, since passwords are rotated. A missing right does not. */
+  /**
+   * Converts the driver's exceptions. A refused login counts as transient, since passwords are
+   * rotated; a missing privilege is permanent.
+   */
   private static <T> T explained(String action, Supplier<T> call) {
     try {
       return call.get();
     } catch (MongoException | IllegalStateException failure) {
-      // The second is what a client throws that was closed, perhaps during the call.
+      // A client throws IllegalStateException if it was closed, perhaps during the call.
       boolean passing =
           !(failure instanceof MongoException mongo && mongo.getCode() == UNAUTHORIZED);
       throw new StoreException(

@@ -30,7 +30,7 @@ import org.bson.types.ObjectId;
 /**
  * An operation as an update pipeline, by which the server decides as {@link Stored#decide} does.
  *
- * @param operation what to decide
+ * @param operation the operation to apply
  * @param placeholder the only placeholder that this update may turn into an entry
  * @param floor as read after that placeholder was seen
  */
@@ -50,8 +50,8 @@ record Update(Operation operation, ObjectId placeholder, long floor) {
   }
 
   /**
-   * The stages. They always change the document: a deposed primary would acknowledge an update that
-   * changes nothing, and so refuse by stale data.
+   * Returns the stages of the pipeline. They always change the document: a deposed primary would
+   * acknowledge an update that changes nothing, and so refuse an operation because of stale data.
    */
   List<Document> pipeline() {
     ObjectId request = new ObjectId();
@@ -67,7 +67,7 @@ record Update(Operation operation, ObjectId placeholder, long floor) {
         new Document("$replaceWith", call("$cond", is(OUTCOME, WRITTEN), changed, "$$ROOT")));
   }
 
-  /** What the updated document says; empty if it is a placeholder that needs the floor. */
+  /** The result in the updated document; empty if it is a placeholder that needs the floor. */
   static Optional<Result> result(Document updated) {
     return switch (updated.getString(OUTCOME)) {
       case WRITTEN, REPEATED -> Fields.entry(updated).map(Result.Applied::new);

@@ -55,7 +55,7 @@
  *   <tr><td>put of a new key</td><td>3</td><td>2</td></tr>
  *   <tr><td>any other operation, applied or refused</td><td>1</td><td>1</td></tr>
  *   <tr><td>read, scan by key</td><td>1</td><td>1</td></tr>
- *   <tr><td>scan of what is due</td><td>2</td><td>1</td></tr>
+ *   <tr><td>scan for expired entries</td><td>2</td><td>1</td></tr>
  *   <tr><td>clean-up</td><td>2, or 4 if it deletes</td><td>0 or 2</td></tr>
  * </table>
  *

@@ -41,9 +41,9 @@ record PostgresDialect(Session session, boolean claiming, boolean hinting, boole
   private static final Statements UNFORCED = Statements.of(false);
 
   /**
-   * The statements of the functions, and those that read.
+   * The statements that call the functions, and those that read entries.
    *
-   * @param also what else a statement selects
+   * @param also further expressions that each statement selects
    */
   private record Statements(
       String also,
@@ -90,14 +90,16 @@ record PostgresDialect(Session session, boolean claiming, boolean hinting, boole
           : repeated + " as repeated";
     }
 
-    /** A write of just now is recognized by its full lease. */
+    /**
+     * The SQL condition for a repeated operation: it is applied, but its lease did not start now.
+     */
     private static String repeated(String lease) {
       return "(outcome = 0 and (entry).lease_end <> now_micros + " + lease + ")";
     }
 
     /**
-     * The condition is tested first: at another isolation level the function is not called, and
-     * there is no row.
+     * PostgreSQL tests the isolation level first. At a level other than READ COMMITTED it does not
+     * call the function, and returns no row.
      */
     private static String of(String columns, String functions) {
       return "select %s from %s where current_setting('transaction_isolation') = 'read committed'"
@@ -151,7 +153,7 @@ record PostgresDialect(Session session, boolean claiming, boolean hinting, boole
     return new PostgresDialect(session, claiming, hinting && !prepared, forcing);
   }
 
-  /** A transaction of the caller's is as durable as the caller wants it. */
+  /** The caller decides the durability of its own transaction. */
   private Statements statements(boolean joined) {
     return forcing || joined ? FORCED : UNFORCED;
   }
@@ -257,9 +259,9 @@ record PostgresDialect(Session session, boolean claiming, boolean hinting, boole
   }
 
   /**
-   * The schema or rights (42), the login (28), the database (3D), or a statement that makes no
-   * sense to the server (22, 23). A read-only server does not count: after a failover, there may be
-   * a primary again.
+   * Errors of the schema or the rights (42), the login (28), the database (3D), or the data of a
+   * statement (22, 23) are permanent. A read-only server does not count: after a failover, there
+   * may be a primary again.
    */
   private static boolean isPermanent(SQLException failure) {
     String state = failure.getSQLState();

@@ -17,7 +17,7 @@ import org.postgresql.PGConnection;
  * @param forced whether the log is forced to the device and contains whole pages, which are needed
  *     to repair torn pages after a power failure
  * @param synchronousStandbys whether commits wait for standbys
- * @param standbys that stream from this server now; subscribers and backups are none
+ * @param standbys that stream from this server now; logical subscribers and backups do not count
  * @param pooled whether there is a pooler in front of the server
  * @param claiming whether the schema has {@code synod_claim}
  */
@@ -96,7 +96,10 @@ record PostgresSettings(
     return forced ? Durability.POWER_LOSS : Durability.PROCESS_CRASH;
   }
 
-  /** A commit has to be on the disk of a standby before the answer: received is not enough. */
+  /**
+   * A commit has to be on the disk of a standby before the answer: it is not enough that the
+   * standby has received it.
+   */
   Replication replication() {
     boolean waits = synchronousCommit.equals("on") || synchronousCommit.equals("remote_apply");
     if (synchronousStandbys && waits) {

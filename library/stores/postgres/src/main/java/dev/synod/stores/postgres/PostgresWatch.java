@@ -28,7 +28,7 @@ final class PostgresWatch implements Watch {
   private static final int LOOK_MILLIS = 250;
   private static final int RECONNECT_MILLIS = 500;
 
-  /** After so many polls without a notification, the connection is checked. */
+  /** After this many polls without a notification, the connection is checked. */
   private static final int LOOKS_BEFORE_ASKING = 8;
 
   private static final int ANSWER_SECONDS = 2;

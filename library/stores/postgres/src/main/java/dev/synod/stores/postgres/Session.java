@@ -17,10 +17,13 @@ import org.postgresql.core.TransactionState;
 /** Provides connections with the settings that the store needs. */
 final class Session {
 
-  /** The state of an operation in a transaction that is not READ COMMITTED; nothing was changed. */
+  /**
+   * The SQL state for an operation in a transaction that is not READ COMMITTED; nothing was
+   * changed.
+   */
   static final String OTHER_ISOLATION = "SYNRC";
 
-  /** The state of a warning; notices, such as those of triggers, have another. */
+  /** The SQL state of a warning. Notices, such as those of triggers, have a different one. */
   private static final String WARNING = "01000";
 
   private static final Executor HERE = Runnable::run;

@@ -15,32 +15,33 @@ create table if not exists synod_entry (
 create index if not exists synod_entry_due on synod_entry (lease_end, entry_key) where not released;
 create index if not exists synod_entry_forgettable on synod_entry ((lease_end + retention));
 
--- One row: no revision of an entry that was forgotten is greater. New entries start above it.
+-- The floor, in a single row: an upper bound of the revisions of all deleted entries. New entries
+-- get greater revisions.
 create table if not exists synod_floor (
   id integer not null primary key check (id = 0),
   revision bigint not null
 );
 insert into synod_floor (id, revision) values (0, 0) on conflict do nothing;
 
--- The clock, of a primary only: a standby lags behind, so what it reads may not be so any more.
+-- Raises an error. synod_now calls it on a standby, whose data may be stale.
 create or replace function synod_standby() returns bigint language plpgsql volatile as $$
 begin
   raise exception 'this server is a standby' using errcode = 'read_only_sql_transaction';
 end $$;
 
--- One expression, so that PostgreSQL evaluates it in place.
+-- The server's clock. It is a single expression, so that PostgreSQL inlines it.
 create or replace function synod_now() returns bigint language sql volatile as $$
   select case when pg_is_in_recovery() then synod_standby()
     else (date_part('epoch', clock_timestamp()) * 1000000)::bigint end
 $$;
 
--- Applies one operation. Reads without a lock, decides, and writes only over what it has read: a
--- row that another has changed meanwhile is read again. What is refused or repeated writes nothing.
+-- Applies one operation. It reads the row without a lock, decides, and writes only if the row has
+-- not changed; otherwise it reads again. Refused and repeated operations write nothing.
 --   guard     0 absent or expired, 1 owner, 2 revision
 --   mutation  0 put, 1 renew, 2 release
---   writing   false: only tell whether the guard holds
---   hinting   whether to notify those who listen to synod_entry, of the key in hexadecimal digits:
---             a database in another encoding than UTF-8 cannot spell every key
+--   writing   false: only test whether the guard holds
+--   hinting   whether to send the key to the channel synod_entry; in hexadecimal, since a database
+--             whose encoding is not UTF-8 cannot represent every key
 --   outcome   0 applied, 1 refused; the entry is null if there is none
 create or replace function synod_apply(
   op_key bytea, op_nonce_high bigint, op_nonce_low bigint,
@@ -85,8 +86,9 @@ begin
         on conflict do nothing returning e.* into entry;
       written := found;
       if written then
-        -- Since the floor was read, others may have written, released and forgotten the key. Now
-        -- that the row is ours no more of that can happen: the floor of now is the one that counts.
+        -- Between the read of the floor and the insert, other clients may have written and released
+        -- this key, and a clean-up may have deleted it. The inserted row now blocks them, so read
+        -- the floor again and raise the revision above it.
         select f.revision into strict floor_revision from synod_floor f;
         if entry.revision <= floor_revision then
           update synod_entry e set revision = floor_revision + 1
@@ -117,9 +119,9 @@ begin
   end loop;
 end $$;
 
--- Claims a key that nobody has used (guard 2) or that nobody holds (guard 0), with the rules of
--- synod_apply and for half its cost. It returns the new revision, or the answer of synod_apply if
--- the key is not free.
+-- Claims a key that has no entry (guard 2) or no holder (guard 0), with the rules of synod_apply
+-- and at half its cost. It returns the new revision, or the answer of synod_apply if the key is not
+-- free.
 create or replace function synod_claim(
   op_key bytea, op_nonce_high bigint, op_nonce_low bigint, op_guard integer,
   op_value bytea, op_lease bigint, op_retention bigint, hinting boolean,
@@ -136,7 +138,8 @@ begin
       on conflict do nothing;
     if found then
       written := now_micros;
-      -- Read now that the row is ours: nobody can forget a later revision of the key any more.
+      -- Read the floor after the insert: the new row keeps other clients from writing and deleting
+      -- a later revision of this key.
       select f.revision + 1 into strict least_revision from synod_floor f;
       if written < least_revision then
         update synod_entry e set revision = least_revision where e.entry_key = op_key;
@@ -168,9 +171,8 @@ begin
   end if;
 end $$;
 
--- Applies several operations, all or none; writes in the order of the keys, so that callers wait for
--- each other in a line and not in a circle. One row for each operation, or one for the first that is
--- refused.
+-- Applies several operations, all or none. It writes in the order of the keys, to avoid deadlocks.
+-- It returns one row for each operation, or one row for the first refused operation.
 create or replace function synod_apply_all(
   op_keys bytea[], op_nonces_high bigint[], op_nonces_low bigint[],
   op_guards integer[], op_guard_revisions bigint[], op_guards_high bigint[], op_guards_low bigint[],
@@ -224,8 +226,8 @@ begin
   end loop;
 end $$;
 
--- Forgets entries whose retention is over, and raises the floor above their revisions. Rows that
--- others are writing are left for the next time.
+-- Deletes entries whose retention is over, and raises the floor to their greatest revision. It
+-- skips rows that other transactions have locked.
 create or replace function synod_clean_up(most integer) returns integer
 language plpgsql volatile as $$
 declare
@@ -233,7 +235,8 @@ declare
   highest bigint;
   forgotten integer;
 begin
-  -- Materialized: a plan may run a plain subquery again for each row, and lock others every time.
+  -- Materialized, because the planner may run a plain subquery again for each row, and each run
+  -- would lock further rows.
   with due as materialized (
     select c.entry_key from synod_entry c where c.lease_end + c.retention <= now_micros
       order by c.lease_end + c.retention, c.entry_key limit most for update skip locked),

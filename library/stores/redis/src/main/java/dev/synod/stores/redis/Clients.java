@@ -51,7 +51,7 @@ final class Clients {
   private static RedisURI patient(RedisURI uri, Duration patience) {
     RedisURI.Builder copy = RedisURI.builder(uri).withTimeout(patience);
     if (!uri.getSentinels().isEmpty()) {
-      // These are not copied with the rest.
+      // The builder does not copy the sentinels.
       uri.getSentinels().forEach(copy::withSentinel);
       copy.withSentinelMasterId(uri.getSentinelMasterId());
     }

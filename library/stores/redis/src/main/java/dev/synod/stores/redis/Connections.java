@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * The connections of a store.
  *
  * @param commands to the server; in a cluster, to the server with the keys of the command
- * @param owner commands without a key, to the server with the keys of the store
+ * @param owner for commands without a key, to the server with the keys of the store
  * @param reconnects the number of reconnects, if replicas are waited for
  * @param hints the connection for messages, opened at its first use
  * @param failsOver whether there is an automatic failover
@@ -33,7 +33,7 @@ record Connections(
     boolean failsOver,
     Runnable onClose) {
 
-  /** The first is there before it is listened to. */
+  /** Counts reconnects. The first connection is open before this listener is added. */
   private record ReconnectCounter(AtomicLong reconnects) implements RedisConnectionStateListener {
     @Override
     public void onRedisConnected(RedisChannelHandler<?, ?> connection, SocketAddress address) {
@@ -74,7 +74,7 @@ record Connections(
     }
   }
 
-  /** The same, freeing more. */
+  /** Returns these connections with one more action to run when they are closed. */
   Connections closing(Runnable more) {
     return new Connections(
         commands,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisCallException extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** The permanent errors. All others are transient. */
+  /** The codes of permanent errors. All others are transient. */
   private static final Set<String> PERMANENT =
       new TreeSet<>(
           List.of(
@@ -29,7 +29,7 @@ final class RedisCallException extends Exception {
               "WRONGTYPE",
               "CROSSSLOT"));
 
-  /** Before version 7 an error inside of a script is wrapped. */
+  /** Before version 7, Redis wraps an error inside a script in another one. */
   private static final Pattern WRAPPED =
       Pattern.compile("^ERR Error running script .*?@user_script: ?\\d+: -?([A-Z]{3,})\\b");
 

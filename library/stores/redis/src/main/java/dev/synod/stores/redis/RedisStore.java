@@ -261,7 +261,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
    * {@inheritDoc}
    *
    * @throws StoreException also if the answer is not among the 100 000 entries, of any prefix,
-   *     whose leases ended first: clean up
+   *     whose leases ended first; a clean-up resolves this
    */
   @Override
   public List<Entry> due(String prefix, int limit) {

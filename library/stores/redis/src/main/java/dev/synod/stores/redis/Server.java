@@ -24,10 +24,10 @@ final class Server {
   private final byte[] channel;
 
   /**
-   * A server.
+   * Creates the access to a server.
    *
    * @param connections how it is reached
-   * @param settings names and patience
+   * @param settings the namespace and the timeout
    */
   Server(Connections connections, Settings settings) {
     this.connections = connections;

@@ -51,7 +51,10 @@ public record Settings(String namespace, Duration patience, int replicas) {
     return new Settings(namespace, patience, other);
   }
 
-  /** The key of one of the store's data; the braces make all of them one slot of a cluster. */
+  /**
+   * Returns one of the store's Redis keys. The hash tag in braces puts all of them into one slot of
+   * a cluster.
+   */
   byte[] key(String name) {
     return ("{" + namespace + "}:" + name).getBytes(StandardCharsets.UTF_8);
   }

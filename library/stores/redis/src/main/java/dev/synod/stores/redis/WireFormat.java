@@ -28,7 +28,7 @@ final class WireFormat {
   private static final HexFormat HEXADECIMAL = HexFormat.of();
   private static final long MICROS_PER_SECOND = 1_000_000;
 
-  /** Greater than the rest of any key: no byte of UTF-8 is so great. */
+  /** An upper bound for the rest of any key: UTF-8 never contains this byte. */
   static final byte[] AFTER_ALL = {(byte) 0xff};
 
   private WireFormat() {}

@@ -1,6 +1,7 @@
--- Tests the guards of several operations, and carries out all if each holds, as Stored.decide
--- does; apply_one.lua says the same of one.
--- Of an operation: key, nonce, guard, what it expects, mutation, lease, retention, value.
+-- Tests the guards of several operations, and applies all of them if every guard holds, as
+-- Stored.decide does. apply_one.lua has the same rules for a single operation. Each operation has
+-- eight arguments: key, nonce, guard, the guard's expected value, mutation, lease, retention,
+-- value.
 local channel, touch = ARGV[1], ARGV[2]
 local ARGUMENTS = 8
 local count = (#ARGV - 2) / ARGUMENTS
@@ -34,7 +35,8 @@ local function holds(op, entry)
   return op.expected == (entry and entry.revision or '0')
 end
 
--- The floor is below the revision of every entry that its key has had since.
+-- An existing entry's revision already exceeds all deleted revisions of its key, so only a new
+-- entry needs the floor.
 local function new_revision(entry)
   local last = entry and entry.revision or redis.call('GET', floor) or '0'
   return text(math.max(tonumber(last) + 1, now))
@@ -121,8 +123,8 @@ for number = 1, count do
   end
 end
 
--- A server that is short of memory refuses the first write of a script, not the others: puts are
--- to fail then, releases and renewals are not.
+-- A server that is out of memory checks only the first write of a script. Puts have to fail then;
+-- releases and renewals have to succeed, so they start with a write that the server still accepts.
 if not puts then
   demand_master()
 end
@@ -132,7 +134,7 @@ for number, op in ipairs(operations) do
   if fresh[number] then
     write(op, entry, before[number])
   elseif touch == '1' then
-    -- To wait for replicas is to wait for a write of this connection.
+    -- WAIT covers only the writes of this connection, so write the unchanged state again.
     keep(entry)
   end
   found[number] = answer(entry, fresh[number] and op.mutation == 'put')

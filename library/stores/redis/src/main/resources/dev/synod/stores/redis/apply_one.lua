@@ -1,8 +1,8 @@
--- Carries out one operation as apply.lua does several. Every operation alone comes here, so what
--- is applied is done straight on: a function or a table made on the way costs as much as a command.
--- Answers the revision of a new put or release, of which the client knows the rest; otherwise as
--- apply.lua answers one operation.
--- Of an operation: key, nonce, guard, what it expects, mutation, lease, retention, value.
+-- Applies one operation, with the rules of apply.lua. This is the hot path, so it defines no
+-- functions and avoids tables: each costs as much as a command. For a new put or release it returns
+-- only the revision, since the client knows the rest; otherwise it answers as apply.lua does. The
+-- operation has eight arguments: key, nonce, guard, the guard's expected value, mutation, lease,
+-- retention, value.
 local call = redis.call
 local states, values, due, old = KEYS[1], KEYS[2], KEYS[4], KEYS[5]
 local key, nonce, guard, mutation = ARGV[3], ARGV[4], ARGV[5], ARGV[7]
@@ -29,7 +29,7 @@ local repeated = owner == nonce
   and ((mutation == 'put' and kind ~= 'r') or (mutation == 'release' and kind == 'r'))
 local applied = repeated
 if repeated then
-  -- Whatever its guard.
+  -- A repeated operation counts as applied, without a test of its guard.
 elseif guard == 'free' then
   applied = not held
 elseif guard == 'owner' then
@@ -47,7 +47,7 @@ if applied and not repeated and mutation ~= 'renew' then
   end
   if mutation == 'put' then
     local length, kept, value = tonumber(ARGV[8]), tonumber(ARGV[9]), ARGV[10]
-    -- The first write of a put is one that a server refuses when it is short of memory.
+    -- A put starts with HSET, which a server that is out of memory refuses.
     call('HSET', states, key, token .. ' ' .. nonce .. (value == '' and ' e ' or ' v ')
       .. instant .. ' ' .. ARGV[8] .. ' ' .. ARGV[9])
     if value ~= '' then
@@ -64,7 +64,7 @@ if applied and not repeated and mutation ~= 'renew' then
       call('ZADD', old, least, key)
     end
   else
-    -- The first write of a release is one that it does not refuse then.
+    -- A release starts with ZREM, which a server that is out of memory accepts.
     call('ZREM', due, key)
     if kind == 'v' then
       call('HDEL', values, key)
@@ -79,7 +79,8 @@ if applied and not repeated and mutation ~= 'renew' then
   return fresh
 end
 
--- Refused, repeated or renewed: seldom, and not in haste. A server that may not write fails here.
+-- The slow path, for refused and repeated operations and renewals. The empty write fails on a
+-- read-only server, whose data may be stale.
 call('HDEL', states, '')
 if not applied and not state then
   return { 0, 0, false }
@@ -96,7 +97,7 @@ if applied and not repeated then
     call('ZADD', old, least, key)
   end
 elseif applied and ARGV[2] == '1' then
-  -- To wait for replicas is to wait for a write of this connection.
+  -- WAIT covers only the writes of this connection, so write the unchanged state again.
   call('HSET', states, key, state)
 end
 local entry = {

@@ -1,9 +1,10 @@
--- What is forgotten leaves the greatest of its revisions, so that none is given again although
--- the clock may be set back.
+-- Deletes entries whose retention is over. It raises the floor to their greatest revision, so that
+-- no revision is used twice, even if the clock is set back.
 local limit, most = tonumber(ARGV[1]), tonumber(ARGV[2])
 
--- Of these keys, those that may be forgotten. The others are set right: their bound is later than
--- it was. Where it has come, nobody holds the entry, and it is the instant to forget it.
+-- Returns those of the keys that may be deleted, and raises the floor. A key whose current bound is
+-- later than its score gets that bound as its new score. An entry that has reached its bound is not
+-- held, and its retention is over.
 local function forgotten(keys)
   local found, greatest = {}, tonumber(redis.call('GET', floor) or '0')
   for at = 1, #keys, 2 do

@@ -1,4 +1,5 @@
--- Looks at the entries whose lease ended first, up to a bound.
+-- Returns the expired entries with a prefix, by the end of their lease. It examines a limited
+-- number.
 local prefix, limit, most = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3])
 local BATCH = 1000
 

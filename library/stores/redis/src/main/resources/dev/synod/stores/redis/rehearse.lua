@@ -1,7 +1,7 @@
--- Tries each kind of write that the other scripts make, under a key that no entry has; so that a
--- right that is missing, or a key of another type, shows before anything depends on it.
+-- Tries each kind of write that the other scripts make, under the empty key, which no entry has. So
+-- a missing permission, or a Redis key of the wrong type, is detected when the store is opened.
 for _, key in ipairs(KEYS) do
-  -- Who may not ask has no answer, and no expiration of the store's doing.
+  -- Skips the check if the user may not call TTL. The store itself never sets an expiration.
   local left = redis.pcall('TTL', key)
   if type(left) == 'number' and left >= 0 then
     return redis.error_reply('EXPIRING ' .. key .. ' has an expiration, expected none: with it'

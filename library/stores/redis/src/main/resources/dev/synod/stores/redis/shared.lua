@@ -1,5 +1,5 @@
--- What the scripts have in common. Instants are microseconds of the server's clock. Revisions
--- travel and are kept as text, since a number of Lua is written with 14 digits unless asked.
+-- Shared functions of the scripts. Instants are microseconds of the server's clock. Revisions are
+-- sent and stored as text, since Lua formats numbers with only 14 digits by default.
 local states, values, index, due, old, floor = unpack(KEYS)
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
@@ -8,12 +8,12 @@ local function text(number)
   return string.format('%.0f', number)
 end
 
--- Changes nothing, and fails on a server that may not write: its data are old.
+-- An empty write. It fails on a read-only server, whose data may be stale.
 local function demand_master()
   redis.call('HDEL', states, '')
 end
 
--- Of what kind an entry is: empty, with a value, or released.
+-- Reads the state of an entry. Its kind is 'e' (empty value), 'v' (with a value) or 'r' (released).
 local function load(key)
   local state = redis.call('HGET', states, key)
   if not state then
@@ -43,9 +43,10 @@ local function held(entry)
   return entry.kind ~= 'r' and now < ends(entry)
 end
 
--- An instant before which nobody may forget the entry, even if it is released now. The old are
--- kept by this instant or an earlier one, which is set right when it has come: most operations
--- need not touch that set. What is held does not come to it, since that would end its lease.
+-- A lower bound for the instant at which the entry may be deleted, even if it is released now. The
+-- score in the set "old" is this bound or an earlier one, and clean-up corrects it when it is
+-- reached, so most operations need not update that set. The lease of a held entry ends no later
+-- than its bound.
 local function bound(entry)
   if held(entry) and entry.retention >= entry.lease then
     return entry.since + entry.retention

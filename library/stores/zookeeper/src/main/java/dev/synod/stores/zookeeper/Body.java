@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * if not, the replaced entry still counts.
  *
  * @param change what the operation does
- * @param last the entry before, of a renewal or a conditional change
+ * @param last the previous entry, for a renewal or a conditional change
  * @param conditional whether the change holds only if its stamp is before the end of the last lease
  */
 record Body(Change change, @Nullable Stored last, boolean conditional) {
 
-  /** What an operation does to its entry, in durations alone. */
+  /** The change that an operation makes. It has only durations, no instants. */
   sealed interface Change {}
 
   /** A new value, and a lease that starts with the write. */

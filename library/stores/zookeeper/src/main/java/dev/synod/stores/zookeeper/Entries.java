@@ -27,7 +27,7 @@ final class Entries {
   /** The default jute.maxbuffer, without the framing of a request. */
   private static final int MOST_BYTES = 1_000_000;
 
-  /** No version that a znode ever has. */
+  /** A version that no znode ever has. */
   private static final int UNKNOWN = -1;
 
   /** A check for this version only checks that the znode exists. */
@@ -38,7 +38,7 @@ final class Entries {
   private final List<ACL> acl;
   private final EntryCache cache = new EntryCache();
 
-  /** The cached epoch. With an old one a write fails, and the epoch is read again. */
+  /** The cached epoch. With a stale epoch a write fails, and the epoch is read again. */
   private volatile int epoch = UNKNOWN;
 
   Entries(Ensemble ensemble, ZnodePaths znodes, List<ACL> acl) {
@@ -181,7 +181,7 @@ final class Entries {
     boolean overwrites = writes.stream().anyMatch(write -> write.seen() != null);
     operations.add(Op.check(znodes.forgotten(), overwrites ? seenEpoch : ANY));
     if (!overwrites) {
-      // The result of a creation has no stamp.
+      // ZooKeeper returns no stamp for a creation.
       operations.add(Requests.tickingOperation(znodes.clock()));
     }
     return requests.together(operations);

@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 /**
  * The paths of a store's znodes.
  *
- * @param root of all, absolute
+ * @param root the absolute path of their common parent
  */
 record ZnodePaths(String root) {
 
   /** The number of buckets. The list of a bucket must fit in one answer. */
   static final int BUCKETS = 64;
 
-  /** An escape is this and two hexadecimal digits of a byte of UTF-8. */
+  /** An escape sequence is this character and two hexadecimal digits of a byte of UTF-8. */
   private static final char ESCAPE = '%';
 
   /** The prefix of names, which avoids empty and reserved ones. */
@@ -28,12 +28,12 @@ record ZnodePaths(String root) {
 
   private static final String PLAIN = "-_.~:@+=,";
 
-  /** Written only to learn the leader's time. */
+  /** The znode that the store writes only to learn the leader's time. */
   String clock() {
     return root + "/clock";
   }
 
-  /** Its version counts the clean-ups that forgot something. */
+  /** The znode whose version counts the clean-ups that deleted entries. */
   String forgotten() {
     return root + "/forgotten";
   }

@@ -80,8 +80,8 @@ public final class ZooKeeperStore implements CoordinationStore, SeveralKeys, Wat
    * Connects to an ensemble, and creates the znodes of the store under its root.
    *
    * @param servers {@code host:port}, several separated by commas; a path behind them has to exist
-   * @param settings where in the ensemble, and how patiently
-   * @throws IllegalArgumentException if the servers cannot be read
+   * @param settings the root path, the timeout and other settings
+   * @throws IllegalArgumentException if the list of servers is malformed
    * @throws StoreException if none of them answers within the patience, or one refuses
    */
   public static ZooKeeperStore open(String servers, Settings settings) {
@@ -106,7 +106,7 @@ public final class ZooKeeperStore implements CoordinationStore, SeveralKeys, Wat
    * within the client's namespace. The client's retries are not used.
    *
    * @param client that is started; it stays open when the store is closed
-   * @param settings where in the ensemble, and how patiently
+   * @param settings the root path, the timeout and other settings
    * @throws StoreException if the ensemble does not answer within the patience, or refuses
    */
   public static ZooKeeperStore over(CuratorFramework client, Settings settings) {

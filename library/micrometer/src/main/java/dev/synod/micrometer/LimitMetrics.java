@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * package description lists them.
  *
  * @param name of the service, for the tag
- * @param limit that is looked at
+ * @param limit the limit to measure
  */
 public record LimitMetrics(String name, AdaptiveLimit limit) implements MeterBinder {
 

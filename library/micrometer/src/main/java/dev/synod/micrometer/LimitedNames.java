@@ -15,9 +15,9 @@ final class LimitedNames implements UnaryOperator<String> {
   private final int most;
 
   /**
-   * Keeps names.
+   * Creates the mapping.
    *
-   * @param most names to keep, 0 or more
+   * @param most the maximum number of names to keep, 0 or more
    */
   LimitedNames(int most) {
     this.most = most;

@@ -30,7 +30,7 @@ public final class MicrometerObserver implements Observer {
    * Creates an observer that tags the first hundred names, and counts all others as {@code other}.
    *
    * @param meters for counters and timers
-   * @param observations for what takes time; {@code ObservationRegistry.NOOP} for none
+   * @param observations for activities with a duration; {@code ObservationRegistry.NOOP} for none
    */
   public MicrometerObserver(MeterRegistry meters, ObservationRegistry observations) {
     this(meters, observations, new LimitedNames(NAMES));
@@ -40,7 +40,7 @@ public final class MicrometerObserver implements Observer {
    * Creates an observer with a mapping from names to tag values.
    *
    * @param meters for counters and timers
-   * @param observations for what takes time; {@code ObservationRegistry.NOOP} for none
+   * @param observations for activities with a duration; {@code ObservationRegistry.NOOP} for none
    * @param names maps a resource, election or scope to a tag value; must return few different
    *     values
    */

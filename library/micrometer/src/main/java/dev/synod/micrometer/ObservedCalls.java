@@ -81,7 +81,7 @@ public final class ObservedCalls implements Admission, Consumer<CallEvent> {
 
   @Override
   public long enter(long deadline) throws InterruptedException {
-    // A hedge is asked for while the first attempt runs, and must not wait.
+    // Only a hedge asks for admission without waiting, that is, with a deadline that has passed.
     boolean hedge = deadline - System.nanoTime() <= 0;
     OpenCall call = call(hedge);
     long ticket = limit == null ? 0 : limit.enter(deadline);

@@ -10,7 +10,7 @@ import io.micrometer.observation.ObservationRegistry;
  * Observes the steps of sagas, for traces: {@code .step("stock", steps.action(this::reserve),
  * steps.compensation(this::free))}. What a step calls belongs to its span.
  *
- * @param observations for what takes time
+ * @param observations the registry for the observations
  */
 public record ObservedSteps(ObservationRegistry observations) {
 

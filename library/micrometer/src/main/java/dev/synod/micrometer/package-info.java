@@ -32,7 +32,7 @@
  *   <tr><td>synod.saga.taken.over</td><td>counter</td><td>name</td>
  *   <td>sagas whose process had ended</td></tr>
  *   <tr><td>synod.saga.unreadable</td><td>counter</td><td>name</td>
- *   <td>looks at sagas that cannot be read or migrated</td></tr>
+ *   <td>reports of sagas that cannot be read or migrated</td></tr>
  *   <tr><td>synod.commit</td><td>timer</td><td>outcome</td>
  *   <td>two-phase commits: {@code committed}, {@code rolled-back}, {@code undecided}, {@code
  *   heuristic}</td></tr>
@@ -49,9 +49,9 @@
  *   <tr><td>synod.call.events</td><td>counter</td><td>name, event</td>
  *   <td>{@code retried}, {@code hedged}, {@code budget-spent}, {@code fell-back}</td></tr>
  *   <tr><td>synod.limit, synod.limit.in.use, synod.limit.waiting</td><td>gauge</td><td>name</td>
- *   <td>how many calls may go on at once, do, and wait</td></tr>
+ *   <td>the limit of concurrent calls, the running calls, and the waiting calls</td></tr>
  *   <tr><td>synod.limit.latency</td><td>gauge</td><td>name</td>
- *   <td>the mean of the calls that ended lately</td></tr>
+ *   <td>the mean latency of recent calls</td></tr>
  *   <tr><td>synod.limit.refused</td><td>counter</td><td>name, criticality</td>
  *   <td>calls refused for overload</td></tr>
  * </table>

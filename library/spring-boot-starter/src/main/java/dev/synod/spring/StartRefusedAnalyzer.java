@@ -19,7 +19,10 @@ final class StartRefusedAnalyzer extends AbstractFailureAnalyzer<StartRefusedExc
     return new FailureAnalysis(description + askedBy(rootFailure), cause.action(), cause);
   }
 
-  /** The code of the application that needs it: the innermost injection of its own. */
+  /**
+   * Finds the application code that needs the bean: the innermost injection point in the
+   * application's own classes.
+   */
   private static String askedBy(Throwable rootFailure) {
     String where = "";
     for (Throwable failure = rootFailure; failure != null; failure = failure.getCause()) {

@@ -18,12 +18,12 @@ public interface Admission {
   }
 
   /**
-   * Lets one attempt in, at once or after a wait.
+   * Admits one attempt, at once or after a wait.
    *
-   * @param deadline by the clock of the {@link dev.synod.patterns.host.Host}; one that has passed
-   *     only looks
-   * @return any number that {@link #leave} is to get, the time for instance
-   * @throws CallRefusedException if it does not get in
+   * @param deadline by the clock of the {@link dev.synod.patterns.host.Host}; if it has passed, the
+   *     call does not wait
+   * @return a ticket for {@link #leave}: any number, such as the current time
+   * @throws CallRefusedException if the attempt is not admitted
    * @throws InterruptedException if the thread is, or becomes, interrupted
    */
   long enter(long deadline) throws InterruptedException;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Calls} for asynchronous clients. A virtual thread per call makes the attempts and waits
  * for them. It inherits the deadline of the calling thread and inheritable thread-local values
  * only. The client's stage is cancelled at its timeout, and when the returned future is cancelled
- * or completed, as with {@link CompletableFuture#orTimeout} does.
+ * or completed, for example by {@link CompletableFuture#orTimeout}.
  */
 public final class AsyncCalls {
 
@@ -55,14 +55,14 @@ public final class AsyncCalls {
                 () -> {
                   try {
                     result.complete(deadlines.within(now, left, call));
-                  } catch (Throwable failure) { // whatever it is, it is the outcome
+                  } catch (Throwable failure) { // the future gets errors too
                     result.completeExceptionally(failure);
                   }
                 });
     CompletionStage<T> outcome = result;
     outcome.whenComplete((answer, failure) -> {
       if (!deadlines.host().current().equals(task)) {
-        task.interrupt(); // it was not the call that completed it
+        task.interrupt(); // another thread cancelled or completed the future
       }
     });
     return result;
@@ -71,7 +71,7 @@ public final class AsyncCalls {
   private <T extends @Nullable Object> T await(CompletionStage<T> stage) throws Exception {
     Host.Signal done = deadlines.host().signal();
     CompletableFuture<T> future = stage.toCompletableFuture();
-    CompletionStage<T> same = future; // the stage may be another object, and done earlier
+    CompletionStage<T> same = future; // not the stage: it may complete before its future
     same.whenComplete((answer, failure) -> done.raise());
     try {
       while (!future.isDone()) {

@@ -11,10 +11,10 @@ import java.lang.invoke.VarHandle;
  */
 final class AttemptFrame {
 
-  /** How many calls a thread keeps for itself before it adds them to the {@link RecentCalls}. */
+  /** How many calls a thread counts locally before it adds them to the {@link RecentCalls}. */
   private static final int BATCH = 64;
 
-  // The states of a turn, in its two lowest bits; the others count turns.
+  // The two lowest bits of "turn" are the state; the other bits count the attempts in this frame.
   private static final int STATE = 3;
   private static final int IDLE = 0;
   private static final int ACTIVE = 1;
@@ -38,7 +38,7 @@ final class AttemptFrame {
     }
   }
 
-  // ---- the thread
+  // ---- called by the thread that makes the attempt
 
   /** Begins an attempt. */
   void begin(long now, long timeoutNanos) {
@@ -48,9 +48,9 @@ final class AttemptFrame {
   }
 
   /**
-   * Ends the attempt. No interrupt of its deadline comes later.
+   * Ends the attempt. The watch thread does not interrupt it afterwards.
    *
-   * @return whether there was one; the interrupt status is cleared then
+   * @return whether the watch thread had interrupted it; the interrupt status is cleared then
    */
   boolean end(Host host) {
     long now = turn;
@@ -72,7 +72,7 @@ final class AttemptFrame {
           clearInterrupt(host);
           return true;
         }
-        default -> host.nanoTime(); // held for a moment; in a simulation others run meanwhile
+        default -> host.nanoTime(); // spins while held; the call lets a simulation switch threads
       }
     }
   }
@@ -81,7 +81,7 @@ final class AttemptFrame {
     try {
       host.throwIfInterrupted();
     } catch (InterruptedException ofTheDeadline) {
-      // The caller is told by what end() returns.
+      // The result of end() reports the interrupt.
     }
   }
 
@@ -96,7 +96,7 @@ final class AttemptFrame {
     }
   }
 
-  /** Adds the calls that it has counted to the recent calls; false if there are none. */
+  /** Adds the locally counted calls to the recent calls; false if there are none. */
   boolean flush() {
     if (uncounted == 0) {
       return false;
@@ -114,14 +114,14 @@ final class AttemptFrame {
     return due;
   }
 
-  /** When the deadline of the last attempt interrupted it, if {@link #end} says that it did. */
+  /** The instant of the last attempt's interrupt; valid only if {@link #end} returned true. */
   long interrupted() {
     return interrupted;
   }
 
-  // ---- who looks
+  // ---- called by the watch thread
 
-  /** The turn, if an attempt is under way whose deadline has not interrupted it; otherwise 0. */
+  /** The value of {@code turn} if an attempt is running and was not interrupted; otherwise 0. */
   long activeTurn() {
     long now = turn;
     return (now & STATE) == ACTIVE ? now : 0;
@@ -131,17 +131,17 @@ final class AttemptFrame {
     return (turn & STATE) == IDLE;
   }
 
-  /** Keeps the attempt from ending for a moment, if it is still the same. */
+  /** Briefly keeps the attempt from ending; returns false if it has already ended. */
   boolean hold(long active) {
     return TURN.compareAndSet(this, active, active + HELD - ACTIVE);
   }
 
-  /** Lets a held attempt go on. */
+  /** Releases a held attempt. */
   void release(long active) {
     TURN.setRelease(this, active);
   }
 
-  /** Lets a held attempt go on, with so much more time. */
+  /** Releases a held attempt, and extends its deadline. */
   void release(long active, long moreNanos) {
     start += moreNanos;
     due += moreNanos;

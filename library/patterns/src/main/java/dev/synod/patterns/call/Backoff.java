@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param jitter how waits are drawn
  * @param firstNanos the longest first wait
- * @param mostNanos the longest wait of all
+ * @param mostNanos the upper bound of all waits
  * @param state of a SplitMix64 generator
  */
 record Backoff(Jitter jitter, long firstNanos, long mostNanos, AtomicLong state) {
@@ -20,7 +20,7 @@ record Backoff(Jitter jitter, long firstNanos, long mostNanos, AtomicLong state)
    * The wait before the next attempt.
    *
    * @param failures how many attempts have failed, 1 or more
-   * @param last wait; 0 before the first
+   * @param last the previous wait; 0 before the first
    */
   long waitNanos(int failures, long last) {
     if (firstNanos == 0) {

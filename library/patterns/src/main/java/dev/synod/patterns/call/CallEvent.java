@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * An event of a call.
  *
  * @param service that was called
- * @param kind what took place
+ * @param kind the kind of event
  * @param attempts made so far
  * @param nanos since the call began, or the wait that follows for {@link Kind#RETRIED}
  * @param failure that caused it; null if none did
@@ -24,11 +24,11 @@ public record CallEvent(
     RETRIED,
     /** There is no answer yet, and a second attempt was sent. */
     HEDGED,
-    /** An attempt was not repeated since too many were lately. */
+    /** An attempt was not retried, because the retry budget is used up. */
     BUDGET_SPENT,
-    /** The call was not made: too many are, or the service is overloaded. */
+    /** The call was not sent, because a limit is reached or the service is overloaded. */
     REFUSED,
-    /** The caller gets something else instead of an exception. */
+    /** The caller gets the fallback value instead of an exception. */
     FELL_BACK
   }
 }

@@ -14,7 +14,7 @@ final class Caller {
   /** The previously registered caller, until the watch thread has seen both. */
   @Nullable Caller before;
 
-  /** Whether a watch has started since it was registered. Only its own thread uses this. */
+  /** Whether a watch thread has started since it was registered. Only its own thread uses this. */
   boolean isWatched;
 
   private volatile AttemptFrame[] frames = new AttemptFrame[0];
@@ -65,10 +65,10 @@ final class Caller {
     return now + left;
   }
 
-  // ---- who looks
+  // ---- called by the watch thread
 
   /**
-   * Interrupts the innermost attempt if its time, or that of one around it, is over.
+   * Interrupts the innermost attempt if its deadline, or that of an enclosing one, has passed.
    *
    * @return the time left; far ahead if no attempt is under way, or it was interrupted
    */
@@ -99,7 +99,7 @@ final class Caller {
     return Deadlines.FAR_NANOS;
   }
 
-  /** Gives attempts that began at this reading of the clock, which was out of date, more time. */
+  /** Extends the deadlines of attempts that began at this stale reading of the clock. */
   void postpone(long reading, long moreNanos) {
     for (AttemptFrame frame : frames) {
       long turn = frame.activeTurn();
@@ -113,7 +113,7 @@ final class Caller {
     return frames[0].isIdle();
   }
 
-  /** Adds the counts of the thread, which has ended. */
+  /** Publishes the call counts of the thread after it has ended. */
   void flush() {
     for (AttemptFrame frame : frames) {
       frame.flush();

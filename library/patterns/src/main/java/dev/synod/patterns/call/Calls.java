@@ -79,7 +79,7 @@ public final class Calls {
    * Makes a call that must not take effect twice, to a service that supports idempotency keys, and
    * retries it. All attempts send the same key.
    *
-   * @param key of this request alone: the client's, or one drawn for it
+   * @param key unique to this request: the client's key, or a random one
    * @throws DeadlineExceededException if the deadline passed; the call may have taken effect
    * @throws CallRefusedException if the call was refused and not sent
    */
@@ -149,7 +149,7 @@ public final class Calls {
         policy.end(caller, frame);
         throw error;
       }
-      @SuppressWarnings("unchecked") // what attempts throw is an X, or unchecked
+      @SuppressWarnings("unchecked") // attempts throw only X or unchecked exceptions
       X exception = (X) failure;
       RetryLoop loop = new RetryLoop(policy, caller, frame, mostAttempts);
       if (loop.shouldRetryAfterFirst(exception)) {

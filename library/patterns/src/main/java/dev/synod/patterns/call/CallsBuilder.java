@@ -216,7 +216,10 @@ public final class CallsBuilder {
         || (failure instanceof SQLException ofState && passes(ofState.getSQLState()));
   }
 
-  /** A lost connection, or a transaction rolled back: PostgreSQL's driver has no types for them. */
+  /**
+   * A lost connection, or a transaction rolled back: PostgreSQL's driver has no exception types for
+   * these.
+   */
   private static boolean passes(@Nullable String sqlState) {
     return sqlState != null && (sqlState.startsWith("08") || sqlState.startsWith("40"));
   }

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The deadlines of all threads of a process. Nested work never gets more time than the work around
  * it has left, and a thread is interrupted when its deadline passes.
  *
- * <p>Reading the clock would cost more than the rest of a call. So one thread reads it {@value
- * #LOOKS} times per shortest timeout, and a call starts at the last reading. Its deadline is early
- * by at most two such intervals. While no call is under way, that thread reads it once a second.
+ * <p>Reading the clock would cost more than the rest of a call. So one thread, the watch, reads it
+ * {@value #LOOKS} times per shortest timeout, and a call starts at the last reading. Its deadline
+ * is early by at most two such intervals. While no call is under way, that thread reads it once a
+ * second.
  */
 public final class Deadlines {
 
@@ -40,7 +41,7 @@ public final class Deadlines {
   private final AtomicLong intervalNanos = new AtomicLong(MOST_INTERVAL_NANOS);
   private final AtomicReference<@Nullable Caller> arrivals = new AtomicReference<>();
 
-  /** JDK 21 has no scoped values. */
+  /** A thread-local value, since JDK 21 has no scoped values. */
   @SuppressWarnings("ThreadLocalUsage") // not static: each simulated process has its own threads
   private final ThreadLocal<@Nullable Caller> callers = new ThreadLocal<>();
 
@@ -127,7 +128,7 @@ public final class Deadlines {
     return host;
   }
 
-  /** The last reading of the clock, or a new one if the watch rests. */
+  /** The last reading of the clock, or a new one if the watch is idle. */
   long reading() {
     return resting ? wake() : reading;
   }
@@ -139,7 +140,7 @@ public final class Deadlines {
     return now;
   }
 
-  /** The thread that calls. */
+  /** The state of the calling thread. */
   Caller caller() {
     Caller caller = callers.get();
     return caller == null || !caller.isWatched ? arrive(caller) : caller;
@@ -160,7 +161,7 @@ public final class Deadlines {
     return late;
   }
 
-  /** Ensures that the watch runs by then. */
+  /** Ensures that the watch runs no later than this instant. */
   private void expectBy(long instant) {
     // Either the running check sees the change, or this thread sees the time of the next check.
     VarHandle.fullFence();
@@ -177,7 +178,7 @@ public final class Deadlines {
     }
   }
 
-  // ---- looking after threads
+  // ---- the watch thread
 
   private Caller arrive(@Nullable Caller known) {
     Caller caller = known == null ? register(new Caller(host.current())) : known;
@@ -206,7 +207,7 @@ public final class Deadlines {
 
   /**
    * Checks all threads periodically, as long as any thread that has made a call is alive. Several
-   * threads may have started a watch, of which one goes on.
+   * threads may have started a watch, but only one of them continues.
    */
   private void watch() {
     List<Caller> known = new ArrayList<>();
@@ -257,8 +258,9 @@ public final class Deadlines {
   }
 
   /**
-   * Whether the next look may come late, because no attempt was under way in many looks. Calls are
-   * asked to wake the watch some looks earlier, since one may be about to begin without.
+   * Whether the watch may sleep longer, because many checks in a row found no running attempt. It
+   * sets {@code resting} some checks earlier, since a call that is just starting may not see the
+   * flag and so not wake the watch.
    */
   private boolean rest(boolean idle) {
     boolean wasWoken = idleLooks > LOOKS && !resting;

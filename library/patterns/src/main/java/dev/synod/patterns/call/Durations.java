@@ -2,7 +2,7 @@ package dev.synod.patterns.call;
 
 import java.time.Duration;
 
-/** Times as this package takes them: up to a day. */
+/** Converts durations, which this package caps at one day. */
 final class Durations {
 
   private static final Duration MOST = Duration.ofDays(1);

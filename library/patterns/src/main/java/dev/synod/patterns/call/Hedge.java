@@ -6,14 +6,14 @@ import dev.synod.patterns.host.Host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a second time when the first answer takes long. Source: Dean and Barroso, The tail at scale,
- * CACM 2013 (hedged requests).
+ * Sends a second attempt when the first answer takes long. Source: Dean and Barroso, The tail at
+ * scale, CACM 2013 (hedged requests).
  *
- * @param delayNanos after which the second attempt goes out; 0 for the 95th percentile
+ * @param delayNanos the delay of the second attempt; 0 for the 95th percentile
  */
 record Hedge(long delayNanos, Latencies latencies) {
 
-  /** One attempt, or two at once. */
+  /** Runs an attempt, and a concurrent second one if the first is slow. */
   <T extends @Nullable Object, X extends Exception> T run(Policy policy, Attempt<T, X> attempt)
       throws X {
     Deadlines deadlines = policy.deadlines();
@@ -56,7 +56,7 @@ record Hedge(long delayNanos, Latencies latencies) {
       return null;
     }
     return () -> {
-      Ending ending = Ending.IGNORED; // the first attempt tells of failures
+      Ending ending = Ending.IGNORED; // only the first attempt reports failures
       try {
         T answer = attempt.run();
         ending = Ending.ANSWERED;

@@ -59,7 +59,10 @@ public final class HttpCalls {
     }
   }
 
-  /** Seconds, or a date, which is compared with that of the answer: no clock of ours counts. */
+  /**
+   * Parses seconds or a date. A date is compared with the response's own date, so the local clock
+   * does not matter.
+   */
   private static Optional<Duration> retryAfter(String value, Optional<String> answered) {
     if (SECONDS.matcher(value).matches()) {
       return Optional.of(Duration.ofSeconds(Long.parseLong(value)));

@@ -12,7 +12,7 @@ final class Latencies {
   /** The minimum number of measurements for an estimate. */
   static final int LEAST = 100;
 
-  /** Then all counts are halved, so that old ones decay. */
+  /** At this number of measurements all counts are halved, so that old ones decay. */
   private static final int MOST = 2_000;
 
   private static final int EACH = 20;
@@ -23,7 +23,7 @@ final class Latencies {
   private final AtomicInteger total = new AtomicInteger();
   private volatile long p95 = Long.MAX_VALUE;
 
-  /** Adds one. */
+  /** Records a latency. */
   void add(long nanos) {
     counts.incrementAndGet(bucket(Math.max(PARTS, nanos)));
     int measured = total.incrementAndGet();

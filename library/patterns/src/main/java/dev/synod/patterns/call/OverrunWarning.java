@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class OverrunWarning {
 
-  /** Attempts that end sooner were delayed by their process, or cleaned up. */
+  /**
+   * Shorter overruns are not reported: a pause of the process, or clean-up code, can cause them.
+   */
   private static final long TOLERATED_NANOS = 500_000_000;
 
   private final AtomicBoolean reported = new AtomicBoolean();

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs up to two concurrent attempts, each in its own thread. The first answer counts, and
- * interrupts the other attempt. A failure counts only if no attempt is left.
+ * Runs up to two concurrent attempts, each in its own thread. The first answer wins, and the other
+ * attempt is interrupted. The race fails only if all attempts have failed.
  */
 final class Race<T extends @Nullable Object, X extends Exception> {
 
@@ -53,7 +53,7 @@ final class Race<T extends @Nullable Object, X extends Exception> {
     try {
       long now = deadlines.host().nanoTime();
       answer.compareAndSet(null, new Answer<>(deadlines.within(now, due - now, attempt)));
-    } catch (Throwable thrown) { // whatever it is, the caller waits for it
+    } catch (Throwable thrown) { // errors too, or the caller would wait forever
       failure.compareAndSet(null, thrown);
     } finally {
       running.decrementAndGet();
@@ -91,7 +91,7 @@ final class Race<T extends @Nullable Object, X extends Exception> {
     if (thrown instanceof Error error) {
       throw error;
     }
-    @SuppressWarnings("unchecked") // what attempts throw is an X, or unchecked
+    @SuppressWarnings("unchecked") // attempts throw only X or unchecked exceptions
     X exception = (X) thrown;
     throw exception;
   }

@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 /**
  * Counts the recent calls to a service, for the retry budget and for the throttle. Lock-free.
  *
- * <p>Counts decay with each span of time. Those of the budget lose a twelfth, so that it lasts
- * through a short outage. Those of the throttle lose half, so that it notices the end of one.
+ * <p>Counts decay with each span of time. The budget's counts lose a twelfth, so that the budget
+ * outlasts a short outage. The throttle's counts lose half, so that the throttle soon notices the
+ * end of an outage.
  *
  * <p>Source of the throttle: Beyer et al., Site Reliability Engineering, 2016, chapter 21. There, a
  * client that refuses nearly all attempts needs minutes to notice that the service is back. This
@@ -125,7 +126,8 @@ final class RecentCalls {
   /**
    * Counts an attempt that the service did not accept: it was down, too slow or overloaded.
    *
-   * @return whether it seems to be overloaded: then {@link #throttle}, once all calls are counted
+   * @return whether the service seems overloaded; the caller then flushes its counts and calls
+   *     {@link #throttle}
    */
   boolean overloaded() {
     Span span = span();
@@ -155,7 +157,7 @@ final class RecentCalls {
     }
   }
 
-  /** Takes one more attempt out of the budget, if there is one. */
+  /** Takes one retry or hedge from the budget; returns false if the budget is used up. */
   boolean repeat() {
     Span span = span();
     double most = share * span.allCalls() + (share > 0 ? LEAST : 0) - span.before.repeated;
@@ -176,7 +178,7 @@ final class RecentCalls {
   }
 
   /**
-   * Whether not to make an attempt.
+   * Whether the throttle refuses this attempt.
    *
    * @param random uniformly distributed from 0 to below 1
    */
@@ -198,7 +200,7 @@ final class RecentCalls {
     return Math.min(MOST_REFUSED, excess(span) / (span.requests() + 1));
   }
 
-  /** How many requests there are beyond those that are fair. */
+  /** The number of requests beyond those that the accepted ones allow. */
   private double excess(Span span) {
     return tolerance == 0 ? 0 : span.requests() - LEAST - tolerance * span.accepted();
   }

@@ -27,7 +27,7 @@ final class RetryLoop {
   private long lastWait;
   private long ticket;
 
-  /** A call in the innermost frame. The caller of this constructor leaves that frame. */
+  /** Creates the loop for a call in the innermost frame. The caller has to leave that frame. */
   RetryLoop(Policy policy, Caller caller, AttemptFrame frame, int mostAttempts) {
     this.policy = policy;
     this.host = policy.deadlines().host();
@@ -127,7 +127,8 @@ final class RetryLoop {
   }
 
   /**
-   * The same if it failed. A hedge, or a call inside it, may have been interrupted in its place.
+   * Ends a failed attempt; returns whether it timed out. The watch may have interrupted a hedge or
+   * a nested call instead of this attempt.
    */
   private boolean endLate(Exception failure) {
     return end()
@@ -140,7 +141,7 @@ final class RetryLoop {
    * the caller gets the failure and not the refusal, which would mean that the call had no effect.
    *
    * @param late whether the attempt was interrupted since its time was over
-   * @throws DeadlineExceededException if it was, and none follows
+   * @throws DeadlineExceededException if the attempt timed out and is not retried
    */
   private boolean shouldRetry(Exception failure, boolean late) {
     boolean passing = late;

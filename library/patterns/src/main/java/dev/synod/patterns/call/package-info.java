@@ -10,7 +10,7 @@
  * int shown = stock.idempotent(() -> client.count("hat"), failure -> 0);
  * }</pre>
  *
- * <p>Retry at one layer only: three attempts at each of four layers make 81 requests of one. The
+ * <p>Retry at one layer only: three attempts at each of four layers turn one request into 81. The
  * retry budget limits this; {@code maxAttempts(1)} at all layers except the one next to the service
  * avoids it.
  *

@@ -18,7 +18,7 @@ public interface Branch<R> extends AutoCloseable {
    * Commits or rolls back. Committing without {@link #prepare} is a one-phase commit, which may
    * fail.
    *
-   * @return false if it was prepared and is so no longer: another has ended it
+   * @return false if the part was prepared, but another process has already ended it
    */
   boolean end(Decision decision);
 

@@ -9,7 +9,7 @@ public final class CommitException extends RuntimeException {
   private final String transaction;
   private final Outcome outcome;
 
-  /** What became of it. */
+  /** The outcome of the transaction. */
   public enum Outcome {
     /** Rolled back everywhere, now or later by recovery. The caller may retry it. */
     ROLLED_BACK,
@@ -30,12 +30,12 @@ public final class CommitException extends RuntimeException {
     this.outcome = outcome;
   }
 
-  /** Which one. */
+  /** The id of the transaction. */
   public TransactionId transaction() {
     return TransactionId.parse(transaction);
   }
 
-  /** What became of it. */
+  /** The outcome of the transaction. */
   public Outcome outcome() {
     return outcome;
   }

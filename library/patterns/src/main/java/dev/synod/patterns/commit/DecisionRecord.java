@@ -35,7 +35,10 @@ record DecisionRecord(Decision decision, String by, List<Member> members) {
                 .collect(Collectors.joining()));
   }
 
-  /** An entry is only released after all have committed, so a tombstone means committed. */
+  /**
+   * The coordinator or recovery releases an entry only after all participants have committed, so a
+   * tombstone means committed.
+   */
   static DecisionRecord of(Entry entry) {
     if (entry.released()) {
       return new DecisionRecord(Decision.COMMITTED, "", List.of());

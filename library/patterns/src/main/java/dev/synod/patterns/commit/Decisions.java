@@ -99,8 +99,8 @@ final class Decisions {
   // ---- votes after long work
 
   /**
-   * Announces that the votes begin, if the work took long: a participant may count the age of its
-   * part from its beginning, so recovery would take the coordinator for dead.
+   * Records that voting starts, if the work took long. Some participants count the age of a part
+   * from its beginning, so recovery would otherwise assume that the coordinator has died.
    *
    * @throws StoreException if the store does not answer
    */
@@ -182,7 +182,7 @@ final class Decisions {
     try {
       leases.store().unforced().apply(Operation.release(decided, leases.nonce()));
     } catch (StoreException closed) {
-      // Same as a lost release.
+      // The decision expires with its lease, as after a lost release.
     }
   }
 

@@ -3,7 +3,7 @@ package dev.synod.patterns.commit;
 /** A transaction in doubt that recovery found, and what it did. */
 public sealed interface Finding {
 
-  /** The participant. */
+  /** The name of the participant. */
   String participant();
 
   /** It was in doubt, and recovery ended it according to the decision. */

@@ -22,7 +22,7 @@ final class JdbcBranch implements Branch<Connection> {
     AT_WORK,
     PREPARED,
     ENDED,
-    /** Unknown, since a statement failed. */
+    /** The state is unknown, since a statement failed. */
     UNCERTAIN
   }
 
@@ -108,8 +108,8 @@ final class JdbcBranch implements Branch<Connection> {
   }
 
   /**
-   * Violated constraints, conflicts, deadlocks, and earlier failed statements. 40003 means that the
-   * outcome is unknown.
+   * Whether an error means a rollback: a violated constraint, a conflict, a deadlock, or an earlier
+   * failed statement. 40003 means that the outcome is unknown.
    */
   private static boolean saysRolledBack(@Nullable String state) {
     return state != null && state.matches("(23|25P02|40(?!003)|XA1).*");
@@ -153,7 +153,7 @@ final class JdbcBranch implements Branch<Connection> {
     try (Connection ended = connection) {
       ended.setAutoCommit(true);
     } catch (SQLException broken) {
-      // The pool notices this too.
+      // The pool detects the broken connection itself.
     }
   }
 

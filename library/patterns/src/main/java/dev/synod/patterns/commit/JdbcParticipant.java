@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A database that supports prepared transactions: PostgreSQL, MariaDB 10.5 or later, MySQL 8.0 or
- * later. If a MySQL server has replicas, use 8.0.30 or later: before, they may have other parts
- * than the server after its crash. Galera refuses such transactions. Recovery must be allowed to
- * end transactions of other processes: in PostgreSQL, use the same user everywhere; in MySQL, the
- * user needs the privilege XA_RECOVER_ADMIN.
+ * later. If a MySQL server has replicas, use 8.0.30 or later: with earlier versions, the replicas'
+ * prepared parts may differ from the server's after it crashes. Galera refuses such transactions.
+ * Recovery must be allowed to end transactions of other processes: in PostgreSQL, use the same user
+ * everywhere; in MySQL, the user needs the privilege XA_RECOVER_ADMIN.
  *
  * <p>In PostgreSQL, a connection that is read-only when the transaction begins needs no prepare.
  */

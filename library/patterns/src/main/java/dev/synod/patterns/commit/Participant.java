@@ -34,7 +34,7 @@ public interface Participant<R> {
   /**
    * How a prepared part ended, to detect manual changes.
    *
-   * @param receipt that its vote gave
+   * @param receipt from the vote of the part
    * @return empty if it has not ended, or if the participant cannot tell
    */
   default Optional<Decision> outcome(String receipt) {

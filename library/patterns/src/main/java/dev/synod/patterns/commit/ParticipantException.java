@@ -9,9 +9,9 @@ public final class ParticipantException extends RuntimeException {
   private final boolean rolledBack;
 
   /**
-   * A failure.
+   * Creates the exception.
    *
-   * @param message what was asked, and what came of it
+   * @param message the request and its result
    * @param rolledBack whether the participant has surely rolled back its part
    */
   public ParticipantException(String message, boolean rolledBack, @Nullable Throwable cause) {

@@ -20,12 +20,12 @@ record PostgresTransactions() implements PreparedTransactions {
   private static final Pattern NAME = Pattern.compile("synod:([0-9a-f]{64}):([\\w.-]{1,40})");
   private static final String UNDEFINED_OBJECT = "42704";
 
-  /** The state of a warning; notices, such as those of triggers, have another. */
+  /** The SQL state of a warning. Notices, such as those of triggers, have a different one. */
   private static final String WARNING = "01000";
 
   /**
-   * A primary that has restarted shows commits that the synchronous standby may lack. With a log
-   * record, the answer waits until the standby has it, and all before it.
+   * A restarted primary shows commits that the synchronous standby may lack. Writing a log record
+   * makes the answer wait until the standby has this record and all earlier ones.
    */
   private static final String REPLICATED =
       "case when current_setting('synchronous_standby_names') <> ''"
@@ -150,7 +150,7 @@ record PostgresTransactions() implements PreparedTransactions {
 
   /**
    * If a statement is cancelled while it waits for a synchronous standby, the server returns
-   * success with a warning: what it did may exist only there.
+   * success with a warning: its effect may exist only on the primary.
    */
   private static void checkReplicated(@Nullable SQLWarning first) throws SQLException {
     for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {

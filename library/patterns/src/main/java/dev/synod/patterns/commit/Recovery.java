@@ -174,7 +174,7 @@ public final class Recovery {
           wake.awaitUntil(recovery.decisions.leases().deadlineIn(pause));
         }
       } catch (InterruptedException ended) {
-        // Only the end of the process interrupts it.
+        // Only a shutdown of the process interrupts this thread.
       }
     }
 

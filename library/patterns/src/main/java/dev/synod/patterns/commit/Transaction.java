@@ -44,8 +44,9 @@ public final class Transaction {
     }
 
     /**
-     * A part that another process ended may have been ended manually, against the decision. If the
-     * participant does not report how, it may also show what its standby lacks.
+     * Ends the part. If another process has already ended it, that may have been an operator,
+     * against the decision. If the participant cannot report how the part ended, the end counts as
+     * unconfirmed, since its standby may also lack it.
      */
     void end(Decision decision) {
       confirmed = branch.end(decision);
@@ -72,7 +73,7 @@ public final class Transaction {
     this.began = host.nanoTime();
   }
 
-  /** Its name, for logs. */
+  /** The id of this transaction, for logs. */
   public TransactionId id() {
     return id;
   }
@@ -177,7 +178,10 @@ public final class Transaction {
     return members;
   }
 
-  /** Returns whether all have certainly carried out the decision. Recovery ends the others. */
+  /**
+   * Ends all parts; returns whether every participant has confirmed it. Recovery ends the
+   * unconfirmed parts.
+   */
   private boolean end(Decision decision) {
     List<Joined<?>> told =
         all.stream().filter(joined -> !(joined.vote instanceof Vote.ReadOnly)).toList();

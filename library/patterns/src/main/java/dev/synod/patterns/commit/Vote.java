@@ -4,7 +4,7 @@ package dev.synod.patterns.commit;
 public sealed interface Vote {
 
   /**
-   * Yes: it can commit or roll back, also after a crash.
+   * Yes: the participant can commit or roll back, also after a crash.
    *
    * @param receipt with which it can later report how its part ended: up to 300 characters without
    *     line breaks; empty if it cannot report that
@@ -21,13 +21,13 @@ public sealed interface Vote {
     }
   }
 
-  /** It changed nothing, has ended its part, and does not need the decision. */
+  /** The participant changed nothing, has ended its part, and does not need the decision. */
   record ReadOnly() implements Vote {}
 
   /**
-   * No: it rolls back.
+   * No: the participant rolls back.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Refused(String reason) implements Vote {}
 }

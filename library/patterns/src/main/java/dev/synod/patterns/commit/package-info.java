@@ -65,8 +65,8 @@
  * <p>These guarantees need a store that does not lose acknowledged writes; others are refused. They
  * also need participants that keep prepared transactions: a database does not after a failover to
  * an asynchronous replica, and MariaDB does not after a crash if {@code
- * innodb_flush_log_at_trx_commit} is 0, which is refused, or after a power failure if it is 2. A
- * part that waits for a synchronous standby is no vote before the standby has it. Only {@code
+ * innodb_flush_log_at_trx_commit} is 0, which is refused, or after a power failure if it is 2. With
+ * a synchronous standby, a prepared part counts as a vote only when the standby has it. Only {@code
  * socketTimeout} of the client ends this wait; {@code statement_timeout} does not. An administrator
  * can end it, too: in MariaDB use {@code kill}, since after {@code kill query} the server answers
  * as if its replica had the part. And no process may pause for a month between the votes and its
@@ -84,10 +84,10 @@
  * <h2>Cost</h2>
  *
  * <table>
- *   <caption>Beside the work, with n participants that have changed something</caption>
+ *   <caption>The cost beyond the work itself, for participants with changes</caption>
  *   <tr><th></th><th>round trips</th><th>forced writes</th></tr>
- *   <tr><td>each of PostgreSQL</td><td>2</td><td>2</td></tr>
- *   <tr><td>each of MariaDB and MySQL</td><td>5</td><td>2, and those of the binary log</td></tr>
+ *   <tr><td>each PostgreSQL part</td><td>2</td><td>2</td></tr>
+ *   <tr><td>each MariaDB or MySQL part</td><td>5</td><td>2, and those of the binary log</td></tr>
  *   <tr><td>the store</td><td>2</td><td>1; 2 where releases are forced</td></tr>
  *   <tr><td>one participant alone, of PostgreSQL</td><td>1</td><td>1</td></tr>
  *   <tr><td>one participant alone, of MariaDB or MySQL</td><td>4</td><td>1</td></tr>

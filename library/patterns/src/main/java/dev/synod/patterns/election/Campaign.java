@@ -43,7 +43,7 @@ public final class Campaign implements AutoCloseable {
       try {
         await(standOrRecover());
       } catch (InterruptedException lostOrClosed) {
-        // The loop checks the reason.
+        // The lease was lost or the campaign was closed; the loop condition tells which.
       }
     }
   }
@@ -68,7 +68,7 @@ public final class Campaign implements AutoCloseable {
       return next;
     } catch (InterruptedException lostOrClosed) {
       throw lostOrClosed;
-    } catch (Throwable failure) { // whatever it is, this candidate may be needed later
+    } catch (Throwable failure) { // errors too: the candidate must keep running
       closed |= LeaderElection.isFinal(failure);
       return soon(closed ? 0 : election.retryNanos(failure, ++failures));
     }
@@ -114,7 +114,7 @@ public final class Campaign implements AutoCloseable {
     return lost;
   }
 
-  /** Clears the interrupt of a loss, which is only for the work. */
+  /** Clears the interrupt that told the work of a lost lease. */
   private void clearInterrupt() {
     try {
       host.throwIfInterrupted();

@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 /** A running observer of an election. */
 public final class Following implements AutoCloseable {
 
-  /** A store with a coarse clock shows the end of a lease as an instant, for seconds. */
+  /**
+   * Prevents busy polling: a store with a coarse clock may report for seconds that a lease is about
+   * to end.
+   */
   private static final long LEAST_PAUSE_NANOS = 50_000_000;
 
   private final LeaderElection election;

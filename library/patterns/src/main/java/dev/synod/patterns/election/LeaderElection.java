@@ -45,11 +45,11 @@ public final class LeaderElection {
   }
 
   /**
-   * An election.
+   * Creates an election.
    *
    * @param leases over the store that all candidates share
-   * @param name of the election, the same for all candidates; with {@code election/} before it a
-   *     key of the store
+   * @param name of the election, the same for all candidates; the key {@code election/NAME} must
+   *     fit the store's limits
    * @param candidate the name of this candidate, for logs and observers; 1 to 255 bytes of UTF-8.
    *     It need not be unique.
    * @throws IllegalArgumentException if the store does not take the name or the lease
@@ -146,8 +146,8 @@ public final class LeaderElection {
   }
 
   /**
-   * Reports the failure of a task that goes on, and returns after how long it tries again: later
-   * after each failure in a row.
+   * Reports the failure of a background task, and returns the pause before its next attempt, which
+   * grows with each consecutive failure.
    */
   long retryNanos(Throwable failure, int failures) {
     leases.host().report("the election '%s' is tried again".formatted(name()), failure);

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record FenceColumn(String table, String idColumn, String fenceColumn, Observer observer) {
 
-  /** Of MariaDB with innodb_snapshot_isolation, which has rolled the transaction back then. */
+  /**
+   * MariaDB's error code for a conflict under innodb_snapshot_isolation; the server has rolled back
+   * the transaction.
+   */
   private static final int CHANGED_SINCE_FIRST_READ = 1020;
 
   private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]{0,62}";
@@ -114,7 +117,7 @@ public record FenceColumn(String table, String idColumn, String fenceColumn, Obs
       throw new IllegalStateException(
           "%d rows of %s have %s %s, expected one".formatted(rows, table, idColumn, id));
     }
-    // A driver may count only rows that look different afterwards; those of this token are fine.
+    // A driver may count only changed rows, so zero is no error if the row already has this token.
     if (rows == 0 && greatest(connection, id, token) < token) {
       throw new IllegalStateException("%s had no row %s".formatted(table, id));
     }
@@ -132,7 +135,7 @@ public record FenceColumn(String table, String idColumn, String fenceColumn, Obs
       if (conflict.getErrorCode() != CHANGED_SINCE_FIRST_READ) {
         throw conflict;
       }
-      try { // Say by whom.
+      try { // Throws StaleTokenException if a holder with a greater token caused the conflict.
         greatest(connection, id, token);
       } catch (SQLException unreadable) {
         conflict.addSuppressed(unreadable);
@@ -142,8 +145,8 @@ public record FenceColumn(String table, String idColumn, String fenceColumn, Obs
   }
 
   /**
-   * The greatest token that a row has seen, or -1 if there is no row. A plain read may see it as it
-   * was when the transaction began.
+   * The greatest token that a row has seen, or -1 if there is no row. It locks the row, since a
+   * plain read may return the transaction's old snapshot.
    *
    * @throws StaleTokenException if that is greater than this one
    */

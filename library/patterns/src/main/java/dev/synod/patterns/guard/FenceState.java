@@ -19,7 +19,7 @@ public record FenceState(long greatest) {
   }
 
   /**
-   * Whether a token may act.
+   * Whether a token is admitted.
    *
    * @param token positive
    * @throws IllegalArgumentException if it is not positive
@@ -30,11 +30,11 @@ public record FenceState(long greatest) {
   }
 
   /**
-   * The fence after a token has acted.
+   * Returns the state after a token was admitted.
    *
    * @param resource for the message
    * @param token positive
-   * @throws StaleTokenException if it may not act
+   * @throws StaleTokenException if the token is not admitted
    * @throws IllegalArgumentException if it is not positive
    */
   public FenceState after(String resource, long token) {

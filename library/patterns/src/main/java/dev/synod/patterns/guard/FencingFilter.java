@@ -36,7 +36,7 @@ public final class FencingFilter {
   private final Fence fence;
 
   /**
-   * A filter.
+   * Creates a filter.
    *
    * @param fence that stores the tokens
    */
@@ -64,7 +64,7 @@ public final class FencingFilter {
      */
     record Refuse(int status, String title, String detail) implements Decision {
 
-      /** As JSON of RFC 9457. */
+      /** Returns the problem as JSON, in the format of RFC 9457. */
       public String problem() {
         return "{\"title\":\"%s\",\"status\":%d,\"detail\":\"%s\"}"
             .formatted(escaped(title), status, escaped(detail));
@@ -75,10 +75,10 @@ public final class FencingFilter {
   /**
    * Checks a request and stores its token. It takes as many round trips as the fence.
    *
-   * @param resource that it is about to change
+   * @param resource the resource that the request changes
    * @param headers values of all headers {@link FencingToken#HEADER}; empty if there is none
    * @throws IllegalArgumentException if the resource's name is beyond the limits of the fence
-   * @throws InterruptedException while the fence is asked
+   * @throws InterruptedException while it waits for the fence
    */
   public Decision decide(String resource, List<String> headers) throws InterruptedException {
     if (headers.isEmpty()) {

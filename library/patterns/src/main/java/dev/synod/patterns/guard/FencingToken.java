@@ -54,7 +54,7 @@ public final class FencingToken {
         FenceState.checkToken(token);
         return token;
       } catch (IllegalArgumentException beyond) {
-        // Zero, or more than 63 bits.
+        // Zero and numbers of more than 63 bits are not tokens.
       }
     }
     throw new IllegalArgumentException(
@@ -63,7 +63,7 @@ public final class FencingToken {
             + " 1 to 2^63 - 1");
   }
 
-  /** Blanks around an item are spaces. */
+  /** Only spaces count as padding around an item. */
   private static String strip(String value) {
     int start = 0;
     int end = value.length();

@@ -33,13 +33,13 @@ public final class GuardedRegister {
   private final Duration kept;
 
   /**
-   * A register.
+   * Creates a register.
    *
    * @param leases over the store
-   * @param name for people and observers
+   * @param name the name for messages and observers
    * @param key of the entry, which nothing else uses
-   * @param kept for how long after a write, as the lease of an entry that nobody owns; within the
-   *     limits of a lease
+   * @param kept how long the store keeps the value after a write; it is stored as a lease, so it
+   *     must be within the limits of a lease
    */
   public GuardedRegister(Leases leases, String name, String key, Duration kept) {
     this.leases = leases;
@@ -168,7 +168,10 @@ public final class GuardedRegister {
     DONE,
     ANOTHER_WAS_FASTER,
 
-    /** Refused after an unknown outcome: a value must not be written a second time. */
+    /**
+     * An earlier attempt with an unknown outcome may have written the value, so do not write it
+     * again.
+     */
     DONE_AND_OVERWRITTEN_OR_NOT
   }
 

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
  * A fence in its own database table, which {@link #DDL} creates. It executes one statement for a
  * known resource and four for a new one, each with auto-commit.
  *
- * <p>The row of a resource has its name. A database may take {@code order/aB} for {@code order/ab},
- * so a name with anything but small letters of ASCII, digits and {@code . / _ : -} is followed by
- * {@code #} and a hash of it. Rows stay until the application deletes them, which is safe for
- * resources that are never locked again.
+ * <p>The key of a row is the name of its resource. A collation may treat {@code order/aB} and
+ * {@code order/ab} as equal, so a name with anything but lower-case ASCII letters, digits and
+ * {@code . / _ : -} is followed by {@code #} and a hash of it. Rows stay until the application
+ * deletes them, which is safe for resources that are never locked again.
  */
 public final class JdbcFence implements Fence {
 
@@ -87,7 +87,8 @@ public final class JdbcFence implements Fence {
     while (!raised(connection, row, token)) {
       OptionalLong greatest = greatest(connection, row);
       if (greatest.isEmpty()) {
-        // What rows by the bare name have seen, which an earlier release wrote, still counts.
+        // An earlier release stored tokens under the name without a hash; such a token still
+        // counts.
         greatest(connection, resource)
             .ifPresent(before -> new FenceState(before).after(resource, token));
         if (inserted(connection, row, token)) {
@@ -95,12 +96,15 @@ public final class JdbcFence implements Fence {
         }
       } else if (new FenceState(greatest.getAsLong()).after(resource, token).greatest()
           == greatest.getAsLong()) {
-        return; // the driver counts only rows that look different afterwards
+        return; // the row has this token, and the driver counts only changed rows
       }
     }
   }
 
-  /** Names that no collation takes for another stay as they are, which other releases know. */
+  /**
+   * Returns the key of a resource's row. A name that no collation can confuse with another stays
+   * unchanged, as in earlier releases.
+   */
   private static String row(String resource) {
     if (PLAIN.matcher(resource).matches()) {
       return resource;
@@ -139,7 +143,7 @@ public final class JdbcFence implements Fence {
     }
   }
 
-  /** False if another has inserted it. */
+  /** Inserts the row; returns false if another client has inserted it first. */
   private static boolean inserted(Connection connection, String row, long token)
       throws SQLException {
     String sql = "insert into synod_fence (resource, token) values (?, ?)";

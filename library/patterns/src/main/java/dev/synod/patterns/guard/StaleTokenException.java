@@ -12,10 +12,10 @@ public final class StaleTokenException extends RuntimeException {
   private final long greatest;
 
   /**
-   * A refusal.
+   * Creates the exception.
    *
    * @param resource that refused
-   * @param token that was shown
+   * @param token the caller's token
    * @param greatest that the resource has seen
    */
   public StaleTokenException(String resource, long token, long greatest) {
@@ -32,7 +32,7 @@ public final class StaleTokenException extends RuntimeException {
     return resource;
   }
 
-  /** The token that was shown. */
+  /** The caller's token. */
   public long token() {
     return token;
   }

@@ -15,7 +15,7 @@ public final class StoreFence implements Fence {
   private final Duration kept;
 
   /**
-   * A fence.
+   * Creates a fence.
    *
    * @param leases over the store, which can be another one than that of the locks
    * @param kept the shortest time for which a token is stored; must be longer than any pause of a

@@ -10,11 +10,12 @@
  *   database</td><td>nothing: one statement, or one transaction that locks the row</td></tr>
  *   <tr><td>{@link dev.synod.patterns.guard.GuardedRegister}</td><td>a small value in a
  *   coordination store</td><td>nothing: compare-and-set of the entry</td></tr>
- *   <tr><td>{@link dev.synod.patterns.guard.FenceState}</td><td>whatever can replace a value and
- *   its fence in one step</td><td>nothing, if it is one step</td></tr>
+ *   <tr><td>{@link dev.synod.patterns.guard.FenceState}</td>
+ *   <td>any storage that replaces a value and its fence atomically</td>
+ *   <td>nothing, if it is one step</td></tr>
  *   <tr><td>{@link dev.synod.patterns.guard.FencingFilter} over a {@link
  *   dev.synod.patterns.guard.Fence}</td><td>an operation behind HTTP</td><td>a request that has
- *   passed may take effect late: see there</td></tr>
+ *   passed may still take effect late</td></tr>
  * </table>
  *
  * <p>An equal token is admitted, since it belongs to the same holder. So a guard does not order two

@@ -23,16 +23,16 @@ public interface Host {
   /**
    * Starts work in a new daemon thread.
    *
-   * @param name for people
+   * @param name the name of the thread
    * @param work should not throw; what it throws goes to the thread's uncaught-exception handler
    */
   Task start(String name, Runnable work);
 
   /**
-   * Starts work at an instant, unless it is cancelled before, in a thread as {@link #startWatch}
-   * starts it. It costs no thread until then.
+   * Starts work at an instant, unless it is cancelled before, in a thread like those of {@link
+   * #startWatch}. It needs no thread until then.
    *
-   * @param name an infinitive, for people
+   * @param name what the work does, as a verb phrase for messages, such as "renew lock"
    * @param instant by {@link #nanoTime}, less than 2<sup>62</sup> ns ahead
    * @return cancels the work, unless it has started
    */
@@ -74,7 +74,7 @@ public interface Host {
     return start(name, work);
   }
 
-  /** The thread that calls, so that another can interrupt it. */
+  /** Returns the calling thread, so that another thread can interrupt it. */
   Task current();
 
   /**
@@ -86,10 +86,10 @@ public interface Host {
   }
 
   /**
-   * Reports a failure that no caller gets. It is logged by {@link System.Logger}, unless the host
-   * does otherwise.
+   * Reports a failure of background work, which no caller can catch. By default, {@link
+   * System.Logger} logs it.
    *
-   * @param what has failed, for people
+   * @param what a description of what has failed
    */
   default void report(String what, Throwable failure) {
     System.getLogger(Host.class.getPackageName()).log(System.Logger.Level.WARNING, what, failure);
@@ -116,8 +116,8 @@ public interface Host {
     /**
      * Waits until it is raised, and lowers it, or until an instant has come.
      *
-     * @param deadline by {@link Host#nanoTime}, less than 2<sup>62</sup> ns ahead; one that has
-     *     passed only looks
+     * @param deadline by {@link Host#nanoTime}, less than 2<sup>62</sup> ns ahead; if it has
+     *     passed, the call does not wait
      * @return whether it was raised
      * @throws InterruptedException if the thread is, or becomes, interrupted; its interrupt status
      *     is cleared
@@ -145,9 +145,9 @@ public interface Host {
   interface Transaction {
 
     /**
-     * Adds what its end needs.
+     * Registers callbacks for the end of the transaction.
      *
-     * @param check runs before the commit, which what it throws prevents
+     * @param check runs before the commit; an exception prevents the commit
      * @param after runs after the commit or rollback
      */
     void atEnd(Runnable check, Runnable after);

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /**
  * The Java virtual machine: its monotonic clock, a secure random number generator, and its threads:
- * virtual ones, and platform threads for what must not wait for these. The one place of the
- * patterns where real time passes.
+ * virtual ones, and platform threads for work that busy virtual threads must not delay. No other
+ * class of the patterns reads the real clock.
  */
 public final class JvmHost implements Host {
 
@@ -19,15 +19,15 @@ public final class JvmHost implements Host {
   private final Timer timer = new Timer(this);
   private final Supplier<Optional<Transaction>> transactions;
 
-  /** Without transactions: a lock is released when its holder releases it. */
+  /** Creates a host without transactions: a lock is released when its holder releases it. */
   public JvmHost() {
     this(Optional::empty);
   }
 
   /**
-   * With the transactions of a framework.
+   * Creates a host that knows the transactions of a framework.
    *
-   * @param transactions returns that of the calling thread, as {@link #transaction} does
+   * @param transactions returns the transaction of the calling thread, as {@link #transaction} does
    */
   public JvmHost(Supplier<Optional<Transaction>> transactions) {
     this.transactions = transactions;

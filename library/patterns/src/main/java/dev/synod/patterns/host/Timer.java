@@ -6,9 +6,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts work at given instants, each in a thread of its own. One more thread waits for all of
- * them, and ends after an idle minute. If no thread can start for work that is due, that one does
- * it, so a shortage of threads delays work and loses none. Thread-safe.
+ * Starts work at given instants, each in a thread of its own. One timer thread waits for all of
+ * them, and ends after an idle minute. If no thread can start for due work, the timer thread runs
+ * it, so a shortage of threads delays work but loses none. Thread-safe.
  */
 public final class Timer {
 
@@ -39,7 +39,7 @@ public final class Timer {
     }
   }
 
-  /** A timer whose threads a host starts. */
+  /** Creates a timer that starts its threads through a host. */
   public Timer(Host host) {
     this.host = host;
     this.earlier = host.signal();
@@ -72,7 +72,9 @@ public final class Timer {
     return () -> remove(due);
   }
 
-  /** Several callers may do so at once: only the thread itself knows that it has started. */
+  /**
+   * Starts the timer thread. Concurrent callers may each start one; all but the first exit at once.
+   */
   private void startWaiting(Due due) {
     boolean started = false;
     try {
@@ -134,8 +136,9 @@ public final class Timer {
   }
 
   /**
-   * Takes work that is due; if there is none, sets until when to wait. An earlier instant stays,
-   * also if its work was cancelled: most work is, and the next would have to wake this thread.
+   * Takes due work; if there is none, sets the next wake-up. It keeps an earlier wake-up even if
+   * that work was cancelled: most work is cancelled, and new work would otherwise have to wake this
+   * thread.
    */
   private @Nullable Due takeDue(long now, long idle) {
     lock.lock();
@@ -168,7 +171,7 @@ public final class Timer {
   private void runHere(Due due) {
     try {
       due.work().run();
-    } catch (Throwable failure) { // whatever it is, other work is due
+    } catch (Throwable failure) { // errors too: the timer must run the other work
       host.report("could not " + due.name(), failure);
     }
   }

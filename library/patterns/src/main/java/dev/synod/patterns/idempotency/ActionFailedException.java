@@ -8,7 +8,7 @@ public final class ActionFailedException extends RuntimeException {
     super("an idempotent action failed: " + cause, cause);
   }
 
-  /** Unchecked exceptions stay as they are. */
+  /** Wraps a checked exception; returns an unchecked one unchanged. */
   static RuntimeException of(Exception failure) {
     return failure instanceof RuntimeException unchecked
         ? unchecked

@@ -17,7 +17,7 @@ public sealed interface ActionResult<T> {
   /**
    * The action had no effect and may run again; the key is released.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Retryable<T>(String reason) implements ActionResult<T> {}
 
@@ -25,7 +25,7 @@ public sealed interface ActionResult<T> {
    * It is unknown whether the action had an effect, for example after a timeout. The record stays
    * until somebody reconciles it.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Unknown<T>(String reason) implements ActionResult<T> {}
 }

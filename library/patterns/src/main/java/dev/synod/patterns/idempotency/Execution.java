@@ -100,7 +100,7 @@ final class Execution<T> {
     return look - end < 0 ? look : end;
   }
 
-  /** Tells the observer of outcomes without an action. */
+  /** Reports to the observer those outcomes for which the action did not run. */
   private Outcome<T> seen(Outcome<T> outcome) {
     String name = scope.operation();
     switch (outcome) {
@@ -126,8 +126,8 @@ final class Execution<T> {
   }
 
   /**
-   * Claims an unused key. An existing record is the answer, or is replaced if it has not changed
-   * since it was read.
+   * Claims an unused key. If a record exists, returns its outcome; if it has none, replaces the
+   * record by compare-and-set.
    */
   private Outcome<T> attempt(IdempotentAction<T> action) throws InterruptedException {
     Guard guard = Guard.absent();
@@ -154,7 +154,7 @@ final class Execution<T> {
     return new Outcome.Unavailable<>(reason);
   }
 
-  /** An action that starts interrupted would do nothing, but leave its outcome unknown. */
+  /** Releases the key after an interrupt, which would leave the action's outcome unknown. */
   private void checkInterrupt(Lease lease) throws InterruptedException {
     try {
       leases.host().throwIfInterrupted();
@@ -164,7 +164,7 @@ final class Execution<T> {
     }
   }
 
-  /** Inside a transaction the row is locked until its end, so a late answer does not matter. */
+  /** Claims the key. A joined transaction locks the row, so there a late answer does no harm. */
   private ClaimResult claimed(Claim claim) throws InterruptedException {
     if (!idempotency.isJoined()) {
       return leases.claim(claim, leases.deadline());
@@ -191,7 +191,7 @@ final class Execution<T> {
         retentionOfOpenCases());
   }
 
-  /** Without a decision, nobody may run the action again, however long it takes. */
+  /** An unresolved record must block its key until somebody reconciles it. */
   private Duration retentionOfOpenCases() {
     boolean someoneDecides =
         options.recovery() == Recovery.KEEP_UNRESOLVED && !idempotency.isJoined();
@@ -204,7 +204,7 @@ final class Execution<T> {
     return new RequestRecord(fingerprint, outcome).encode();
   }
 
-  /** Another request with the key is refused for as long as its record is kept. */
+  /** Refuses a request with another fingerprint for as long as the record is kept. */
   private Optional<Outcome<T>> outcome(Entry entry) {
     Optional<Outcome<T>> outcome = EntryReader.outcome(entry, codec, options.recovery());
     boolean known = outcome.isPresent() || (!entry.released() && isKept(entry));
@@ -336,7 +336,7 @@ final class Execution<T> {
     return outcome;
   }
 
-  /** If the revision is unchanged, no other attempt has run, even if the lease has ended. */
+  /** Releases the key if its revision is unchanged: then no other attempt has run. */
   private Outcome<T> released(Lease claimed, Outcome<T> outcome) {
     Lease lease = withUsualRetention(claimed);
     if (lease.isValid() && !idempotency.isJoined()) {
@@ -350,7 +350,7 @@ final class Execution<T> {
     return outcome;
   }
 
-  /** A free key need not be remembered for as long as an open case. */
+  /** Shortens the retention before a release: only unresolved records need the long one. */
   private Lease withUsualRetention(Lease lease) {
     if (lease.claim().retention().equals(options.retention())) {
       return lease;
@@ -365,8 +365,8 @@ final class Execution<T> {
   }
 
   /**
-   * The store refuses if another attempt has the claim. It is asked even after the deadline of this
-   * process, since only the store's clock counts.
+   * Writes the outcome; the store refuses if another attempt has the claim. The write is sent even
+   * after the local deadline, since only the store's clock decides.
    */
   private Outcome<T> written(Lease lease, RunResult<T> ran) {
     lease.surrender();
@@ -375,7 +375,7 @@ final class Execution<T> {
         new Operation(
             storeKey,
             leases.nonce(),
-            // A transaction has the row locked, for any time.
+            // A transaction locks the row, so it may outlast the lease.
             idempotency.isJoined() ? new Guard.Revision(lease.token()) : Guard.owner(lease.entry()),
             new Mutation.Put(
                 record(ran.stored()),

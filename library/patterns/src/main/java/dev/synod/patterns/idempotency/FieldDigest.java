@@ -41,8 +41,8 @@ final class FieldDigest {
   /**
    * Adds a text in UTF-8.
    *
-   * @throws IllegalArgumentException if it has a surrogate without its other half, since all of
-   *     those would be the same byte
+   * @throws IllegalArgumentException if it has an unpaired surrogate, since UTF-8 would encode all
+   *     of those as the same byte
    */
   FieldDigest add(String text) {
     try {
@@ -71,7 +71,7 @@ final class FieldDigest {
    * known then.
    *
    * @return how many bytes it had
-   * @throws IllegalArgumentException if they are more than the most
+   * @throws IllegalArgumentException if the stream is longer than the limit
    */
   long add(InputStream stream, long most) throws IOException {
     FieldDigest content = new FieldDigest("synod/stream/1");

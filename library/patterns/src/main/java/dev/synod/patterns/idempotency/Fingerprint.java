@@ -79,7 +79,7 @@ public final class Fingerprint {
     return sum;
   }
 
-  /** Compares in a time that does not depend on where they differ. */
+  /** Compares in constant time. */
   @Override
   public boolean equals(Object other) {
     return other instanceof Fingerprint fingerprint

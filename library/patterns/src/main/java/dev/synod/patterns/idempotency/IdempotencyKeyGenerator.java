@@ -11,18 +11,18 @@ public final class IdempotencyKeyGenerator {
 
   /**
    * The key of the record in the store: 76 characters, from which neither tenant nor client's key
-   * can be read. Different scopes and keys have different ones, wherever one field ends and the
-   * next begins.
+   * can be read. Different scopes and keys give different results, even if their concatenations are
+   * equal.
    */
   public static String storeKey(IdempotencyScope scope, IdempotencyKey key) {
     return PREFIX + hex(fields("synod/idempotency/record/1", scope, key));
   }
 
   /**
-   * The key to send with a call to another service, the same at each attempt: then that service too
-   * does it once.
+   * The key to send with a call to another service, the same at each attempt: so that this service
+   * can recognise repetitions too.
    *
-   * @param step the name of the call, unique within the action: each has a name of its own
+   * @param step the name of the call, unique within the action
    */
   public static IdempotencyKey downstream(IdempotencyScope scope, IdempotencyKey key, String step) {
     return new IdempotencyKey(hex(fields("synod/idempotency/downstream/1", scope, key).add(step)));

@@ -18,7 +18,7 @@ import java.time.Duration;
 public record IdempotencyOptions(
     Duration lease, Duration retention, Duration patience, Recovery recovery, int resultBytes) {
 
-  /** Bytes of a record beside its result. */
+  /** The size of a record without its result, in bytes. */
   static final int RECORD_BYTES = 400;
 
   /**
@@ -41,9 +41,9 @@ public record IdempotencyOptions(
      */
     KEEP_UNRESOLVED,
     /**
-     * The next request runs the action again. Right only if the effect can be had twice without
-     * harm: it is in the same transaction, or the services called know the derived keys, or a
-     * resource refuses older tokens and the effect replaces itself.
+     * The next request runs the action again. Use it only if a second run does no harm: the effect
+     * is in the same transaction, or the called services support the derived keys, or the resource
+     * refuses older tokens and the second effect overwrites the first.
      */
     RUN_AGAIN
   }

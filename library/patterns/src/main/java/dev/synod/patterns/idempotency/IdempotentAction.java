@@ -8,7 +8,7 @@ package dev.synod.patterns.idempotency;
 public interface IdempotentAction<T> {
 
   /**
-   * Runs.
+   * Runs the action.
    *
    * @param context the fencing token for resources, and the keys for other services
    * @throws Exception if it fails; {@link FailureClassifier} decides what that says about the

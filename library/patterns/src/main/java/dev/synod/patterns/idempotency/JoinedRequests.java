@@ -15,7 +15,7 @@ final class JoinedRequests {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Integer> inside = new TreeMap<>();
 
-  /** Counts a request, unless there are enough with its key. */
+  /** Counts a request; returns false if its key has reached the limit. */
   boolean enter(String key) {
     lock.lock();
     try {

@@ -28,14 +28,14 @@ public sealed interface Outcome<T> {
   /**
    * The action was completed by an earlier request, but its result was too large to be stored.
    *
-   * @param bytes that it had
+   * @param bytes the size of the result
    */
   record ResultNotKept<T>(long bytes) implements Outcome<T> {}
 
   /**
    * The action had no effect, and the same request may be made again.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Retry<T>(String reason) implements Outcome<T> {}
 
@@ -43,7 +43,7 @@ public sealed interface Outcome<T> {
    * It is unknown whether the action had its effect. It does not run again until somebody
    * reconciles the record.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Unresolved<T>(String reason) implements Outcome<T> {}
 

@@ -27,7 +27,7 @@ public final class Reconciliation {
   /**
    * Creates access to the requests of a store.
    *
-   * @param options of which the retention counts, for outcomes that are recorded here
+   * @param options only their retention is used, for outcomes that are recorded here
    */
   public Reconciliation(Leases leases, IdempotencyOptions options) {
     this.leases = leases;
@@ -39,7 +39,7 @@ public final class Reconciliation {
    *
    * @param storeKey of its record; see {@link IdempotencyKeyGenerator#storeKey}
    * @param token of the attempt
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   public record Case(String storeKey, long token, String reason) {}
 
@@ -49,7 +49,7 @@ public final class Reconciliation {
    * @param cases in the order of their store keys
    * @param unreadable store keys of records that are broken, or of a later version; they stay as
    *     they are
-   * @param next what to begin after for the next page; empty if this was the last
+   * @param next the argument {@code after} for the next page; empty if this was the last
    */
   public record Page(List<Case> cases, List<String> unreadable, Optional<String> next) {
     public Page {
@@ -61,7 +61,8 @@ public final class Reconciliation {
   /**
    * Returns the case of one key, in one round trip. It works on stores without scans.
    *
-   * @return empty if the outcome is known, or the first request is at work, or there is no record
+   * @return empty if the outcome is known, or the first request is still running, or there is no
+   *     record
    * @throws IllegalStateException if the record is broken, or of a later version
    * @throws StoreException if the store is closed or not set up, or did not answer in time
    */
@@ -77,7 +78,7 @@ public final class Reconciliation {
    *
    * @param after empty for the first page
    * @param most cases in the page, 1 to the store's limit
-   * @throws IllegalStateException if the store has no scan by key: {@link #find} what is known
+   * @throws IllegalStateException if the store has no scan by key; use {@link #find} for known keys
    */
   public Page list(String after, int most) {
     List<Case> cases = new ArrayList<>();
@@ -116,7 +117,7 @@ public final class Reconciliation {
       try {
         open(entry).ifPresent(old::add);
       } catch (IllegalStateException ofALaterVersion) {
-        // The processes of that version tell of it.
+        // The record is of a later version, whose processes report it.
       }
     }
     old.stream()
@@ -146,7 +147,9 @@ public final class Reconciliation {
         .orElseThrow(() -> new IllegalStateException("this store has no scan by key"));
   }
 
-  /** Unknown, or at work in a process whose heartbeat has ceased. */
+  /**
+   * Returns a case if the outcome is unknown, or the request is running but its lease has ended.
+   */
   private static Optional<Case> open(Entry entry) {
     if (entry.released()) {
       return Optional.empty();

@@ -9,7 +9,7 @@ sealed interface StoredOutcome {
   record AtWork() implements StoredOutcome {}
 
   /**
-   * Done.
+   * Completed, with a stored result.
    *
    * @param codec name of the format
    * @param version of the format
@@ -30,7 +30,7 @@ sealed interface StoredOutcome {
   /**
    * Unknown, and to be reconciled.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record Open(String reason) implements StoredOutcome {}
 }

@@ -11,7 +11,10 @@ final class StructuredString {
 
   private static final int LONGEST_FIELD = 4_096;
 
-  /** All but strings: decimal, integer or date, token, byte sequence, boolean, display string. */
+  /**
+   * Items other than strings: decimal, integer or date, token, byte sequence, boolean, display
+   * string.
+   */
   private static final Pattern BARE_ITEM =
       Pattern.compile(
           "-?[0-9]{1,12}\\.[0-9]{1,3}"
@@ -99,7 +102,7 @@ final class StructuredString {
     }
   }
 
-  /** A key, and a bare item if there is one. */
+  /** Skips a parameter: a key, and a bare item if there is one. */
   private void skipParameter() {
     if (at == field.length() || !isKeyStart(field.charAt(at))) {
       throw unexpected("the name of a parameter");

@@ -28,8 +28,8 @@
  * lease is renewed. The outcome is written only if no other attempt has taken over.
  *
  * <table>
- *   <caption>A request with a key, by what the store has under it: round trips, and writes that the
- *   store forces to its device</caption>
+ *   <caption>The outcome of a request, its round trips and its forced writes, by the existing
+ *   record of its key</caption>
  *   <tr><th>record</th><th>outcome</th><th>trips</th><th>forced</th></tr>
  *   <tr><td>none</td><td>the action runs</td><td>2</td><td>2</td></tr>
  *   <tr><td>released, or past its retention</td><td>the action runs</td><td>3</td><td>2</td></tr>
@@ -77,7 +77,7 @@
  * <h2>Reconciliation</h2>
  *
  * <p>{@link dev.synod.patterns.idempotency.Reconciliation} lists unresolved requests if the store
- * supports scans by key, reminds of old ones, and finds single ones on any store. An operator who
+ * supports scans by key, reports old ones, and finds single ones on any store. An operator who
  * knows what happened records that the request was completed, has failed, or had no effect. An
  * attempt that is still running can then no longer write its outcome.
  *

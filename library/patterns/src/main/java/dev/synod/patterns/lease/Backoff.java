@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
  * each attempt. Source: Brooker, "Exponential Backoff and Jitter", AWS Architecture Blog, 2015
  * (equal jitter).
  *
- * @param first bound, for the pause after the first attempt; positive
- * @param greatest bound, which no pause exceeds; at least the first, at most a day
+ * @param first the first bound, for the pause after the first attempt; positive
+ * @param greatest the greatest bound, which no pause exceeds; at least the first, at most a day
  */
 public record Backoff(Duration first, Duration greatest) {
 

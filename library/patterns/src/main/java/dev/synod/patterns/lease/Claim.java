@@ -8,7 +8,7 @@ import java.time.Duration;
 /**
  * A request for a lease.
  *
- * @param name for people and observers: the resource, election or scope
+ * @param name the resource, election or scope, for messages and observers
  * @param key of the entry
  * @param value written with the claim
  * @param guard under which it is granted: {@link Guard#absentOrExpired} or {@link Guard#absent}, or

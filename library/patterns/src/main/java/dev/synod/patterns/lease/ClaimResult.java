@@ -17,7 +17,7 @@ public sealed interface ClaimResult {
   /**
    * The guard did not hold, usually because another client holds the key.
    *
-   * @param entry in the way; empty if there was none
+   * @param entry the current entry, which failed the guard; empty if there was none
    * @param sentNanos by the host's clock, when the request was sent
    */
   record Refused(Optional<Entry> entry, long sentNanos) implements ClaimResult {

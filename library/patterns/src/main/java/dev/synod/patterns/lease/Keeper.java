@@ -104,7 +104,7 @@ public final class Keeper implements AutoCloseable {
         leases.observer().happened(new Event.LeaseRenewed(lease.claim().name(), lease.token()));
       }
       return known;
-    } catch (RuntimeException | OutOfMemoryError failure) { // a driver may lack a thread, too
+    } catch (RuntimeException | OutOfMemoryError failure) { // a driver may fail to start a thread
       trouble = ": " + failure.getMessage();
       return false;
     }

@@ -46,7 +46,7 @@ public final class Lease {
   /** The deadline, the phase, and the reason of a loss. */
   private record State(long deadline, Phase phase, String reason) {}
 
-  /** The claim. */
+  /** The claim that this lease was granted for. */
   public Claim claim() {
     return claim;
   }
@@ -73,7 +73,7 @@ public final class Lease {
     return now.phase() == Phase.HELD && left > 0 ? Duration.ofNanos(left) : Duration.ZERO;
   }
 
-  /** Whether something {@linkplain #remaining is left}. */
+  /** Whether the lease has {@linkplain #remaining time left}. */
   public boolean isValid() {
     return stateNow().phase() == Phase.HELD;
   }
@@ -180,7 +180,7 @@ public final class Lease {
   }
 
   /**
-   * Ends the lease, here at once and in the store by one call. If the outcome is unknown, a
+   * Ends the lease: locally at once, and in the store by one call. If the outcome is unknown, a
    * background task repeats the call until the lease would have ended. Stop the protected work
    * first. It does not throw if the store fails: the lease then expires. It does not wait for the
    * store if the lease was lost.
@@ -209,7 +209,7 @@ public final class Lease {
     boolean lost = !isValid();
     surrender();
     Operation release = Operation.release(entry, leases.nonce());
-    if (lost) { // the caller should hear of that now, not when the store answers
+    if (lost) { // report the loss now, without waiting for the store
       releaseLater(through, release);
       return false;
     }

@@ -9,8 +9,8 @@ import java.time.Duration;
  * @param patience how long an operation with an unknown outcome is retried if the caller sets no
  *     deadline; positive, at most a day
  * @param driftPartsPerMillion by how much the store's clock may run faster than this host's, 0 to
- *     500,000: a client gives up that part of a lease. Clocks that are slewed by NTP are up to 500
- *     parts per million off, so two of them differ by at most 1,000.
+ *     500,000: a client shortens its leases by that fraction. Clocks that are slewed by NTP are up
+ *     to 500 parts per million off, so two of them differ by at most 1,000.
  * @param renewalsPerLease how often a lease is renewed before it would end, 2 to 100
  */
 public record LeaseOptions(

@@ -30,7 +30,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     observer = observer.quiet();
   }
 
-  /** Creates leases with default options, whose observer logs what needs attention. */
+  /** Creates leases with default options, and an observer that logs warnings. */
   public static Leases over(CoordinationStore store) {
     return over(store, new JvmHost());
   }
@@ -65,7 +65,10 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     return host.nanoTime() + (time.compareTo(LONGEST_WAIT) < 0 ? time : LONGEST_WAIT).toNanos();
   }
 
-  /** The instant at which patience ends, by the host's clock. */
+  /**
+   * The default deadline of an operation: {@code LeaseOptions#patience} from now, by the host's
+   * clock.
+   */
   public long deadline() {
     return deadlineIn(options.patience());
   }
@@ -228,7 +231,10 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     }
   }
 
-  /** Runs in the background, so that the caller need not wait for the store. */
+  /**
+   * Releases a claim whose outcome is unknown, if the store has granted it. It runs in the
+   * background, so that the caller need not wait for the store.
+   */
   private void releaseIfGranted(Claim claim, Nonce nonce) {
     long end = deadlineIn(claim.lease());
     startInBackground(
@@ -252,10 +258,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
         });
   }
 
-  /**
-   * Starts work for which no caller waits: it ends a lease early. If no thread can start, the lease
-   * expires.
-   */
+  /** Starts a background release. If no thread can start, the lease expires instead. */
   void startInBackground(String name, Runnable work) {
     try {
       host.start(name, work);
@@ -282,7 +285,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     }
   }
 
-  /** One attempt. */
+  /** Sends an operation once, and reports an unknown outcome to the observer. */
   Result attempt(Operation operation) {
     Result result = store.apply(operation);
     if (result instanceof Result.Unknown(String reason)) {

@@ -32,13 +32,13 @@
  * the answer (never more than it asked for), and subtracts the {@linkplain
  * dev.synod.patterns.lease.LeaseOptions#driftPartsPerMillion drift} by which the store's clock may
  * be faster. A renewal counts from the instant at which it was sent, and never shortens a lease.
- * Nothing here follows from the time of day, and a step of the store's clock is not covered: see
- * the page of each store, and guard the resource.
+ * The holder never uses the time of day. A jump of the store's clock can still end a lease early:
+ * see the documentation of each store, and guard the resource.
  *
  * <h2>Loss</h2>
  *
  * <p>A lease is lost when its deadline comes without a renewal, or when the store refuses to renew
- * it. It stays lost, also if a renewal that was on its way succeeds. A {@linkplain
+ * it. It stays lost, even if a pending renewal succeeds. A {@linkplain
  * dev.synod.patterns.lease.Keeper keeper} renews each third of the lease, and reports a loss
  * exactly once, at the deadline, even while a call to the store hangs.
  *

@@ -32,8 +32,8 @@ public final class AdaptiveLimit {
   private static final long LONGEST_WAIT_NANOS = Duration.ofDays(1).toNanos();
 
   /**
-   * The permit of a call whose latency is not measured. Other permits are odd numbers, with the
-   * start of the call.
+   * The permit of a call whose latency is not measured. Other permits are odd numbers that encode
+   * the start time of the call.
    */
   private static final long UNTIMED = 2;
 
@@ -52,21 +52,21 @@ public final class AdaptiveLimit {
   @FunctionalInterface
   public interface Call<T extends @Nullable Object, X extends Exception> {
 
-    /** Calls. */
+    /** Makes the call. */
     T run() throws X;
   }
 
-  /** With the usual options. */
+  /** Creates a limit with default options. */
   public AdaptiveLimit() {
     this(new JvmHost(), LimitOptions.USUAL);
   }
 
-  /** With options. */
+  /** Creates a limit with options. */
   public AdaptiveLimit(LimitOptions options) {
     this(new JvmHost(), options);
   }
 
-  /** On another host than this JVM. */
+  /** Creates a limit on another host than this JVM, such as a simulated one. */
   public AdaptiveLimit(Host host, LimitOptions options) {
     this.host = host;
     permits = new Permits(options.initial());

@@ -65,14 +65,14 @@ final class AdmissionQueue {
    *
    * @param deadline by the host's clock, after which the caller no longer waits
    * @param latencyNanos how long a call takes; 0 if that is not known
-   * @return whether it has got one
-   * @throws InterruptedException if the thread is interrupted; it has none then
+   * @return whether the call got a permit
+   * @throws InterruptedException if the thread is interrupted; it holds no permit then
    */
   boolean await(Criticality criticality, long deadline, long latencyNanos)
       throws InterruptedException {
     long now = host.nanoTime();
     if (deadline - now <= 0) {
-      return false; // before it displaces a call that can wait
+      return false; // an expired call must not displace one that can wait
     }
     Deque<Waiter> queue = Objects.requireNonNull(queues.get(criticality));
     Waiter waiter = new Waiter(criticality, queue, host.signal());

@@ -14,7 +14,7 @@ public final class CreditWindow {
   private final AtomicLong done = new AtomicLong();
 
   /**
-   * A window.
+   * Creates a window.
    *
    * @param stream of the producer: {@link Credits#stream}
    * @param size how many messages there is room for, 1 or more

@@ -25,18 +25,21 @@ public final class Credits {
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Host.Signal> waiters = new ArrayList<>();
 
-  /** In a service. */
+  /** Creates the credits of a new stream in this JVM. */
   public Credits() {
     this(new JvmHost());
   }
 
-  /** For a new stream, of which nothing is granted yet. */
+  /** Creates the credits of a new stream on a host. It starts without credits. */
   public Credits(Host host) {
     this.host = host;
     stream = host.randomLong();
   }
 
-  /** The number of the stream, for the consumer to grant by. A producer that restarts has a new. */
+  /**
+   * The id of the stream, which the consumer puts into its grants. A restarted producer has a new
+   * id.
+   */
   public long stream() {
     return stream;
   }
@@ -57,8 +60,9 @@ public final class Credits {
    * Takes a credit for one message, and waits if there is none.
    *
    * @param wait zero or more, of which at most a day counts
-   * @return whether it has got one
-   * @throws InterruptedException if the thread is interrupted while it waits; it has none then
+   * @return whether it got a credit
+   * @throws InterruptedException if the thread is interrupted while it waits; it takes no credit
+   *     then
    */
   public boolean take(Duration wait) throws InterruptedException {
     if (wait.isNegative()) {

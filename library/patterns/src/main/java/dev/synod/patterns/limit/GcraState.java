@@ -24,12 +24,13 @@ record GcraState(long clock, long usedUntilNanos, boolean isAnew) {
    * taken are unknown, and no burst is free. The clock has gone back if more was taken than both
    * the burst of this process and that of the writer of the entry allow.
    *
-   * @param spreadNanos how far another process may be ahead. Taking that for a clock that has gone
-   *     back would free its permits again, each time
+   * @param spreadNanos how far the reading of another process may be ahead. Such a difference must
+   *     not count as a clock that has gone back, since each reset would free that process's permits
+   *     again
    */
   static GcraState of(Optional<Entry> entry, StoreClock.Reading now, long spreadNanos, Rate rate) {
     long clock = now.clock();
-    long most = now.most(); // what is taken now counts as taken then, so that nobody takes it again
+    long most = now.most(); // the upper bound, so that no permit is granted twice
     if (entry.isEmpty()) {
       return new GcraState(clock, most, false);
     }
@@ -45,12 +46,12 @@ record GcraState(long clock, long usedUntilNanos, boolean isAnew) {
     return new GcraState(clock, Math.max(usedUntil, most), false);
   }
 
-  /** How many permits there are now. */
+  /** The number of permits that are free now. */
   long free(StoreClock.Reading now, Rate rate) {
     return (now.least() + rate.savedNanos() - usedUntilNanos) / rate.permitNanos();
   }
 
-  /** How long it takes until there is another. */
+  /** The time until the next permit is free. */
   long pauseNanos(StoreClock.Reading now, Rate rate) {
     return usedUntilNanos + rate.permitNanos() - now.least() - rate.savedNanos();
   }
@@ -59,7 +60,7 @@ record GcraState(long clock, long usedUntilNanos, boolean isAnew) {
     return new GcraState(clock, usedUntilNanos + permits * rate.permitNanos(), false);
   }
 
-  /** As a process with this rate writes it. */
+  /** Encodes the state, with the burst of this process's rate. */
   Bytes toBytes(Rate rate) {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     return Bytes.of(

@@ -17,13 +17,13 @@ final class Gradient implements LimitAlgorithm {
   /** The allowed latency in baselines, so that the service always has work. */
   private static final double TOLERANCE = 1.5;
 
-  /** Below this part of the baseline, the service has become faster. */
+  /** Below this fraction of the baseline, the service has become faster. */
   private static final double CERTAINLY_LESS = 0.75;
 
   /** Above this latency in baselines, the baseline is doubtful. */
   private static final double DOUBT = 2;
 
-  /** The number of consecutive windows that make it doubtful. */
+  /** The number of consecutive windows with a doubtful baseline that trigger a test. */
   private static final int DOUBTFUL_WINDOWS = 3;
 
   /**
@@ -32,23 +32,28 @@ final class Gradient implements LimitAlgorithm {
    */
   private static final int WINDOWS_BETWEEN_TESTS = 100;
 
-  /** A limit that has shrunk to this part of its value after the last test is doubtful, too. */
+  /**
+   * A limit that has shrunk to this fraction of its value after the last test also triggers a test.
+   */
   private static final double SHRUNK = 0.75;
 
-  /** The growth of the limit in one step. */
+  /** The maximum growth of the limit in one step. */
   private static final double MOST_GROWTH = 1.25;
 
   /** The number of windows of a test; fewer vary too much. */
   private static final int WINDOWS_OF_TEST = 3;
 
-  /** The part of the limit that is in use when it holds calls back. */
+  /** Above this utilization, the limit counts as the bottleneck. */
   private static final double FULL_USE = 0.8;
 
-  /** The maximum part of the previous concurrency for a conclusive test. */
+  /**
+   * A test is conclusive only if the concurrency fell below this fraction of its previous value.
+   */
   private static final double LESS = 0.7;
 
   /**
-   * If at least this part of the expected loss of throughput does not occur, the calls had queued.
+   * If at least this fraction of the expected loss of throughput does not occur, the calls had
+   * queued.
    */
   private static final double ALL = 0.8;
 

@@ -20,7 +20,7 @@ public record Grant(long stream, long total) {
     }
   }
 
-  /** Both numbers in eight bytes each, the highest first. */
+  /** Encodes both numbers in eight bytes each, big-endian. */
   public byte[] encode() {
     return ByteBuffer.allocate(BYTES).putLong(stream).putLong(total).array();
   }

@@ -41,7 +41,7 @@ final class LatencySampler {
     return latencyNanos;
   }
 
-  /** Every how many calls one is measured: a power of two. */
+  /** The sampling interval in calls: a power of two. */
   int oneIn() {
     return oneIn;
   }
@@ -58,7 +58,7 @@ final class LatencySampler {
       }
       long elapsed = endNanos - windowStart;
       if (elapsed < 0) {
-        return; // it began under the last limit
+        return; // the call ended before this window began
       }
       dropped += wasDropped ? 1 : 0;
       latencySum += Math.max(1, endNanos - startNanos);

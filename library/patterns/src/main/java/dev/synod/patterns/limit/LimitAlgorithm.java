@@ -5,16 +5,16 @@ import dev.synod.patterns.limit.LimitOptions.Algorithm;
 /** Computes the next limit from the measurements under the last one. Not thread-safe. */
 sealed interface LimitAlgorithm permits Gradient, LimitAlgorithm.Aimd {
 
-  /** If at most this part of the limit is in use, the limit does not hold calls back. */
+  /** At or below this utilization, the limit is not the bottleneck. */
   double HALF_USED = 0.5;
 
   /** The factor by which the limit falls when calls were dropped. */
   double BACK_OFF = 0.9;
 
-  /** The part of the calls that may be dropped without load. */
+  /** The fraction of the calls that may be dropped without indicating overload. */
   double FEW = 0.05;
 
-  /** The next limit, which may be a fraction, from the least to the greatest. */
+  /** The next limit, which may be a fraction, within the bounds of the options. */
   double next(Window window);
 
   /**
@@ -23,7 +23,7 @@ sealed interface LimitAlgorithm permits Gradient, LimitAlgorithm.Aimd {
    * @param latencyNanos the mean of the calls that ended, positive
    * @param inUse the mean number of permits in use when calls ended
    * @param perNano the number of calls that ended per nanosecond
-   * @param dropped the part of the calls that was dropped
+   * @param dropped the fraction of the calls that was dropped
    */
   record Window(double latencyNanos, double inUse, double perNano, double dropped) {
 

@@ -6,14 +6,17 @@ import java.time.Duration;
  * The options of {@link AdaptiveLimit}.
  *
  * @param algorithm by which the limit is found
- * @param initial limit, from the least to the greatest
- * @param least limit, at least 1
- * @param greatest limit, at most 1,000,000; equal to the least, it makes a fixed limit
- * @param waiting most calls that wait, 0 to 1,000,000; of more, the least critical are refused
+ * @param initial the first limit, from {@code least} to {@code greatest}
+ * @param least the minimum limit, at least 1
+ * @param greatest the maximum limit, at most 1,000,000; if it equals {@code least}, the limit is
+ *     fixed
+ * @param waiting the maximum number of waiting calls, 0 to 1,000,000; beyond it, the least critical
+ *     are refused
  * @param overloaded how long a call may wait while there is a standing queue: this, or as long as a
  *     call takes, whichever is longer; positive, at most a day
- * @param calm how long a call may wait otherwise, and how long the queue has to stand to count as
- *     standing: this, or twice as long as a call takes; at least {@code overloaded}, at most a day
+ * @param calm how long a call may wait otherwise, and how long the queue has to be non-empty to
+ *     count as standing: this, or twice as long as a call takes; at least {@code overloaded}, at
+ *     most a day
  */
 public record LimitOptions(
     Algorithm algorithm,
@@ -60,7 +63,7 @@ public record LimitOptions(
     }
   }
 
-  /** The usual values with this algorithm. */
+  /** Returns the default options with this algorithm. */
   public static LimitOptions of(Algorithm algorithm) {
     return new LimitOptions(
         algorithm, 20, 1, 1_000, 1_000, Duration.ofMillis(5), Duration.ofMillis(100));

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 final class Permits {
 
-  /** Longs between two stripes: two cache lines, since processors fetch pairs of them. */
+  /**
+   * The distance between two stripes in longs: two cache lines, since processors fetch pairs of
+   * them.
+   */
   private static final int SPACING = 16;
 
   private static final int MOST_STRIPES = 64;
@@ -108,8 +111,8 @@ final class Permits {
   }
 
   /**
-   * Returns true once in so many calls of a stripe. Concurrent threads may lose a count, which is
-   * harmless.
+   * Returns true once in {@code among} calls of a stripe. Concurrent threads may lose a count,
+   * which is harmless.
    *
    * @param among a power of two
    */

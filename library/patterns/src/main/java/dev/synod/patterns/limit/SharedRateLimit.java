@@ -93,15 +93,15 @@ public final class SharedRateLimit {
     private volatile @Nullable StoreException failure;
   }
 
-  /** In a service. */
+  /** Creates a limit in this JVM. */
   public SharedRateLimit(CoordinationStore store, String name, Rate rate) {
     this(store, new JvmHost(), name, rate);
   }
 
   /**
-   * A rate under a name.
+   * Creates a limit on a host.
    *
-   * @param name with {@code rate/} and {@code /clock} two keys
+   * @param name the name of the limit; the key {@code rate/NAME/clock} must fit the store's limits
    * @param rate the same in all processes; otherwise the greatest counts
    * @throws IllegalArgumentException if the name does not fit into a key
    */
@@ -130,7 +130,7 @@ public final class SharedRateLimit {
    * Takes a permit, and waits if none is free.
    *
    * @param wait for a permit, at most a day; returns false at once if there is none in that time.
-   *     How long the store takes to answer comes on top
+   *     The time that the store takes to answer is not included
    * @throws StoreException if the store did not answer
    * @throws InterruptedException if the thread is interrupted; it has no permit then
    */

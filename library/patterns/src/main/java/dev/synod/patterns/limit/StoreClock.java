@@ -19,16 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The time that processes share through a store. Clients cannot read a store's clock, so the
- * remaining lease of an entry serves as the clock. Some stores tell whole seconds only; between
- * them, the host's clock counts. If the store's clock stands still or is set back, a process adds
- * the missing time to the entry. Used by one thread at a time.
+ * remaining lease of an entry serves as the clock. Some stores report only whole seconds; the
+ * host's clock interpolates between them. If the store's clock stands still or is set back, a
+ * process adds the missing time to the entry. Used by one thread at a time.
  */
 final class StoreClock {
 
   private static final Duration LEASE = Limits.EVERYWHERE.greatestLease();
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** What may be missing. Adding it takes a request, during which the clock seems to stand. */
+  /**
+   * The lag that is tolerated. Correcting a lag takes a request, during which the clock seems to
+   * stand still.
+   */
   private static final long TOLERANCE = SECOND / 10;
 
   private static final long CLOSE = SECOND / 32;
@@ -37,30 +40,30 @@ final class StoreClock {
   private final Host host;
   private final String key;
 
-  /** The reading by which the least time of later ones is greatest; null before the first. */
+  /** The reading that gives the best lower bound for later ones; null before the first. */
   private @Nullable Reading forLeast;
 
-  /** The reading by which the most time of later ones is smallest. */
+  /** The reading that gives the best upper bound for later ones. */
   private @Nullable Reading forMost;
 
-  /** Whether the store has told a part of a second. */
+  /** Whether the store has ever reported a fraction of a second. */
   private boolean precise;
 
-  /** When its whole seconds begin, in nanoseconds of the shared time. */
+  /** The offset of the store's whole seconds, in nanoseconds of the shared time. */
   private long secondsBegin;
 
   /**
    * The time at an instant between a request and its answer, which is known within bounds.
    *
-   * @param clock whose time it is; that of another cannot be compared
-   * @param least nanoseconds since the clock was started
-   * @param most nanoseconds since then
+   * @param clock the id of the clock; times of different clocks are not comparable
+   * @param least the lower bound, in nanoseconds since the clock was started
+   * @param most the upper bound
    * @param sent when the store was asked, by the host's clock
-   * @param answered when the answer was there
+   * @param answered when the answer arrived
    */
   record Reading(long clock, long least, long most, long sent, long answered) {
 
-    /** The least time at a later instant, if the clock goes on. */
+    /** The lower bound at a later instant, if the store's clock keeps running. */
     private long leastAt(long instant) {
       long passed = instant - answered;
       return least + passed - passed / SharedRateLimit.DRIFT;
@@ -104,7 +107,7 @@ final class StoreClock {
   }
 
   /**
-   * Reads it.
+   * Reads the shared time.
    *
    * @throws StoreException if the store did not answer
    */
@@ -116,15 +119,15 @@ final class StoreClock {
     Reading high = forMost;
     if (low == null || high == null || low.clock != told.clock) {
       boolean isNew = told.most == 0;
-      return begin(isNew ? told : told.withMost(told.most + TOLERANCE)); // others may know more
+      return begin(isNew ? told : told.withMost(told.most + TOLERANCE)); // others may be ahead
     }
     long missing = low.leastAt(sent) - told.most;
     return missing > TOLERANCE ? add(missing, entry, told) : limited(told, low, high);
   }
 
   /**
-   * After how many nanoseconds another reading halves what is unsure: when the middle of the bounds
-   * becomes a whole second. Far ahead if they are close.
+   * The nanoseconds until another reading halves the uncertainty, which is when the middle of the
+   * bounds reaches a whole second. Practically infinite if the bounds are already close.
    */
   long nextLook(Reading now) {
     long unsure = now.most - now.least;
@@ -132,7 +135,10 @@ final class StoreClock {
     return unsure <= CLOSE ? Long.MAX_VALUE / 4 : SECOND - Math.floorMod(middle, SECOND);
   }
 
-  /** How much the readings of two processes may differ: each places the whole seconds by itself. */
+  /**
+   * How much the readings of two processes may differ: each interpolates the whole seconds on its
+   * own.
+   */
   long spreadNanos() {
     return precise ? 0 : SECOND;
   }
@@ -153,7 +159,10 @@ final class StoreClock {
     return first;
   }
 
-  /** Limits a reading by earlier ones. What is missing may be added soon, so it may be later. */
+  /**
+   * Narrows a reading by earlier ones. The upper bound includes the current lag, since a process
+   * may add it soon.
+   */
   private Reading limited(Reading told, Reading low, Reading high) {
     long expected = low.leastAt(told.sent);
     long least = Math.min(told.most, Math.max(told.least, expected));

@@ -31,14 +31,15 @@
  * works on any store.
  *
  * <ul>
- *   <li>A batch takes two round trips, plus one for each process that was faster. Its permits
- *       expire after at most the time of half a burst, so choose a burst that covers more than four
- *       round trips.
+ *   <li>A batch takes two round trips, plus one for each lost race with another process. Its
+ *       permits expire after at most the time of half a burst, so choose a burst that covers more
+ *       than four round trips.
  *   <li>After a failover of an asynchronously replicated store, the permits that were taken last,
  *       plus half of the burst, may be taken again.
  *   <li>If the store's clock jumps ahead, half of the burst may be taken again.
- *   <li>While the store's clock stands still or is set back, the hosts' clocks count. etcd tells
- *       whole seconds: after a change of its leader, the permits of one may be taken again.
+ *   <li>While the store's clock stands still or is set back, the hosts' clocks count. etcd reports
+ *       only whole seconds: after a change of its leader, the permits of one second may be taken
+ *       again.
  *   <li>If the store does not answer, there are no permits: the caller gets a {@link
  *       dev.synod.patterns.store.StoreException}, and can decide to continue.
  * </ul>

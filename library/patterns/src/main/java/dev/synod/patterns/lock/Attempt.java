@@ -12,10 +12,10 @@ import dev.synod.patterns.store.StoreException;
 interface Attempt {
 
   /**
-   * Tries.
+   * Makes one attempt.
    *
    * @param deadline by the host's clock
-   * @param chance raised when another attempt may succeed
+   * @param chance the signal that is raised when another attempt may succeed
    * @throws StoreException if the store did not answer until then
    */
   Outcome attempt(long deadline, Host.Signal chance) throws InterruptedException;
@@ -38,7 +38,7 @@ interface Attempt {
     };
   }
 
-  /** The result. */
+  /** The result of an attempt. */
   sealed interface Outcome {
 
     /**
@@ -50,10 +50,10 @@ interface Attempt {
     record Granted(Lease lease, long token) implements Outcome {}
 
     /**
-     * Others hold it.
+     * Other clients hold the lock.
      *
      * @param mayEndNanos by the host's clock, when the first of their leases may end
-     * @param mark that changes when a holder does
+     * @param mark a value that changes when the holders change
      */
     record Busy(long mayEndNanos, long mark) implements Outcome {}
   }

@@ -136,7 +136,8 @@ public final class DistributedLock {
    *
    * @param atLeastFor the shortest time between two starts, by the store's clock and within the
    *     store's limits: less than the period, and longer than the clocks differ
-   * @return whether the work ran; false if another node does it, or began to in that time
+   * @return whether the work ran; false if another node is running it, or started it within that
+   *     time
    */
   public <X extends Exception> boolean tryRun(String resource, Duration atLeastFor, Work<X> work)
       throws X, InterruptedException {
@@ -148,7 +149,10 @@ public final class DistributedLock {
         && LockScope.run(free, resource, Duration.ZERO, handle -> done(work));
   }
 
-  /** Claims a turn, which nobody releases; without one, releases the lock. */
+  /**
+   * Claims the key that marks this run of the job and expires by itself. If the claim is refused,
+   * releases the lock.
+   */
   private boolean begins(Claim turn, LockHandle held) throws InterruptedException {
     boolean begins = false;
     try {

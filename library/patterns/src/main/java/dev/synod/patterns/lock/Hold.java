@@ -73,7 +73,7 @@ final class Hold {
     return handles.updateAndGet(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
-  /** Adds a handle if there is exactly one, that of a transaction; returns whether it did. */
+  /** Adds a handle if only a transaction's own handle is left; returns whether it did. */
   boolean enterAgain() {
     return handles.compareAndSet(1, 2);
   }

@@ -26,7 +26,7 @@ final class LockAcquirer {
   /**
    * Creates an acquirer over leases.
    *
-   * @param release of what was granted, as {@link Lease#release}
+   * @param release releases a granted lease, such as {@link Lease#release}
    */
   LockAcquirer(Leases leases, Predicate<Lease> release) {
     this.leases = leases;
@@ -37,15 +37,17 @@ final class LockAcquirer {
   /**
    * What a caller wants to acquire.
    *
-   * @param resource for people and observers
-   * @param queue in which to wait
-   * @param queues to wake when it is released
-   * @param keys whose changes are worth another attempt: one, or a prefix that ends with a slash
-   * @param shared whether several may hold it at once; then a caller skips an empty queue
+   * @param resource the name for messages and observers
+   * @param queue the queue in which the caller waits
+   * @param queues the queues to wake when the lock is released
+   * @param keys the keys whose changes trigger another attempt: one key, or a prefix that ends with
+   *     a slash
+   * @param shared whether several callers may hold it at once; if the queue is empty, a caller then
+   *     tries without queueing
    */
   record Request(String resource, String queue, List<String> queues, String keys, boolean shared) {
 
-    /** One key that one caller holds. */
+    /** An exclusive lock on one key. */
     Request(String resource, String key) {
       this(resource, resource, List.of(resource), key, false);
     }
@@ -53,8 +55,8 @@ final class LockAcquirer {
 
   /**
    * Acquires the lock, or gives up when the wait is over. Without a wait it tries once. A
-   * transaction keeps the lock until its end, and may acquire it again before. What several may
-   * hold at once protects no changes, and is not kept.
+   * transaction keeps the lock until its end, and may acquire it again before. It does not keep
+   * shared locks, since they protect no changes.
    */
   Optional<LockHandle> acquire(Request request, Duration wait, Attempt attempt)
       throws InterruptedException {

@@ -63,8 +63,8 @@ public final class LockHandle implements AutoCloseable {
   }
 
   /**
-   * Renews the lease in the background until this handle is released. If that fails for want of a
-   * thread, this handle is released.
+   * Renews the lease in the background until this handle is released. If no thread can start for
+   * that, this handle is released.
    *
    * @param onLoss called at most once, with the reason, in its own thread, if the lease is lost;
    *     must return quickly

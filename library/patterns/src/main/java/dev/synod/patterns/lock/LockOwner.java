@@ -67,8 +67,8 @@ public final class LockOwner {
 
   /**
    * Runs an action under a lock, as {@link DistributedLock#executeWithLock(String, Duration,
-   * Duration, Action)} does, or enters it again. Each scope renews the lease, and is told of a
-   * loss, by itself.
+   * Duration, Action)} does, or enters it again. Each nested call renews the lease and detects its
+   * loss independently.
    *
    * @throws LockNotAcquiredException if another owner held the lock until the deadline
    * @throws LeaseLostException if the lease ended before the action did

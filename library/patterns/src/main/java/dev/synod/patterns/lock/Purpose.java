@@ -20,8 +20,8 @@ public enum Purpose {
 
   /**
    * To protect data by the lock alone. The store must lose nothing that it acknowledged: {@code
-   * LINEARIZABLE} or {@code SINGLE_NODE}, with {@code POWER_LOSS}. Holders that are paused beyond
-   * their lease remain a danger that no store averts; where that matters, guard the resource.
+   * LINEARIZABLE} or {@code SINGLE_NODE}, with {@code POWER_LOSS}. No store can stop a holder that
+   * was paused beyond its lease; where that matters, guard the resource.
    */
   CORRECTNESS,
 
@@ -32,15 +32,15 @@ public enum Purpose {
    */
   GUARDED_CORRECTNESS;
 
-  /** Whether a store promises enough. */
+  /** Whether the guarantees of a store suffice for this purpose. */
   public boolean accepts(Capabilities store) {
     return objection(store).isEmpty();
   }
 
   /**
-   * The same leases, as locks for this purpose take them.
+   * Checks the store, and returns the leases for this purpose: unforced ones for efficiency.
    *
-   * @throws IllegalArgumentException if the store does not promise enough, with what is missing
+   * @throws IllegalArgumentException if the store's guarantees do not suffice
    */
   Leases of(Leases leases) {
     check(leases.store().capabilities());
@@ -48,9 +48,9 @@ public enum Purpose {
   }
 
   /**
-   * Refuses a store that does not promise enough.
+   * Refuses a store whose guarantees do not suffice.
    *
-   * @throws IllegalArgumentException with what is missing
+   * @throws IllegalArgumentException naming the missing guarantee
    */
   void check(Capabilities store) {
     objection(store)
@@ -88,7 +88,8 @@ public enum Purpose {
   }
 
   private static boolean keepsWhatItAcknowledged(Capabilities store) {
-    // A primary that loses its last writes and starts again is asked before any replica is.
+    // Replication does not replace durability: a restarted primary may serve clients without its
+    // last writes, before any replica takes over.
     return store.replication() != Replication.ASYNC_REPLICA
         && store.durability() == Durability.POWER_LOSS;
   }

@@ -8,8 +8,8 @@ import java.time.Duration;
  * The keys of one read-write lock.
  *
  * @param leases over the store
- * @param resource for people
- * @param all prefix of all keys, which ends with a slash
+ * @param resource the name for messages and observers
+ * @param all the prefix of all keys, which ends with a slash
  * @param readers the maximum number of concurrent readers
  */
 record ReadWriteKeys(Leases leases, String resource, String all, int readers) {

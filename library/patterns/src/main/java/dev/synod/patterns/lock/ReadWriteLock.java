@@ -54,8 +54,8 @@ public final class ReadWriteLock {
           "a lock for %d readers, expected 1 to %d".formatted(readers, MOST_READERS));
     }
     this.leases = purpose.of(leases);
-    this.acquirer =
-        new LockAcquirer(this.leases, Lease::release); // Readers show its revision as token.
+    // Releases are forced, since readers use the revision of a release as their token.
+    this.acquirer = new LockAcquirer(this.leases, Lease::release);
     this.readers = readers;
   }
 
@@ -65,12 +65,12 @@ public final class ReadWriteLock {
    * first after a writer that did not release, takes three more; others may see it as a writer
    * meanwhile.
    *
-   * @param resource its name; with {@code rwlock/} and {@code /reader/} and a number a key
+   * @param resource its name; the key {@code rwlock/NAME/reader/NUMBER} must fit the store's limits
    * @param lease how long the lock is held unless it is renewed; within the store's limits
    * @param wait the longest wait; zero to try once
    * @return empty if it was not acquired in time
    * @throws IllegalArgumentException if an argument exceeds the limits; nothing was sent
-   * @throws IllegalStateException if 10,000 wait to read it in this process already
+   * @throws IllegalStateException if 10,000 threads of this process already wait to read it
    * @throws InterruptedException if the thread is interrupted; the lock is not held then
    * @throws StoreException if the store did not answer in time; a lock that it may have granted is
    *     released in the background
@@ -93,7 +93,7 @@ public final class ReadWriteLock {
    * @param wait at most, for other writers and for readers; zero tries once
    * @return empty if it was not acquired in time
    * @throws IllegalArgumentException if an argument exceeds the limits; nothing was sent
-   * @throws IllegalStateException if 10,000 wait to write it in this process already
+   * @throws IllegalStateException if 10,000 threads of this process already wait to write it
    * @throws InterruptedException if the thread is interrupted; the lock is not held then
    * @throws StoreException if the store did not answer in time; a lock that it may have granted is
    *     released in the background

@@ -56,7 +56,7 @@ public final class Semaphore {
    * Acquires a permit, and waits while all are held. It takes one round trip, plus one for each
    * held permit that it tries first. The search starts at a random permit.
    *
-   * @param resource its name; with {@code semaphore/} and the number of the permit a key
+   * @param resource its name; the key {@code semaphore/NAME/NUMBER} must fit the store's limits
    * @param lease how long the lock is held unless it is renewed; within the store's limits
    * @param wait the longest wait; zero to try once
    * @return empty if none was free in time

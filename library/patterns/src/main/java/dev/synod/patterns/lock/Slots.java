@@ -10,7 +10,7 @@ import java.time.Duration;
  * {@code 0}, {@code 1}, and so on.
  *
  * @param leases over the store
- * @param resource for people
+ * @param resource the name for messages and observers
  * @param prefix of the keys, which ends with a slash
  * @param count the number of keys, positive
  */

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * What the current transactions hold. Each has a handle of its own, so a lock that its user
- * releases stays held, and is renewed, until the transaction ends.
+ * The locks that running transactions hold. Each transaction has a handle of its own, so a lock
+ * that its user releases stays held, and is renewed, until the transaction ends.
  */
 final class TransactionHolds {
 
@@ -37,7 +37,7 @@ final class TransactionHolds {
     LockHandle kept = new LockHandle(handle.hold());
     boolean done = false;
     try {
-      kept.keep(reason -> {}); // the commit asks
+      kept.keep(reason -> {}); // the check before the commit detects a loss
       handles.put(key, kept);
       transaction.atEnd(() -> check(kept), () -> end(key, kept));
       done = true;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The waiters of this process, in named first-in, first-out queues. */
 final class WaitQueues {
 
-  /** The most waiters in a queue. */
+  /** The maximum number of waiters in a queue. */
   static final int MOST_WAITERS = 10_000;
 
   private final Host host;

@@ -8,6 +8,6 @@ package dev.synod.patterns.lock;
 @FunctionalInterface
 public interface Work<X extends Exception> {
 
-  /** Works. */
+  /** Does the work. */
   void run() throws X;
 }

@@ -67,7 +67,7 @@ final class WriteAttempt implements Attempt {
    * A current reader.
    *
    * @param slot its number, or zero
-   * @param busy what to wait for
+   * @param busy when its lease may end
    */
   private record Reader(int slot, Outcome.Busy busy) {}
 

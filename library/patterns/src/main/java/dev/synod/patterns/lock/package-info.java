@@ -43,7 +43,7 @@
  * <h2>Costs</h2>
  *
  * <table>
- *   <caption>Round trips, if the store answers and nothing is in the way</caption>
+ *   <caption>Round trips, if the store answers and the lock is free</caption>
  *   <tr><th></th><th>acquire</th><th>release</th><th>held by</th></tr>
  *   <tr><td>{@link dev.synod.patterns.lock.DistributedLock}</td><td>1</td><td>1</td>
  *   <td>one</td></tr>
@@ -57,9 +57,9 @@
  *   <td>2 with scans, else 1 and one for each key of readers</td><td>1</td><td>one</td></tr>
  * </table>
  *
- * <p>A lease is renewed three times before it ends. Each renewal is a platform thread for as long
- * as its request, so busy virtual threads do not delay it; between them, one thread waits for all
- * leases. If no thread can start, that one renews them.
+ * <p>A lease is renewed three times before it ends. Each renewal runs in its own platform thread,
+ * so busy virtual threads do not delay it. Between renewals, one timer thread waits for all leases;
+ * it renews them itself if no other thread can start.
  *
  * <h2>Waiting</h2>
  *
@@ -73,8 +73,8 @@
  * <h2>Limits</h2>
  *
  * <p>A resource's name and its prefix fit in a key; a lease is within the store's limits, so at
- * least 2 s on any store; 10,000 wait for one resource in one process. Entries are kept for at
- * least an hour after their release, until clean-up deletes them.
+ * least 2 s on any store; at most 10,000 threads of a process wait for one resource. Entries are
+ * kept for at least an hour after their release, until clean-up deletes them.
  *
  * <p>Sources: Gray and Cheriton, "Leases", SOSP 1989; Burrows, "The Chubby lock service", OSDI
  * 2006, section 2.4 (sequencers); Kleppmann, "How to do distributed locking", 2016 (fencing).

@@ -6,14 +6,14 @@ public sealed interface Activity {
   /**
    * Waiting for a lock.
    *
-   * @param resource that it guards
+   * @param resource the locked resource
    */
   record LockWait(String resource) implements Activity {}
 
   /**
    * Work under a lock.
    *
-   * @param resource that it guards
+   * @param resource the locked resource
    * @param token the fencing token
    */
   record GuardedWork(String resource, long token) implements Activity {}
@@ -21,7 +21,7 @@ public sealed interface Activity {
   /**
    * Being the leader.
    *
-   * @param election in which
+   * @param election the name of the election
    * @param epoch of the leadership
    */
   record Leadership(String election, long epoch) implements Activity {}

@@ -9,7 +9,7 @@ public sealed interface Event {
   /**
    * A lock, or a permit of a semaphore, was acquired.
    *
-   * @param resource that it guards
+   * @param resource the name of the resource
    * @param token the fencing token
    * @param waitedNanos from the call to the acquisition
    */
@@ -18,7 +18,7 @@ public sealed interface Event {
   /**
    * A lock was not acquired by the deadline.
    *
-   * @param resource that it guards
+   * @param resource the name of the resource
    * @param waitedNanos from the call to giving up
    */
   record LockTimedOut(String resource, long waitedNanos) implements Event {}
@@ -26,24 +26,24 @@ public sealed interface Event {
   /**
    * A lease was renewed.
    *
-   * @param resource that it guards
+   * @param resource the name of the resource
    * @param token the fencing token, unchanged
    */
   record LeaseRenewed(String resource, long token) implements Event {}
 
   /**
-   * A lease ended while its holder was still at work.
+   * A lease ended while its holder was still working.
    *
-   * @param resource that it guards
+   * @param resource the name of the resource
    * @param token the fencing token, which is no longer valid
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record LeaseLost(String resource, long token, String reason) implements Event {}
 
   /**
    * A lock was released by its holder.
    *
-   * @param resource that it guards
+   * @param resource the name of the resource
    * @param token the fencing token
    * @param heldNanos from the acquisition to the release
    */
@@ -53,14 +53,14 @@ public sealed interface Event {
    * A resource refused a stale fencing token.
    *
    * @param resource that refused
-   * @param token that was shown
+   * @param token the refused token
    */
   record StaleTokenRefused(String resource, long token) implements Event {}
 
   /**
    * This candidate became the leader.
    *
-   * @param election in which
+   * @param election the name of the election
    * @param epoch of the leadership
    */
   record Elected(String election, long epoch) implements Event {}
@@ -68,9 +68,9 @@ public sealed interface Event {
   /**
    * This candidate is no longer the leader.
    *
-   * @param election in which
+   * @param election the name of the election
    * @param epoch of the leadership that ended
-   * @param reason for people: handed over, or lost
+   * @param reason a description: handed over, or lost
    */
   record LeadershipEnded(String election, long epoch, String reason) implements Event {}
 

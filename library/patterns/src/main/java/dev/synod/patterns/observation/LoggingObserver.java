@@ -3,7 +3,7 @@ package dev.synod.patterns.observation;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
-/** Logs what needs attention, and failures that no caller gets. */
+/** Logs events that need attention, and failures of background work. */
 record LoggingObserver(System.Logger log) implements Observer {
 
   @Override

@@ -14,14 +14,14 @@ public interface Observer {
   }
 
   /**
-   * Returns an observer that logs by {@link System.Logger} what needs attention, with its cause. It
-   * is the default.
+   * Returns an observer that logs events that need attention, with their causes, by {@link
+   * System.Logger}. It is the default.
    */
   static Observer logging() {
     return new LoggingObserver(System.getLogger("dev.synod.patterns"));
   }
 
-  /** Something took place. */
+  /** Reports an event of a lock, a guard, an election, an idempotent request or the store. */
   void happened(Event event);
 
   /**
@@ -31,9 +31,9 @@ public interface Observer {
   default void happened(TransactionEvent event) {}
 
   /**
-   * Reports the failure of a step with its exception, for logs. It passes the event on to {@link
-   * #happened(TransactionEvent)}, which alone gets refusals that undo a saga: these are ordinary
-   * outcomes.
+   * Reports the failure of a step with its exception, for logs. By default it passes the event on
+   * to {@link #happened(TransactionEvent)}. Refusals that undo a saga are ordinary outcomes, and go
+   * only to that method.
    */
   default void happened(TransactionEvent.StepFailed event, Throwable failure) {
     happened(event);

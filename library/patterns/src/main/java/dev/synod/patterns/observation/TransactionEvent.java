@@ -47,7 +47,7 @@ public sealed interface TransactionEvent {
    *
    * @param saga the name of its definition
    * @param step that failed
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record StepFailed(String saga, String step, String reason) implements TransactionEvent {}
 
@@ -56,7 +56,7 @@ public sealed interface TransactionEvent {
    *
    * @param saga the name of its definition
    * @param key of its entry
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record SagaUnreadable(String saga, String key, String reason) implements TransactionEvent {}
 

@@ -10,7 +10,7 @@ package dev.synod.patterns.observation;
  */
 public record UnresolvedRequests(int number, String oldest, String reason) {
 
-  /** The event in words, for logs, and how to list the requests. */
+  /** A message for logs, which also says how to list the requests. */
   public String message() {
     return "old requests that have no known outcome: %d, the oldest %s (%s);"
             .formatted(number, oldest, reason)

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * An engine with a store, and the possible capabilities of that store.
  *
- * @param title for people
+ * @param title the display name
  * @param replications what acknowledged operations survive, depending on the setup
  * @param durabilities what they survive on one machine, depending on the setup
  * @param revisions the source of revisions
@@ -104,7 +104,7 @@ public record Engine(
           List.of(Port.KEY_SCAN, Port.DUE_SCAN),
           new RoundTrips("2, or 4 for a new key", "1", "2"));
 
-  /** All of them. */
+  /** All engines. */
   public static final List<Engine> ALL =
       List.of(MEMORY, H2, POSTGRESQL, MARIADB, REDIS, ETCD, ZOOKEEPER, MONGODB, DYNAMODB);
 
@@ -128,7 +128,7 @@ public record Engine(
       this.title = title;
     }
 
-    /** For people. */
+    /** The display name. */
     public String title() {
       return title;
     }

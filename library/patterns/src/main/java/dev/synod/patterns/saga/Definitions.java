@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * The definitions of one saga that a process knows.
  *
- * @param all the one for new sagas first; at least one, all of the same name
+ * @param all the definitions, starting with the one for new sagas; at least one, all of the same
+ *     name
  */
 record Definitions<T>(List<Saga<T>> all) {
 
@@ -61,7 +62,7 @@ record Definitions<T>(List<Saga<T>> all) {
         : codec.decode(progress.data(), progress.version());
   }
 
-  /** Why this process leaves an unfinished saga alone; empty if it does not. */
+  /** Why this process cannot continue an unfinished saga; empty if it can. */
   Optional<String> unknownSteps(Progress progress) {
     return progress.phase().isUnderWay() && next(progress).isEmpty()
         ? Optional.of(

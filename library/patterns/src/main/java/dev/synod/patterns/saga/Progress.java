@@ -22,7 +22,7 @@ import java.util.List;
  * @param index of the current step, in either direction
  * @param cause why it is being compensated, for logs; empty if it is not
  * @param reason of the last failure, for logs; empty without one
- * @param texts what else is stored with it
+ * @param texts the operators' interventions and further fields
  * @param version of the format of the data
  * @param data the data after the last successful step
  */
@@ -58,7 +58,7 @@ record Progress(
     }
   }
 
-  /** Stored by name. */
+  /** The phase of a saga. It is stored by name, so the constants must keep their names. */
   enum Phase {
     FORWARD,
     BACKWARD,
@@ -106,7 +106,7 @@ record Progress(
 
   /**
    * The key of a step. Participants may still know the steps of an earlier saga with this id, so
-   * that this one needs others.
+   * this saga needs different keys.
    */
   StepKey key(String saga, String id, String step) {
     return new StepKey(texts.before() == 0 ? saga : saga + "~" + texts.before(), id, step);

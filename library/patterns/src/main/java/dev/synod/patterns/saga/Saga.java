@@ -111,8 +111,8 @@ public final class Saga<T> {
 
   /**
    * Adds a step with a compensation. If the action throws anything, this step and all before it are
-   * compensated, since a failed action may have had an effect. {@link #withForwardRecovery} tries
-   * it again before.
+   * compensated, since a failed action may have had an effect. With {@link #withForwardRecovery},
+   * the action is retried first.
    *
    * @throws IllegalArgumentException after a step without a compensation
    */
@@ -165,7 +165,8 @@ public final class Saga<T> {
    *     commas, with {@code !} after a pivot, and {@code +} after steps that are retried until they
    *     succeed
    * @param data the data type of the earlier definition
-   * @param migration from where such a saga is to where it goes on, at a step of the same kind
+   * @param migration maps the position of such a saga to a position in this definition, at a step
+   *     of the same kind
    */
   public <S extends Record> Saga<T> replacing(
       String earlier, Class<S> data, Function<Position<S>, Position<T>> migration) {

@@ -48,7 +48,7 @@ public final class SagaOperator {
    * @param step that failed, or is running
    * @param compensating whether it is the compensation of the step
    * @param reason of the last failure; for a saga that is not parked, what it waits for
-   * @param interventions of operators before, the first one first
+   * @param interventions the earlier decisions of operators, oldest first
    */
   public record Case(
       String key,
@@ -69,7 +69,7 @@ public final class SagaOperator {
    * @param cases in the order of their keys
    * @param unreadable keys of entries that are invalid or of a later version; no process continues
    *     them
-   * @param next what to begin after for the next page; empty if this was the last
+   * @param next the argument {@code after} for the next page; empty if this was the last
    */
   public record Page(List<Case> cases, List<String> unreadable, Optional<String> next) {
     public Page {
@@ -102,7 +102,7 @@ public final class SagaOperator {
   }
 
   /**
-   * Returns all parked sagas, to decide about many.
+   * Returns all parked sagas, for bulk decisions.
    *
    * @throws IllegalStateException if the store has no scan by key
    */
@@ -261,7 +261,7 @@ public final class SagaOperator {
    *
    * @param who decides, and why; the first 500 characters are stored
    * @return false if the saga has changed since it was read; nothing was changed then
-   * @throws IllegalArgumentException if it is blank, or a process is at work on the saga
+   * @throws IllegalArgumentException if {@code who} is blank, or a process is running the saga
    */
   public boolean retry(Case failed, String who) throws InterruptedException {
     return decide(failed, who, "retry", Progress::postponed);
@@ -294,7 +294,7 @@ public final class SagaOperator {
    *
    * @param who decides, and why; it becomes the reason of the outcome
    * @return false if the saga has changed since it was read; nothing was changed then
-   * @throws IllegalArgumentException if it is blank, or the saga cannot be undone any more
+   * @throws IllegalArgumentException if {@code who} is blank, or the saga cannot be undone any more
    */
   public boolean cancel(Case open, String who) throws InterruptedException {
     return decide(

@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param retention how long the outcome is stored, and the id cannot be used again
  * @param attempts how often a step that must succeed is tried before the saga is parked, 1 or more;
  *     one that refuses is parked after ten attempts at most
- * @param backoff between attempts; recovery ends those that are longer than the lease
+ * @param backoff between attempts; after a pause longer than the lease, any process that runs
+ *     recovery may continue the saga
  * @param anyStore whether to accept stores that may lose acknowledged writes, and so a
  *     half-finished saga: for tests
  */

@@ -14,7 +14,7 @@ public sealed interface SagaOutcome<T> {
    * The saga was compensated.
    *
    * @param data the data after the last successful step
-   * @param reason why, for people
+   * @param reason why, as a message
    */
   record Compensated<T>(T data, String reason) implements SagaOutcome<T> {}
 
@@ -22,7 +22,7 @@ public sealed interface SagaOutcome<T> {
    * A step or a compensation has failed too often. The saga waits for an operator.
    *
    * @param step its name
-   * @param reason of its last failure, for people
+   * @param reason the message of its last failure
    */
   record Parked<T>(String step, String reason) implements SagaOutcome<T> {}
 
@@ -30,7 +30,7 @@ public sealed interface SagaOutcome<T> {
    * The saga is still running. Another process works on it, or will take it over when the lease
    * ends.
    *
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   record UnderWay<T>(String reason) implements SagaOutcome<T> {}
 }

@@ -22,16 +22,16 @@ import java.util.TreeMap;
  */
 public final class SagaRecovery implements AutoCloseable {
 
-  /** The most sagas at work at once, not counting those that hang. */
+  /** The maximum number of sagas that run concurrently, not counting those that hang. */
   private static final int AT_ONCE = 32;
 
-  /** A saga that takes longer hangs: others do not wait for it. */
+  /** A saga that takes longer counts as hanging, and no longer delays the others. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Duration LOOK = Duration.ofMinutes(1);
   private static final Duration REMINDER = Duration.ofDays(1);
 
-  /** Sooner, since a process may never run for a day. */
+  /** The first reminder comes sooner, since a process may not live for a whole day. */
   private static final Duration FIRST_REMINDER = Duration.ofHours(1);
 
   private static final Backoff AFTER_FAILURE =
@@ -44,7 +44,7 @@ public final class SagaRecovery implements AutoCloseable {
   private final Deque<Running> atWork = new ArrayDeque<>();
   private final List<Host.Task> hanging = new ArrayList<>();
 
-  /** The sagas of which the observer was told that they cannot be continued here. */
+  /** The sagas that this process cannot continue and has already reported, with the reasons. */
   private final Map<String, String> told = new TreeMap<>();
 
   private long nextReminder;
@@ -52,9 +52,9 @@ public final class SagaRecovery implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * A saga at work.
+   * A running saga.
    *
-   * @param patience until when others wait for it
+   * @param patience the instant from which it counts as hanging
    */
   private record Running(Host.Task task, long patience) {}
 
@@ -75,7 +75,7 @@ public final class SagaRecovery implements AutoCloseable {
     this.nextReminder = leases.deadlineIn(FIRST_REMINDER);
   }
 
-  /** Runs one pass to the end of its sagas, like {@link Sagas#recover}. */
+  /** Runs one pass and waits for its sagas to end, like {@link Sagas#recover}. */
   int run() throws InterruptedException {
     Map<String, String> unreadable = new TreeMap<>();
     int taken = pass(unreadable);
@@ -94,7 +94,9 @@ public final class SagaRecovery implements AutoCloseable {
     return taken;
   }
 
-  /** Takes over what is due. Returns the number of sagas; some may still be at work. */
+  /**
+   * Takes over the sagas whose leases have ended. Returns their number; some may still be running.
+   */
   private int pass(Map<String, String> unreadable) throws InterruptedException {
     int most = leases.store().capabilities().limits().rows();
     leases.cleanUp();
@@ -120,7 +122,10 @@ public final class SagaRecovery implements AutoCloseable {
     }
   }
 
-  /** Reads the sagas after a full page of sagas that this process cannot continue. */
+  /**
+   * Scans all sagas by key. This is needed when sagas that this process cannot continue fill the
+   * page of due entries and hide the others.
+   */
   private int takeOverHidden(int most, Map<String, String> unreadable) throws InterruptedException {
     int taken = 0;
     String after = "";
@@ -147,7 +152,9 @@ public final class SagaRecovery implements AutoCloseable {
     return taken;
   }
 
-  /** Waits for the oldest of the sagas at work if there are many, but not if it hangs. */
+  /**
+   * If the limit of running sagas is reached, waits until the oldest one ends or counts as hanging.
+   */
   private void awaitPlace() throws InterruptedException {
     if (atWork.size() == AT_ONCE) {
       Running oldest = atWork.remove();
@@ -175,7 +182,7 @@ public final class SagaRecovery implements AutoCloseable {
     }
   }
 
-  /** Tells the observer once a day. */
+  /** Reports a saga that this process cannot continue, once a day. */
   private void tell(Entry entry, String reason) {
     if (!reason.equals(told.put(entry.key(), reason))) {
       leases
@@ -194,7 +201,7 @@ public final class SagaRecovery implements AutoCloseable {
           pass(new TreeMap<>());
           failures = 0;
           remind();
-        } catch (RuntimeException | Error failure) { // any may pass: a password, memory, a schema
+        } catch (RuntimeException | Error failure) { // any cause may be fixed later
           if (failure instanceof StoreException store && store.isClosed()) {
             return;
           }
@@ -205,7 +212,7 @@ public final class SagaRecovery implements AutoCloseable {
         wake.awaitUntil(next);
       }
     } catch (InterruptedException ended) {
-      // Only the end of the process interrupts it.
+      // Only a shutdown of the process interrupts this thread.
     }
   }
 

@@ -30,10 +30,10 @@ import java.util.concurrent.TimeoutException;
  */
 final class SagaRun<T> {
 
-  /** What a caller is told of a saga that is tried again, with the last failure after it. */
+  /** The start of the message about a saga that waits for a retry; the last failure follows it. */
   static final String AGAIN = "it is tried again after a pause: ";
 
-  /** A participant that refuses a step which must succeed needs a person. */
+  /** After this many refusals of a step that must succeed, the saga is parked for an operator. */
   private static final int MOST_REFUSALS = 10;
 
   private final Sagas<T> sagas;
@@ -63,7 +63,7 @@ final class SagaRun<T> {
   /**
    * Continues from a claimed entry.
    *
-   * @param data that the progress has
+   * @param data the decoded data of the progress
    * @param takenOver whether another process may have gone further
    */
   SagaRun(
@@ -130,7 +130,7 @@ final class SagaRun<T> {
     }
   }
 
-  /** Runs where only a step itself can interrupt the thread. */
+  /** Runs the saga in a background thread, which only a step itself can interrupt. */
   void runAlone() {
     alone = true;
     try {
@@ -175,7 +175,7 @@ final class SagaRun<T> {
       }
     } catch (Throwable failure) { // errors too: the step may have had its effect
       if (limit.end()) {
-        write(progress); // Its lease was not renewed since.
+        write(progress); // renews the lease, whose keeper the timeout has stopped
         failed(step, tooLong(failure));
       } else if (failure instanceof InterruptedException interrupt) {
         interrupted(step, interrupt);
@@ -186,7 +186,7 @@ final class SagaRun<T> {
     }
     limit.end();
     write(next);
-    data = result; // A takeover would not know unstored data, so nothing returns it before.
+    data = result; // only after the write: outcomes must show only stored data
   }
 
   private TimeoutException tooLong(Throwable failure) {
@@ -266,7 +266,8 @@ final class SagaRun<T> {
   }
 
   /**
-   * The failed step may have had its effect, unless it is a pivot, which only turns back if not.
+   * The last step to compensate. It includes the failed step, which may have had its effect. A
+   * pivot is excluded: it turns the saga back only by refusing, which has no effect.
    */
   private int lastToUndo(Step<T> step) {
     return step.kind() == Kind.PIVOT

@@ -89,7 +89,8 @@ public final class Sagas<T> {
    * <p>If a saga with this id exists, it is not started again: its outcome is returned. If its
    * process has died, this one takes over. After the retention, the id stands for a new saga.
    *
-   * @param id for instance the number of an order; with the name of the saga a key of the store
+   * @param id for instance the number of an order; the key {@code saga/NAME/ID} must fit the
+   *     store's limits
    * @throws IllegalArgumentException if the store does not take the id, or data of this size
    * @throws InterruptedException if the thread is interrupted; a started saga continues in the
    *     background, and {@link #await} returns its outcome
@@ -113,7 +114,8 @@ public final class Sagas<T> {
             Optional<SagaRun<T>> takenOver = takeOver(found.get());
             return takenOver.isPresent() ? takenOver.get().run() : outcome(found.get());
           }
-          // An abandoned start, an earlier saga, or an entry that was deleted meanwhile.
+          // The id is free: the entry is from an abandoned start or an expired saga, or was deleted
+          // meanwhile.
           long before = found.map(Entry::revision).orElse(0L);
           begin = begin.following(before);
           guard = new Guard.Revision(before);
@@ -133,8 +135,9 @@ public final class Sagas<T> {
   }
 
   /**
-   * The mutation that writes an entry. Only ended sagas may be deleted, when no participant knows
-   * their steps any more. Parked sagas stay held, so that no process takes them over.
+   * The mutation that writes an entry. The store may delete only sagas that have ended, and only
+   * after participants have forgotten their steps. Parked sagas stay held, so that no process takes
+   * them over.
    */
   static Mutation.Put put(Limits limits, SagaOptions options, Progress progress) {
     Duration lease =
@@ -192,7 +195,8 @@ public final class Sagas<T> {
   /**
    * Drops the data of a saga whose retention is over.
    *
-   * @return false if it is not, or the store did not do it; the next recovery tries again
+   * @return false if the retention is not over, or the store did not apply the change; the next
+   *     recovery tries again
    * @throws IllegalStateException if the saga cannot be read
    */
   boolean forget(Entry entry) {
@@ -287,7 +291,10 @@ public final class Sagas<T> {
     return Optional.empty();
   }
 
-  /** Continues a saga that waits, after its pause. Others may be faster, or continue it if not. */
+  /**
+   * Continues a waiting saga after its pause. Recovery in another process may take it over first,
+   * and does so if this process fails to.
+   */
   void resumeIn(long nanos, String key) {
     Host host = leases.host();
     String name = "saga " + key;
@@ -300,7 +307,7 @@ public final class Sagas<T> {
       Optional<SagaRun<T>> run = entry.isPresent() ? takeOver(entry.get()) : Optional.empty();
       run.ifPresent(SagaRun::runAlone);
     } catch (InterruptedException ended) {
-      // Only the end of the process interrupts it.
+      // Only a shutdown of the process interrupts this thread.
     } catch (StoreException failure) {
       if (!failure.isClosed()) {
         leases.host().report("the saga '" + key + "' was left to others", failure);
@@ -308,7 +315,7 @@ public final class Sagas<T> {
     }
   }
 
-  /** Why this process leaves an unfinished saga alone; empty if it does not. */
+  /** Why this process cannot continue an unfinished saga; empty if it can. */
   Optional<String> unknownSteps(Entry entry) {
     return definitions.unknownSteps(Progress.decode(entry.key(), entry.value()));
   }
@@ -332,7 +339,7 @@ public final class Sagas<T> {
 
   /**
    * The last step that may have had an effect. This includes later steps, if the store may have
-   * lost that they started.
+   * lost the writes that recorded their start.
    */
   static int lastToUndo(Leases leases, Progress progress) {
     return mayLoseProgress(leases) ? progress.lastToUndo() : progress.index();
@@ -354,7 +361,8 @@ public final class Sagas<T> {
    * retention is over, including those of other patterns.
    *
    * @return the number of sagas taken over
-   * @throws IllegalStateException if the store has no ordered scan: {@link #run} what is known
+   * @throws IllegalStateException if the store has no ordered scan; call {@link #run} again for
+   *     known ids
    * @throws IllegalArgumentException if a saga cannot be read or migrated; thrown after all others
    *     have ended
    * @throws InterruptedException if the thread is interrupted; sagas taken over continue in the
@@ -371,7 +379,8 @@ public final class Sagas<T> {
    * steps it does not know, are skipped, and the observer is told once a day.
    *
    * @return the recovery; sagas that it has taken over continue after it is closed
-   * @throws IllegalStateException if the store has no ordered scan: {@link #run} what is known
+   * @throws IllegalStateException if the store has no ordered scan; call {@link #run} again for
+   *     known ids
    */
   public SagaRecovery recoverEvery(Duration pause) {
     SagaRecovery recovery = new SagaRecovery(leases, this);

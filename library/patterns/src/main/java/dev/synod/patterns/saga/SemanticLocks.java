@@ -45,7 +45,8 @@ public final class SemanticLocks {
    * Returns a step that locks a resource for its saga. If another saga has it, the step is refused
    * and the saga is compensated. Up to three round trips, plus one for each concurrent attempt.
    *
-   * @param resource of the data; its name, with {@code saga-lock/} before it, is a key of the store
+   * @param resource returns the name of the resource; the key {@code saga-lock/NAME} must fit the
+   *     store's limits
    */
   public <T> StepAction<T> take(Function<T, String> resource) {
     return (data, key) -> {

@@ -34,9 +34,9 @@ import java.util.HexFormat;
 public final class StepGuard {
 
   /**
-   * The table, if there is none; for PostgreSQL, MariaDB, MySQL, H2 and SQLite. {@link #once} and
-   * {@link #undo} delete rows that are older than 90 days by {@code noted_at}: decide about parked
-   * sagas before.
+   * The statement that creates the table if it is missing; for PostgreSQL, MariaDB, MySQL, H2 and
+   * SQLite. {@link #once} and {@link #undo} delete rows that are older than 90 days by {@code
+   * noted_at}: decide about parked sagas within that time.
    */
   public static final String DDL =
       "create table if not exists synod_step (step_hash char(64) not null primary key,"
@@ -215,13 +215,13 @@ public final class StepGuard {
     }
   }
 
-  /** For operators, in ASCII, which every column accepts. */
+  /** The key in a form that operators can read, in ASCII, which every column accepts. */
   private static String shown(String key) {
     String ascii = key.replaceAll("[^ -~]", "?");
     return ascii.length() > MOST_SHOWN ? ascii.substring(0, MOST_SHOWN) : ascii;
   }
 
-  /** A hash, since a collation may treat different keys as equal. */
+  /** Hashes the key, since a collation may treat different keys as equal. */
   private static String hash(String key) {
     try {
       return HexFormat.of()

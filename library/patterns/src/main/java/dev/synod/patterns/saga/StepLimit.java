@@ -65,7 +65,7 @@ final class StepLimit {
     try {
       host.throwIfInterrupted();
     } catch (InterruptedException ours) {
-      // The step did not notice it.
+      // Clears the interrupt, which the step has not consumed.
     }
     return true;
   }

@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps the table of {@link StepGuard} small. Every sixteenth step, by its hash, deletes old rows
- * among some thousandth of all, which are next to it in the primary key. So no call reads many
- * rows, and the table needs no further index.
+ * Keeps the table of {@link StepGuard} small. One step in sixteen, chosen by its hash, deletes the
+ * old rows among its neighbours in the primary key, which are 1/4096 of the table. So no call reads
+ * many rows, and the table needs no further index.
  */
 final class StepTableCleanUp {
 
-  /** The digits of a hash, and how many of them the rows next to it share. */
+  /**
+   * The length of a hash, and of the prefix that neighbouring rows share, in hexadecimal digits.
+   */
   private static final int HASH = 64;
 
   private static final int SLICE = 3;
@@ -28,10 +30,10 @@ final class StepTableCleanUp {
   private StepTableCleanUp() {}
 
   /**
-   * Deletes the rows next to a step that are too old, in a transaction of its own. If that fails, a
+   * Deletes the expired neighbours of a step's row, in a transaction of its own. If that fails, a
    * later step tries again.
    *
-   * @param hash of the step, which has just been noted
+   * @param hash of the step, which has just been recorded
    * @param kept how long rows are kept
    */
   static void delete(Connection connection, String hash, Duration kept) {
@@ -60,7 +62,7 @@ final class StepTableCleanUp {
     try {
       connection.rollback();
     } catch (SQLException broken) {
-      // Whoever lends the connection finds out.
+      // The pool detects the broken connection itself.
     }
   }
 

@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The texts that are stored with a saga: the interventions of operators, and what format 1 has no
- * field for. Interventions have a colon, and other texts do not.
+ * The texts that are stored with a saga: the interventions of operators, and values for which
+ * format 1 has no field. Interventions have a colon, and other texts do not.
  *
- * @param interventions of operators, the first one first
+ * @param interventions the decisions of operators, oldest first
  * @param attempt of the current step
  * @param before the revision of the entry that an earlier saga with this id has left; 0 if none had
  *     the id
@@ -20,7 +20,7 @@ record StoredTexts(List<String> interventions, Attempt attempt, long before) {
   private static final Pattern ATTEMPT = Pattern.compile("attempt ([1-9][0-9]{0,8})( failed)?");
   private static final Pattern BEFORE = Pattern.compile("after revision ([1-9][0-9]{0,18})");
 
-  /** Those of a new saga. */
+  /** The texts of a new saga. */
   static final StoredTexts NONE = new StoredTexts(List.of(), Attempt.FIRST, 0);
 
   StoredTexts {
@@ -41,7 +41,7 @@ record StoredTexts(List<String> interventions, Attempt attempt, long before) {
     return new StoredTexts(more, attempt, before);
   }
 
-  /** All of them, as they are written. */
+  /** Returns all texts in their stored form. */
   List<String> all() {
     List<String> all = new ArrayList<>(interventions);
     if (before != 0) {
@@ -53,7 +53,7 @@ record StoredTexts(List<String> interventions, Attempt attempt, long before) {
     return all;
   }
 
-  /** Reads them. Earlier versions may have added interventions after the others. */
+  /** Parses the stored texts. Earlier versions may have added interventions after the others. */
   static StoredTexts of(List<String> all) {
     List<String> interventions = new ArrayList<>();
     Attempt attempt = Attempt.FIRST;

@@ -74,10 +74,11 @@
  *
  * <h2>Cost</h2>
  *
- * <p>One write of the store to begin and one for each step, none of which is larger than the data
- * and some 200 bytes; a value of the store bounds both. Between steps that can be undone H2 and
- * PostgreSQL need not {@linkplain dev.synod.patterns.store.CoordinationStore#unforced force} it: if
- * the server fails in that moment, all these steps are undone, also those that had not begun.
+ * <p>A saga takes one write of the store to begin and one for each step. Each write has the data
+ * and some 200 bytes, and must fit in a value of the store. Between steps that can be undone, H2
+ * and PostgreSQL need not {@linkplain dev.synod.patterns.store.CoordinationStore#unforced force}
+ * the write. If the server fails at that moment, all these steps are compensated, including those
+ * that had not begun.
  *
  * <p>Sources: Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Frank and Zahle, "Semantic ACID
  * properties in multidatabases using remote procedure calls and update propagations", Software:

@@ -38,7 +38,7 @@ public record Capabilities(
 
   /** What an acknowledged operation survives on one machine. */
   public enum Durability {
-    /** Not even the end of the process. */
+    /** Nothing: the end of the process may lose it. */
     MEMORY,
     /** The end of the process, SIGKILL included, but not of the operating system. */
     PROCESS_CRASH,

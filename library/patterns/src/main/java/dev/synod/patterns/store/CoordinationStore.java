@@ -55,7 +55,7 @@ public interface CoordinationStore extends AutoCloseable {
     return this;
   }
 
-  /** Scans by key, if the store has them; every store with ordered scans has. */
+  /** Scans by key, if the store has them; every store with ordered scans does. */
   default Optional<KeyScan> keyScan() {
     return orderedScan().map(scan -> scan);
   }
@@ -70,7 +70,7 @@ public interface CoordinationStore extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Hints of changes, if the store has them. */
+  /** Change notifications, if the store has them. */
   default Optional<Watch> watch() {
     return Optional.empty();
   }

@@ -9,13 +9,14 @@ import java.util.TreeSet;
 /**
  * The sizes that a store accepts. Every store accepts at least {@link #EVERYWHERE}.
  *
- * @param keyBytes most bytes of a key in UTF-8, at least 1
- * @param valueBytes most bytes of a value
+ * @param keyBytes the maximum size of a key in bytes of UTF-8, at least 1
+ * @param valueBytes the maximum size of a value in bytes
  * @param leastLease shortest lease, positive
  * @param greatestLease longest lease
  * @param greatestRetention longest retention; the shortest is zero
- * @param operations most operations on several keys at once, at least 1
- * @param rows most entries in one answer of a scan, and in one clean-up, at least 1
+ * @param operations the maximum number of operations in one atomic step, at least 1
+ * @param rows the maximum number of entries in one answer of a scan, and in one clean-up, at least
+ *     1
  */
 public record Limits(
     int keyBytes,

@@ -41,7 +41,7 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
   private volatile boolean closed;
 
   /**
-   * An empty store.
+   * Creates an empty store.
    *
    * @param clock by which leases end
    */

@@ -13,12 +13,12 @@ public sealed interface Mutation {
    * @param lease how long the entry is held from now on, by the store's clock; rounded down to
    *     microseconds
    * @param retention how long the entry is kept after it was released or its lease ended, before
-   *     {@link CoordinationStore#cleanUp} may forget it; rounded down to microseconds
+   *     {@link CoordinationStore#cleanUp} may delete it; rounded down to microseconds
    */
   record Put(Bytes value, Duration lease, Duration retention) implements Mutation {}
 
   /**
-   * Lets the lease end not before this time from now. Value, revision and owner stay. A lease is
+   * Extends the lease to at least this time from now. Value, revision and owner stay. A lease is
    * never shortened.
    *
    * @param lease by the store's clock, rounded down to microseconds
@@ -27,7 +27,7 @@ public sealed interface Mutation {
 
   /**
    * Ends the lease and drops the value, but leaves a tombstone with a new revision, so that the
-   * next owner's revision is greater. The retention of the put before starts to run.
+   * next owner's revision is greater. The retention of the last put starts now.
    */
   record Release() implements Mutation {}
 }

@@ -25,7 +25,7 @@ public sealed interface Result {
    * The operation may have been applied, may not have been, or may still be on its way. Retry it
    * with the same nonce, or let the lease end.
    *
-   * @param reason for people: what was lost, and where
+   * @param reason a description of the failure
    */
   record Unknown(String reason) implements Result {}
 }

@@ -42,7 +42,7 @@ public interface SeveralKeys {
     /**
      * All may have been applied, or none.
      *
-     * @param reason for people: what was lost, and where
+     * @param reason a description of the failure
      */
     record Unknown(String reason) implements Answer {}
   }

@@ -10,11 +10,11 @@ public final class StoreException extends RuntimeException {
   private final boolean closed;
 
   /**
-   * A failure.
+   * Creates the exception.
    *
    * @param message what was asked, what was found, and what was expected
    * @param passing whether the failure is transient: the same call may succeed later
-   * @param cause what the engine said, if it said anything
+   * @param cause the engine's exception, if there is one
    */
   public StoreException(String message, boolean passing, @Nullable Throwable cause) {
     this(message, passing, false, cause);

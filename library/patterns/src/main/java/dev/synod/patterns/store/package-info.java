@@ -45,7 +45,7 @@
  * dev.synod.patterns.store.Capabilities} have {@code ASYNC_REPLICA} and there is a failover. {@link
  * dev.synod.patterns.store.SeveralKeys} changes several keys atomically. A scan shows all that was
  * acknowledged before it began, and reads a snapshot except on MongoDB and DynamoDB. On DynamoDB, a
- * scan of what is due may miss entries while an index is behind.
+ * scan for expired entries may miss entries while an index is behind.
  *
  * <h2>Revisions are fencing tokens</h2>
  *
@@ -116,7 +116,7 @@
  *   <tr><td>MariaDB</td><td>1</td><td>1</td><td>1 of the log and 1 of the binary log, shared
  *   likewise</td></tr>
  *   <tr><td>Redis, appendfsync always</td><td>1</td><td>1</td><td>1, shared likewise</td></tr>
- *   <tr><td>etcd, a lease at hand</td><td>1</td><td>1</td><td>1 on a majority</td></tr>
+ *   <tr><td>etcd, with a cached lease</td><td>1</td><td>1</td><td>1 on a majority</td></tr>
  *   <tr><td>etcd, otherwise</td><td>2</td><td>2</td><td>2 on a majority</td></tr>
  *   <tr><td>ZooKeeper</td><td>1 to 3</td><td>1 to 2, forced</td><td>1 to 3 on a majority; its
  *   reads force 1</td></tr>

@@ -40,8 +40,8 @@ public final class CallAutoConfiguration {
   }
 
   /**
-   * A setting of a service that {@link CallProperties.Service} has no component for: programs may
-   * create that record.
+   * A further setting of a service. It is not a component of {@link CallProperties.Service}, since
+   * programs may call that record's constructor.
    */
   record Threads(@DefaultValue("false") boolean inOwnThreads) {}
 }

@@ -24,13 +24,13 @@ public final class CallPolicies {
 
   private final Map<String, Calls> services;
 
-  /** By the name of the service. */
+  /** Creates the policies from the calls for each service name. */
   public CallPolicies(Map<String, Calls> services) {
     this.services = Collections.unmodifiableMap(new TreeMap<>(services));
   }
 
   /**
-   * By settings, with meters and observations if there are registries.
+   * Creates the policies from settings, with meters and observations if there are registries.
    *
    * @param inOwnThreads whether attempts to call a service run in their own threads
    */

@@ -51,7 +51,7 @@ final class Campaigns implements SmartLifecycle {
     if (ending.isEmpty()) {
       callback.run();
     }
-    for (Campaign campaign : ending) { // at once: one may not notice its interrupt
+    for (Campaign campaign : ending) { // concurrently, since work may ignore its interrupt
       leases
           .host()
           .start(

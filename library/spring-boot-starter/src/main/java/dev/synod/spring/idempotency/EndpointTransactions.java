@@ -23,7 +23,7 @@ record EndpointTransactions(
   private static final int FIRST_ERROR = 400;
   private static final int FIRST_SERVER_ERROR = 500;
 
-  /** Handles a request by an idempotency. */
+  /** Handles a request with the given {@code Idempotency}. */
   interface Handler {
     HttpResponse by(Idempotency joined) throws Exception;
   }

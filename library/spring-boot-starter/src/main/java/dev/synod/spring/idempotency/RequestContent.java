@@ -60,7 +60,7 @@ record RequestContent(Bytes bytes, HttpServletRequest request) {
     return form.toByteArray();
   }
 
-  /** With its length, so that no two forms look alike. */
+  /** Adds a field with its length, so that different forms never give the same bytes. */
   private static void add(ByteArrayOutputStream form, byte[] text) {
     form.writeBytes((text.length + ":").getBytes(StandardCharsets.US_ASCII));
     form.writeBytes(text);

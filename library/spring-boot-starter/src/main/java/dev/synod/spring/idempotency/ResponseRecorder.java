@@ -23,7 +23,7 @@ final class ResponseRecorder extends ContentCachingResponseWrapper {
     super(response);
   }
 
-  /** The server would write its error page at once. */
+  /** Only records the error, since the server would write its error page at once. */
   @Override
   public void sendError(int status) {
     setStatus(status);
@@ -71,7 +71,7 @@ final class ResponseRecorder extends ContentCachingResponseWrapper {
     }
     byte[] body = answer.body().toArray();
     if (answer.status() >= FIRST_ERROR && body.length == 0) {
-      response.sendError(answer.status()); // with the error page of the application, as before
+      response.sendError(answer.status()); // with the error page, like the first response
       return;
     }
     response.setStatus(answer.status());

@@ -27,13 +27,13 @@ import org.springframework.scheduling.support.CronExpression;
 record Job(
     String name, Optional<Duration> atLeast, Optional<Duration> atMost, List<Schedule> schedules) {
 
-  /** Says how long it is from an instant until a job is due again. */
+  /** Returns the time from an instant until a job is due again. */
   @FunctionalInterface
   interface Schedule {
     Duration untilNext(ZonedDateTime now);
   }
 
-  /** A job that begins now may be a moment early by this clock. */
+  /** By this much the scheduler may start a job before its time on this clock. */
   private static final Duration EARLY = Duration.ofMillis(20);
 
   /**

@@ -18,7 +18,9 @@ public final class JobAutoConfiguration {
     return new Jobs(leases);
   }
 
-  /** Static, and without other beans: it is made before all other beans. */
+  /**
+   * Static and without dependencies, since Spring creates post-processors before all other beans.
+   */
   @Bean
   static JobProxies synodJobProxies(
       ObjectProvider<Jobs> jobs, ConfigurableListableBeanFactory beans) {

@@ -18,7 +18,7 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotationUtils;
 
-/** Puts itself before the methods that are to run {@link OnOneInstance}. */
+/** Creates proxies that intercept the methods with {@link OnOneInstance}. */
 final class JobProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
     implements MethodInterceptor {
 
@@ -29,9 +29,9 @@ final class JobProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
   private final transient Map<Method, Job> known = new ConcurrentHashMap<>();
 
   /**
-   * For all beans.
+   * Creates the post-processor.
    *
-   * @param jobs when the first job runs
+   * @param jobs resolved when the first job runs
    * @param resolver of placeholders and expressions
    */
   JobProxies(Supplier<Jobs> jobs, UnaryOperator<String> resolver) {
@@ -42,7 +42,7 @@ final class JobProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
             AnnotationMatchingPointcut.forMethodAnnotation(OnOneInstance.class), this);
     setProxyTargetClass(true);
     setBeforeExistingAdvisors(true); // the lock is held until a transaction has committed
-    setOrder(LOWEST_PRECEDENCE - 1); // before what schedules the methods of a bean
+    setOrder(LOWEST_PRECEDENCE - 1); // before the post-processor of @Scheduled
   }
 
   /** Reads the annotations at the start, so that mistakes are reported early. */

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs a job if no other instance does, or has when it was due. */
+/** Runs a job unless another instance is running it, or has already run it for this schedule. */
 final class Jobs {
 
   private static final Duration LEASE = Duration.ofSeconds(30);
@@ -27,7 +27,10 @@ final class Jobs {
   private final Leases leases;
   private final DistributedLock lock;
 
-  /** As sure as the store is: a job that runs twice after a fail-over is better than none. */
+  /**
+   * Uses the strongest purpose that the store accepts: a job that runs twice after a failover is
+   * better than one that never runs.
+   */
   Jobs(Leases leases) {
     this.leases = leases;
     this.lock =
@@ -62,7 +65,7 @@ final class Jobs {
       return true;
     } catch (LockNotAcquiredException busy) {
       if (began.get()) {
-        throw busy; // by the job, for a lock of its own
+        throw busy; // the job itself threw it, for another lock
       }
       return false;
     }
@@ -104,7 +107,7 @@ final class Jobs {
       return;
     }
     Duration atMost = job.atMost().get();
-    // Also for a job that does not notice its interrupt.
+    // Releases the lock at the time limit, even if the job ignores its interrupt.
     Runnable over =
         leases.host().startAt("end " + job.name(), leases.deadlineIn(atMost), handle::close);
     try {

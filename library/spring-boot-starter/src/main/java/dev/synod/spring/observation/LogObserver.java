@@ -30,7 +30,7 @@ final class LogObserver implements Observer {
           LOG.info("This instance leads '{}' no more: {}", election, reason);
       case Event.StoreUncertain(String key, String reason) ->
           LOG.debug("The store did not answer for '{}', and is asked again: {}", key, reason);
-      default -> {} // usual, and counted by metrics
+      default -> {} // ordinary events, which metrics count
     }
   }
 
@@ -46,7 +46,7 @@ final class LogObserver implements Observer {
       case TransactionEvent.StepFailed(String saga, String step, String reason) ->
           LOG.debug(
               "Step '{}' of a saga '{}' refused, so that it is undone: {}", step, saga, reason);
-      default -> {} // usual, and counted by metrics
+      default -> {} // ordinary events, which metrics count
     }
   }
 

@@ -24,8 +24,9 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * The endpoint {@code synod}: what the store has, as JSON and as a page, and the decisions of an
- * operator. Each decision is stored with its saga, logged, and published as an audit event.
+ * The endpoint {@code synod}: it shows the content of the store as JSON and as a page, and accepts
+ * the decisions of an operator. Each decision is stored with its saga, logged, and published as an
+ * audit event.
  */
 @WebEndpoint(id = "synod", defaultAccess = Access.NONE)
 public final class OperationsEndpoint {
@@ -48,7 +49,7 @@ public final class OperationsEndpoint {
   /**
    * The outcome of a decision, or why there is no answer.
    *
-   * @param message for people
+   * @param message the text for the operator
    */
   public record Answer(String message) {}
 
@@ -139,7 +140,8 @@ public final class OperationsEndpoint {
   }
 
   private boolean free(String key, long token) throws InterruptedException {
-    // Keys are hexadecimal numbers, so few are between this one and what is before its last digit.
+    // Keys end in hexadecimal digits, so a short page that starts after the key without its last
+    // digit contains the key.
     String before = key.substring(0, Math.max(0, key.length() - 1));
     for (Reconciliation.Case open : store.requests().list(before, DIGITS).cases()) {
       if (open.storeKey().equals(key) && open.token() == token) {

@@ -3,7 +3,7 @@ package dev.synod.spring.operation;
 import java.util.List;
 
 /**
- * What the store has at one moment.
+ * The content of the store, for operators.
  *
  * @param store the engine and its guarantees
  * @param user the name of the authenticated user; empty if there is none
@@ -42,7 +42,7 @@ public record Overview(
    *
    * @param key of its record
    * @param token of the record as it was read
-   * @param reason for people
+   * @param reason a human-readable explanation
    */
   public record OpenRequest(String key, String token, String reason) {}
 
@@ -56,7 +56,7 @@ public record Overview(
    * @param isParked whether it waits for a decision
    * @param canBeUndone whether it can be cancelled
    * @param reason of the last failure, or what it waits for
-   * @param decisions of operators before, the first one first
+   * @param decisions the earlier decisions of operators, oldest first
    */
   public record OpenSaga(
       String key,

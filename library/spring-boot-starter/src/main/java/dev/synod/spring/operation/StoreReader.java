@@ -33,7 +33,7 @@ final class StoreReader {
   private final SagaOperator sagas;
 
   /**
-   * A reader.
+   * Creates a reader.
    *
    * @param held the locks of this instance
    */
@@ -97,7 +97,7 @@ final class StoreReader {
         .toList();
   }
 
-  /** Adds what is held; false if there is more. */
+  /** Adds the held entries with a prefix; returns false if there are more than fit. */
   private boolean holdings(String prefix, List<Holding> found) {
     KeyScan scan = store.keyScan().orElseThrow();
     Optional<String> rest =
@@ -105,7 +105,10 @@ final class StoreReader {
     return rest.isEmpty();
   }
 
-  /** The lock of a job does not name its instance, and the job's turn does. */
+  /**
+   * A job's lock does not name its instance, so this takes the name from the entry of the job's
+   * run.
+   */
   private static Holding withRunner(Holding lock, List<Holding> jobs) {
     return jobs.stream()
         .filter(job -> lock.name().equals(JOB + job.name()) && lock.holder().equals(ANOTHER))
@@ -125,7 +128,7 @@ final class StoreReader {
         entry.leaseLeft().toMillis());
   }
 
-  /** JavaScript has no integers as long as tokens. */
+  /** Tokens are sent as text, since they may exceed the exact integers of JavaScript. */
   private static String text(long token) {
     return Long.toString(token);
   }

@@ -1,5 +1,5 @@
 /**
- * The actuator endpoint {@code synod} and its page, for who is on call: locks, leaders, requests of
+ * The actuator endpoint {@code synod} and its page, for operators: locks, leaders, requests of
  * unknown outcome and sagas, and the decisions about them. Off unless {@code
  * management.endpoint.synod.access} allows it.
  */

@@ -21,9 +21,10 @@ final class ApplicationTransaction implements Host.Transaction, TransactionSynch
   }
 
   /**
-   * That of the calling thread, which wants a lock.
+   * Returns the transaction of the calling thread, which is about to acquire a lock.
    *
-   * @throws StoreException if it has no place yet, and there is none
+   * @throws StoreException if this is its first lock, and the limit of transactions with locks is
+   *     reached
    */
   static Optional<Host.Transaction> current(TransactionLimit places) {
     if (!TransactionSynchronizationManager.isActualTransactionActive()

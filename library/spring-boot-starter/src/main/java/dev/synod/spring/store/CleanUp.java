@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Regularly removes expired entries from the stores while the application runs, and reminds of
+ * Regularly removes expired entries from the stores while the application runs, and reports
  * requests that have no known outcome.
  */
 final class CleanUp implements SmartLifecycle {
@@ -57,11 +57,14 @@ final class CleanUp implements SmartLifecycle {
         remind();
       }
     } catch (InterruptedException ended) {
-      // Only the end of the process interrupts it.
+      // Only a shutdown of the process interrupts this thread.
     }
   }
 
-  /** After each start, since an application may never run for a day, and then once a day. */
+  /**
+   * Reports unresolved requests once a day, and after each start, since an application may not live
+   * for a whole day.
+   */
   private void remind() {
     if (leases.host().nanoTime() - nextReminder < 0 || leases.store().keyScan().isEmpty()) {
       return;
@@ -70,7 +73,7 @@ final class CleanUp implements SmartLifecycle {
       new Reconciliation(leases, IdempotencyOptions.USUAL).remind();
       nextReminder = leases.deadlineIn(REMINDER);
     } catch (StoreException unreachable) {
-      // It is tried again.
+      // The next pass tries again.
     }
   }
 
@@ -82,7 +85,7 @@ final class CleanUp implements SmartLifecycle {
         forgotten = store.cleanUp(most);
       }
     } catch (StoreException unreachable) {
-      // It is tried again.
+      // The next pass tries again.
     }
   }
 

@@ -73,7 +73,7 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
       LOG.warn("An interrupted thread closes the database: let its URL begin with jdbc:h2:async:");
     }
     if (properties.createSchema()) {
-      execute("set write_delay 0"); // else it answers before it writes
+      execute("set write_delay 0"); // otherwise H2 acknowledges before it writes
     }
     return H2Store.over(database, Durability.POWER_LOSS);
   }
@@ -92,7 +92,10 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
     return MariadbStore.over(database);
   }
 
-  /** Once more if it fails: another instance may have created the same at the same moment. */
+  /**
+   * Retries once after a failure, since another instance may have created the same object
+   * concurrently.
+   */
   private void execute(String script) {
     try {
       executeOnce(script);

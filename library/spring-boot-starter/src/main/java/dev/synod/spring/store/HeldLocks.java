@@ -33,7 +33,7 @@ public final class HeldLocks implements Observer, DisposableBean {
   private final LinkedHashMap<String, Holding> holdings = new LinkedHashMap<>();
 
   /**
-   * Something that is held.
+   * A held lock or leadership.
    *
    * @param holder that has acquired it
    */
@@ -113,11 +113,11 @@ public final class HeldLocks implements Observer, DisposableBean {
       lock.unlock();
     }
     left.values().removeIf(Holding::mayBeAtWork);
-    left.keySet().removeIf(key -> key.startsWith(JOB)); // one may close the context, and go on
+    left.keySet().removeIf(key -> key.startsWith(JOB)); // a job may close the context and continue
     try {
       left.forEach((key, holding) -> release(key, holding.token()));
     } catch (StoreException unreachable) {
-      // They end with their leases.
+      // The locks expire with their leases.
     }
   }
 

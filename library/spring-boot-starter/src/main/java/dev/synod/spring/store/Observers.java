@@ -7,7 +7,7 @@ import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.UnresolvedRequests;
 import java.util.List;
 
-/** Several observers as one. Each may throw without harm to the others. */
+/** Passes events to several observers. An exception of one does not affect the others. */
 record Observers(List<Observer> all) implements Observer {
 
   Observers {

@@ -71,7 +71,7 @@ record ServerStore(String url, String namespace, Duration timeout, boolean creat
     };
   }
 
-  /** For people, and logs. */
+  /** Describes the server, for messages and logs. */
   static String withoutPassword(String url) {
     // MongoDB has one user for all servers, whose password may have commas.
     String users = url.startsWith("mongodb") ? "(//).*@" : "(//|,)[^,/]*@";

@@ -11,8 +11,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The application's pool as the source of the store's connections. Some pools wait for a connection
- * without end, even if transactions have them all and wait for the store.
+ * The application's pool as the source of the store's connections. Some pools wait forever for a
+ * connection, even if transactions have them all and wait for the store.
  */
 final class SharedPool extends DelegatingDataSource {
 
@@ -23,7 +23,7 @@ final class SharedPool extends DelegatingDataSource {
     this.patience = patience;
   }
 
-  /** The pool itself, without what Spring has put around it. */
+  /** The pool itself, without Spring's wrappers. */
   DataSource pool() {
     DataSource pool = obtainTargetDataSource();
     while (pool instanceof DelegatingDataSource wrapper && wrapper.getTargetDataSource() != null) {

@@ -15,7 +15,7 @@ import org.springframework.util.ClassUtils;
  * The connections of the store in the application's database.
  *
  * @param source for the store
- * @param places of transactions with locks
+ * @param places the limit of transactions with locks
  * @param end closes what was opened here
  */
 record StoreConnections(DataSource source, TransactionLimit places, Runnable end)
@@ -27,7 +27,7 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
       ClassUtils.isPresent("org.springframework.jdbc.datasource.DelegatingDataSource", null);
 
   /**
-   * With a second pool if the first is one of HikariCP, the usual one.
+   * Adds a second pool if the application's pool is HikariCP, the default.
    *
    * @param patience how long the store waits for a connection of another pool
    */
@@ -81,7 +81,7 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
       if (!TransactionSynchronizationManager.isActualTransactionActive() && !isUsedUp()) {
         return super.getConnection();
       }
-      second.setCredentials(first.getCredentials()); // they may have changed
+      second.setCredentials(first.getCredentials()); // they may have been rotated
       return second.getConnection();
     }
 

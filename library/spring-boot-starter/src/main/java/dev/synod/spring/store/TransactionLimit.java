@@ -10,8 +10,8 @@ import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Limits the transactions that hold or wait for locks at once. Each has a connection, and the store
- * needs one of the same pool to release the lock that the others wait for.
+ * Limits the transactions that hold or wait for locks at once. Each holds a connection, and the
+ * store needs a free one from the same pool to release the lock that the others wait for.
  */
 final class TransactionLimit {
 
@@ -28,15 +28,15 @@ final class TransactionLimit {
     this.free = new Semaphore(places);
   }
 
-  /** For a store with connections of its own. */
+  /** Returns no limit, for a store with connections of its own. */
   static TransactionLimit unlimited() {
     return new TransactionLimit(() -> false, "", 0);
   }
 
   /**
-   * All connections of a pool but one; unlimited if its size is not known.
+   * Returns a limit that leaves one connection of a pool free; no limit if its size is not known.
    *
-   * @param database by which transactions know the pool
+   * @param database the data source under which Spring binds the pool's connections to transactions
    */
   static TransactionLimit in(DataSource pool, DataSource database) {
     BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(pool);
@@ -53,11 +53,11 @@ final class TransactionLimit {
   }
 
   /**
-   * Takes a place for the current transaction, which wants a lock, if it has a connection of the
-   * pool.
+   * Takes a permit for the current transaction, which is about to acquire a lock, if it holds a
+   * connection of the pool.
    *
-   * @return gives the place back at the end of the transaction
-   * @throws StoreException if there is none: waiting would keep the connection
+   * @return returns the permit at the end of the transaction
+   * @throws StoreException if no permit is free; waiting for one would keep the connection occupied
    */
   Runnable enter() {
     if (!concerned.getAsBoolean()) {

@@ -38,14 +38,14 @@ final class EndpointCall<X extends Exception> implements IdempotentAction<HttpRe
     };
   }
 
-  /** The response of the endpoint, if it has this meaning. */
+  /** The response of the endpoint, if the policy classifies it this way. */
   Optional<HttpResponse> responseOf(ResponsePolicy.Meaning meaning) {
     return Optional.ofNullable(response)
         .filter(answer -> policy.meaning(answer.status()) == meaning);
   }
 
   /** Throws the exception of the endpoint, if there was one. */
-  // An endpoint throws X, or what is not checked.
+  // An endpoint throws only X or unchecked exceptions.
   @SuppressWarnings("unchecked")
   void rethrow() throws X {
     if (thrown instanceof RuntimeException unchecked) {

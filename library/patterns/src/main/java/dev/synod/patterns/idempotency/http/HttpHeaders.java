@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record HttpHeaders(List<Field> fields) {
 
-  /** No fields. */
+  /** The empty list of fields. */
   public static final HttpHeaders NONE = new HttpHeaders(List.of());
 
   private static final String TOKEN_SIGNS = "!#$%&'*+-.^_`|~";
@@ -53,7 +53,7 @@ public record HttpHeaders(List<Field> fields) {
         || TOKEN_SIGNS.indexOf(character) >= 0;
   }
 
-  /** Fields as most servers have them: each name with its values. */
+  /** Creates headers from a map of names to values, the form that most servers use. */
   public static HttpHeaders of(Map<String, List<String>> values) {
     List<Field> fields = new ArrayList<>();
     values.forEach((name, all) -> all.forEach(value -> fields.add(new Field(name, value))));
@@ -65,13 +65,13 @@ public record HttpHeaders(List<Field> fields) {
     return fields.stream().filter(field -> field.isNamed(name)).map(Field::value).toList();
   }
 
-  /** The values of a name as one, which means the same (RFC 9110, section 5.3). */
+  /** The values of a name joined into one, which is equivalent (RFC 9110, section 5.3). */
   public Optional<String> combined(String name) {
     List<String> values = values(name);
     return values.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", values));
   }
 
-  /** The same, with this as the only value of a name. */
+  /** Returns these headers with all values of a name replaced by this one. */
   public HttpHeaders with(String name, String value) {
     List<Field> others = new ArrayList<>();
     fields.stream().filter(field -> !field.isNamed(name)).forEach(others::add);
@@ -79,7 +79,7 @@ public record HttpHeaders(List<Field> fields) {
     return new HttpHeaders(others);
   }
 
-  /** Those of them that have one of these names, which are in lower case. */
+  /** Returns the fields with one of these lower-case names. */
   HttpHeaders only(Set<String> names) {
     return new HttpHeaders(
         fields.stream()

@@ -68,7 +68,8 @@ public final class IdempotentHttp {
   }
 
   /**
-   * Creates a response with a text in UTF-8, for code as above.
+   * Creates a response with a text in UTF-8, for code that also uses the class of the same name in
+   * {@code java.net.http}.
    *
    * @param status 200 to 599
    * @param type of the content, such as {@code application/json}
@@ -175,7 +176,9 @@ public final class IdempotentHttp {
     return Fingerprint.ofHttp(request.method(), request.target(), compared, request.body());
   }
 
-  /** The endpoint's own response, unless it looks final but is not. */
+  /**
+   * Returns the endpoint's own response, unless the client would wrongly take it for a final one.
+   */
   private static Optional<HttpResponse> first(
       Outcome<HttpResponse> outcome, EndpointCall<?> handling) {
     return switch (outcome) {

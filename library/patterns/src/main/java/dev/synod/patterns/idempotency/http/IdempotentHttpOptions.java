@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 /**
  * The options of {@link IdempotentHttp}.
  *
- * @param documentation where a client reads how keys are to be used and how long they are kept: an
- *     URI of printable ASCII, to which every problem points
- * @param methods to which keys apply; requests of others pass
- * @param keyRequired whether a request of these methods needs a key; without one, if it does not,
- *     it passes and may have its effect twice
+ * @param documentation the URI, in printable ASCII, of a page that explains how to use keys and how
+ *     long they are kept; every problem response links to it
+ * @param methods to which keys apply; requests with other methods are not protected
+ * @param keyRequired whether a request of these methods needs a key; if not, a request without a
+ *     key is not protected and may take effect twice
  * @param keyQuoted whether a key has to be a string in quotes, as the draft has it; otherwise a
  *     bare one is accepted too, and is the same key
  * @param comparedHeaders that make two requests different, beside method, target and body; names in
@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
  * @param bodyBytes most bytes of a request's body; more is answered by 413
  * @param policy what the status of a response means
  * @param whileInProgress how a repetition is answered meanwhile
- * @param sanitiser takes out of a response what must not be stored, after the headers; the first
- *     client gets it whole
+ * @param sanitiser removes from a response what must not be stored, after the headers were
+ *     filtered; the first client gets the complete response
  */
 public record IdempotentHttpOptions(
     String documentation,
@@ -55,7 +55,7 @@ public record IdempotentHttpOptions(
           "location",
           "vary");
 
-  /** What belongs to one client, one connection, or one message. */
+  /** Headers that are never stored, since they belong to one client, connection or message. */
   private static final List<String> NEVER_STORED =
       List.of(
           "connection",
@@ -95,7 +95,7 @@ public record IdempotentHttpOptions(
     }
   }
 
-  /** With keys in quotes or bare. */
+  /** Creates options that accept keys with and without quotes. */
   public IdempotentHttpOptions(
       String documentation,
       SortedSet<String> methods,
@@ -124,7 +124,7 @@ public record IdempotentHttpOptions(
    * to 1 MiB and are compared with their content type and encoding; statuses have their standard
    * meaning; a repetition of a running request gets 409.
    *
-   * @param documentation as above
+   * @param documentation the URI of the page that explains the use of keys
    */
   public static IdempotentHttpOptions documentedAt(String documentation) {
     return new IdempotentHttpOptions(

@@ -24,7 +24,7 @@ public interface ResponsePolicy {
   /**
    * By the definitions of the statuses: 401, 407, 408, 421, 425 and 429 say that the request was
    * not carried out, and the same request may be sent again; 501 and 505 are final; any other 5xx
-   * (also 503, which comes from proxies after the effect as well as before) tells nothing of the
+   * (also 503, which comes from proxies after the effect as well as before) says nothing about the
    * effect. All others are definite.
    */
   static ResponsePolicy byDefinition() {

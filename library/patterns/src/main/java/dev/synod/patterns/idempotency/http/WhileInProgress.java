@@ -8,12 +8,12 @@ import java.util.function.Function;
  */
 public sealed interface WhileInProgress {
 
-  /** By 409 with {@code Retry-After}, as the draft asks. */
+  /** Answers 409 with {@code Retry-After}, as the draft asks. */
   record Conflict() implements WhileInProgress {}
 
   /**
-   * By 202 with {@code Retry-After} and the location of the status. This differs from the draft, so
-   * clients must know about it.
+   * Answers 202 with {@code Retry-After} and the location of the status. This differs from the
+   * draft, so clients must know about it.
    *
    * @param location of the status of a request, which answers with {@link IdempotentHttp#status}
    */

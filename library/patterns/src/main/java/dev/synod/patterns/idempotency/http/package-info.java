@@ -20,7 +20,7 @@
  *   <tr><td>no key, and none is required</td><td>the endpoint's, unprotected</td></tr>
  *   <tr><td>key malformed, or several</td><td>400, a problem</td></tr>
  *   <tr><td>body over its limit</td><td>413, a problem</td></tr>
- *   <tr><td>first with its key</td><td>the endpoint's, whole</td></tr>
+ *   <tr><td>first with its key</td><td>the endpoint's complete response</td></tr>
  *   <tr><td>repetition after the final response</td><td>the stored one, with
  *   {@code Idempotent-Replayed: true}</td></tr>
  *   <tr><td>repetition while the first is running</td><td>409 with {@code Retry-After}; or, if

@@ -10,9 +10,8 @@
  * int shown = stock.idempotent(() -> client.count("hat"), failure -> 0);
  * }</pre>
  *
- * <p>Retry at one layer only: three attempts at each of four layers turn one request into 81. The
- * retry budget limits this; {@code maxAttempts(1)} at all layers except the one next to the service
- * avoids it.
+ * <p>The guide {@code docs/guides/retries-and-timeouts.md} explains the settings, and why only one
+ * layer should retry.
  *
  * <h2>How it works</h2>
  *

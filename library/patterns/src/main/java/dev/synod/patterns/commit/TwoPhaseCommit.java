@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs atomic transactions over several databases: two-phase commit with presumed abort, with the
- * decisions in a store. Thread-safe. The package description has its guarantees, its costs, and
- * when to use something else.
+ * decisions in a store. Thread-safe. The package description has its guarantees and costs.
  *
  * <p>A process that dies leaves transactions in doubt, which hold their locks. So {@linkplain
  * #recovery recovery} has to run in some process.

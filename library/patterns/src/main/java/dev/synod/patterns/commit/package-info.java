@@ -16,14 +16,9 @@
  * commit.recovery(orders, stock).start(Duration.ofMinutes(1), finding -> log.warn("{}", finding));
  * }</pre>
  *
- * <h2>When to use something else</h2>
- *
- * <p>If possible, use one transaction of one database: put the tables into one database, or store a
- * message in the same transaction and send it later (transactional outbox). Two-phase commit holds
- * locks for several round trips, and for as long as a participant or the store is unavailable. If a
- * step cannot be prepared (a call to another service, a payment) or takes too long to hold locks,
- * use a saga, which compensates but does not isolate. Use two-phase commit for short transactions
- * over a few databases that are near each other and must not stay half committed.
+ * <p>Use it for short transactions over a few databases that are near each other: it holds locks
+ * for several round trips, and for as long as a participant or the store is unavailable. The guide
+ * {@code docs/guides/two-phase-commit.md} has the alternatives.
  *
  * <h2>What happens</h2>
  *

@@ -16,7 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists requests with unknown outcomes, and records what happened to them. */
+/**
+ * Lists requests with unknown outcomes, and records what happened to them: that a request was
+ * completed, has failed, or had no effect. An attempt that is still running can then no longer
+ * write its outcome.
+ */
 public final class Reconciliation {
 
   private static final String ALL = IdempotencyKeyGenerator.prefix();

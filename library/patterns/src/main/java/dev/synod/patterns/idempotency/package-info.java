@@ -74,12 +74,7 @@
  * <p>Exactly once for remote effects would need one atomic step over the record and the other
  * service.
  *
- * <h2>Reconciliation</h2>
- *
- * <p>{@link dev.synod.patterns.idempotency.Reconciliation} lists unresolved requests if the store
- * supports scans by key, reports old ones, and finds single ones on any store. An operator who
- * knows what happened records that the request was completed, has failed, or had no effect. An
- * attempt that is still running can then no longer write its outcome.
+ * <p>The guide {@code docs/guides/idempotency.md} explains keys, outcomes, and how to reconcile.
  *
  * <h2>Limits</h2>
  *

@@ -21,8 +21,8 @@
  * }
  * }</pre>
  *
- * <p>If all data are in one database, use a transaction of that database instead: it is simpler,
- * faster, and isolated.
+ * <p>The guide {@code docs/guides/saga.md} explains the requirements for participants, the
+ * anomalies without isolation, changes of definitions, and when to use something else.
  *
  * <h2>How it works</h2>
  *
@@ -38,39 +38,16 @@
  * do so. Each write is conditional on the last revision, so a process that was only slow cannot
  * write any more.
  *
- * <h2>Requirements for participants</h2>
- *
- * <p>An action or a compensation may arrive more than once, from two processes at once, and in the
- * wrong order, always with the same {@link dev.synod.patterns.saga.StepKey}. A participant must
- * execute each once, accept a compensation without an action, and refuse an action after its
- * compensation. {@link dev.synod.patterns.saga.StepGuard} does that in the participant's own
- * database transaction.
- *
  * <h2>Guarantees</h2>
  *
  * <ul>
- *   <li>If participants meet these requirements, a saga ends either completed or compensated, and
- *       each effect happens at most once.
+ *   <li>A saga ends either completed or compensated, and each effect happens at most once, if
+ *       participants meet the contracts of {@link dev.synod.patterns.saga.StepAction} and {@link
+ *       dev.synod.patterns.saga.Compensation}, for example by {@link
+ *       dev.synod.patterns.saga.StepGuard}.
  *   <li>There is no isolation: others see the effects of a saga before it ends. {@link
  *       dev.synod.patterns.saga.SemanticLocks} keep other sagas away, and tell readers.
  * </ul>
- *
- * <table>
- *   <caption>Anomalies while a saga is running, and countermeasures</caption>
- *   <tr><th>anomaly</th><th>example</th><th>countermeasure</th></tr>
- *   <tr><td>dirty read</td><td>stock counts a hat as sold, and the card is refused</td>
- *   <td>a semantic lock, or a state "reserved", which readers know</td></tr>
- *   <tr><td>lost update</td><td>a compensation writes back a value that others have changed</td>
- *   <td>a semantic lock; undo by the opposite change, not by the old value</td></tr>
- *   <tr><td>fuzzy read</td><td>a step reads a price that has changed since the step before</td>
- *   <td>carry the price in the data, and check it in the pivot</td></tr>
- * </table>
- *
- * <h2>Changed definitions</h2>
- *
- * <p>The entry names the steps of its definition. A process with other steps does not touch it:
- * pass {@link dev.synod.patterns.saga.Sagas} the earlier definition beside the new one until its
- * sagas have ended, or {@linkplain dev.synod.patterns.saga.Saga#replacing migrate} them.
  *
  * <h2>Cost</h2>
  *

@@ -23,12 +23,6 @@ record MessageRates(double stores, double asks, double syncs) {
     return switch (scheme) {
       case Scheme.Leader leader -> ofLeader(demand);
       case Scheme.Leaderless quorums -> new MessageRates(calls, calls, demand.writes());
-      // Two rounds each, and a read stores as well.
-      case Scheme.Abd quorums -> new MessageRates(2 * calls, 2 * calls, calls);
-      case Scheme.LeaderlessConsensus consensus -> {
-        double rounds = (1 + consensus.conflicts()) * calls;
-        yield new MessageRates(rounds, rounds, rounds);
-      }
       case Scheme.Paxos paxos -> {
         double rounds = demand.reads() + 3 * demand.writes();
         yield new MessageRates(rounds, rounds, rounds);

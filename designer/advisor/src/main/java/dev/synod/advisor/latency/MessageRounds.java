@@ -26,9 +26,8 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
    *
    * @param task the task of the other replicas
    * @param quorum the number of answers that the coordinator waits for, including its own
-   * @param probability the probability that this round is needed after the earlier ones
    */
-  record Round(Task task, int quorum, double probability) {}
+  record Round(Task task, int quorum) {}
 
   /** The task of a replica in a round. */
   enum Task {
@@ -55,34 +54,32 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
   }
 
   private static Round ask(int quorum) {
-    return new Round(Task.READ, quorum, 1);
+    return new Round(Task.READ, quorum);
   }
 
   private static Round store(int quorum) {
-    return new Round(Task.STORE, quorum, 1);
+    return new Round(Task.STORE, quorum);
   }
 
-  /** A read's course, if this replica is nearest to the client. */
+  /** The rounds of a read, if this replica is nearest to the client. */
   static MessageRounds read(Configuration configuration, Place nearest) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader ->
           switch (leader.reads()) {
             case LEASE -> led(configuration);
-            case READ_INDEX -> led(configuration, new Round(Task.CONFIRM, leader.writeQuorum(), 1));
+            case READ_INDEX -> led(configuration, new Round(Task.CONFIRM, leader.writeQuorum()));
             case FOLLOWER -> at(nearest, configuration.replicas());
             case ORDERED -> write(configuration, nearest);
           };
       case Scheme.Leaderless quorums ->
           at(nearest, configuration.replicas(), ask(quorums.readQuorum()));
-      case Scheme.Abd quorums -> register(quorums, configuration, nearest);
-      case Scheme.LeaderlessConsensus consensus -> command(consensus, configuration, nearest);
       case Scheme.Paxos(int quorum) -> at(nearest, configuration.replicas(), store(quorum));
       case Scheme.MultiLeader quorums ->
           at(nearest, group(configuration, nearest), ask(quorums.readQuorum()));
     };
   }
 
-  /** A write's course, if this replica is nearest to the client. */
+  /** The rounds of a write, if this replica is nearest to the client. */
   static MessageRounds write(Configuration configuration, Place nearest) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader ->
@@ -90,13 +87,11 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
               configuration,
               switch (leader.shipping()) {
                 case AT_ONCE -> store(leader.writeQuorum());
-                case FROM_DISK -> new Round(Task.SHIP, leader.writeQuorum(), 1);
-                case AGREED -> new Round(Task.AGREE, leader.writeQuorum(), 1);
+                case FROM_DISK -> new Round(Task.SHIP, leader.writeQuorum());
+                case AGREED -> new Round(Task.AGREE, leader.writeQuorum());
               });
       case Scheme.Leaderless quorums ->
           at(nearest, configuration.replicas(), store(quorums.writeQuorum()));
-      case Scheme.Abd quorums -> register(quorums, configuration, nearest);
-      case Scheme.LeaderlessConsensus consensus -> command(consensus, configuration, nearest);
       case Scheme.Paxos(int quorum) ->
           at(nearest, configuration.replicas(), store(quorum), store(quorum), store(quorum));
       case Scheme.MultiLeader quorums ->
@@ -106,21 +101,6 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
 
   private static MessageRounds led(Configuration configuration, Round... rounds) {
     return at(configuration.replicas().getFirst(), configuration.replicas(), rounds);
-  }
-
-  private static MessageRounds register(
-      Scheme.Abd quorums, Configuration configuration, Place nearest) {
-    return at(
-        nearest, configuration.replicas(), ask(quorums.readQuorum()), store(quorums.writeQuorum()));
-  }
-
-  private static MessageRounds command(
-      Scheme.LeaderlessConsensus consensus, Configuration configuration, Place nearest) {
-    return at(
-        nearest,
-        configuration.replicas(),
-        store(consensus.fastQuorum()),
-        new Round(Task.STORE, consensus.slowQuorum(), consensus.conflicts()));
   }
 
   private static List<Place> group(Configuration configuration, Place nearest) {

@@ -40,10 +40,6 @@ record NodeLoad(double reads, double writes) {
    * <ul>
    *   <li>Leader: it processes all reads, except follower reads. PBFT orders reads like writes.
    *   <li>Leaderless: every replica processes every read.
-   *   <li>ABD: every call is a read and a write at every replica, since a write first asks for the
-   *       latest timestamp and a read stores what it returns.
-   *   <li>Leaderless consensus: every call is a log entry at every replica, and a second one after
-   *       a conflict. The replica nearest to the client reads.
    *   <li>Paxos: every replica reads for each call, and stores once for a read and three times for
    *       a write.
    *   <li>Multi-leader: every replica of the client's nearest region processes the read.
@@ -68,9 +64,6 @@ record NodeLoad(double reads, double writes) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader -> led(leader.reads(), replica == 0, reads, writes, nearReads);
       case Scheme.Leaderless ignored -> new NodeLoad(reads, writes);
-      case Scheme.Abd ignored -> new NodeLoad(reads + writes, reads + writes);
-      case Scheme.LeaderlessConsensus consensus ->
-          new NodeLoad(nearReads, (reads + writes) * (1 + consensus.conflicts()));
       // A promise comes with the value, and is stored.
       case Scheme.Paxos ignored -> new NodeLoad(reads + writes, reads + 3 * writes);
       case Scheme.MultiLeader ignored ->

@@ -194,9 +194,7 @@ public final class SchemeLatency {
 
   private Distribution then(
       Distribution before, LatencyModel model, MessageRounds course, MessageRounds.Round round) {
-    if (round.probability() == 0) {
-      return before;
-    }
+
     Place coordinator = course.coordinator();
     Distribution own = service.of(round.task().own(), load(coordinator));
     Distribution span =
@@ -207,10 +205,7 @@ public final class SchemeLatency {
           case SHIP -> model.shipped(coordinator, course.others(), round.quorum(), this::load);
           case AGREE -> model.agreed(coordinator, course.others(), round.quorum());
         };
-    Distribution after = Distribution.sum(points, before, own, span);
-    return round.probability() == 1
-        ? after
-        : before.mixedWith(after, 1 - round.probability(), points);
+    return Distribution.sum(points, before, own, span);
   }
 
   private LatencyModel model(Scheme scheme) {

@@ -22,7 +22,7 @@
  *       the order of their arrival; none unless the environment says how long. {@link
  *       dev.synod.advisor.latency.NodeLoad} computes the load of each node. Operations arrive as
  *       Poisson traffic, so that their waits W are those of M/G/1 with two kinds of service times s
- *       and rates λ, whose distribution follows from Takács's equation [8]: {@code P(W <= x) = 1 -
+ *       and rates λ, whose distribution follows from Takács's equation [4]: {@code P(W <= x) = 1 -
  *       ρ + Σ λ ∫_(x-s)^x P(W <= u) du}, with {@code ρ = Σ λ s}. If ρ is 1 or more anywhere, the
  *       configuration cannot keep up, and its latencies are infinite. The coordinator processes an
  *       operation on its own copy before it sends it to the others. Followers that only write what
@@ -52,26 +52,19 @@
  *       log from its disk (PostgreSQL, MySQL) has a write there first, and only then on the disks
  *       of {@code writeQuorum - 1} standbys.
  *   <li>Leaderless [2]: {@code T_n + D_n(W)} and {@code T_n + A_n(R)}; all replicas are asked.
- *   <li>Register of Attiya, Bar-Noy and Dolev [3], with several writers [4]: {@code T_n + A_n(R) +
- *       D_n(W)} for both, since a read stores what it returns. Reads that find all of their quorum
- *       agreed could leave the second round out; they are not taken to.
- *   <li>Consensus without a leader [5] [6]: {@code T_n + D_n(fast)} with probability 1 - c, and
- *       {@code T_n + D_n(fast) + D_n'(slow)} with probability c, the share of conflicts. Reads are
- *       commands like writes: logged, so that disks are on their way. All replicas are asked, and
- *       the first to answer are the quorum; asking no more than a quorum is slower in the tail.
- *       This is the time to commit: waiting for commands that come before it in the execution order
- *       is not in it.
+ *   <li>Paxos for each value, without a leader: a read {@code T_n + D_n(quorum)}, a write three
+ *       such rounds.
  *   <li>Several leaders: {@code T_n + D_n(W)} and {@code T_n + A_n(R)} among the replicas of the
  *       nearest replica's region.
  * </ul>
  *
- * <p>A quantile that falls between two rounds or two zones, where there is next to no probability
- * (p90 with a tenth of conflicts), moves by much for little: read the curve there.
+ * <p>A quantile that falls between two zones, where there is almost no probability, is sensitive to
+ * small changes; read the curve there.
  *
  * <h2>What is exact and what is a model</h2>
  *
- * <p>Given the model, distributions are exact but for the grids: against millions of operations by
- * chance they agree within 0.3 percent at p50, p90, p99 and p99.9. Approximations, stated here
+ * <p>Given the model, distributions are exact but for the grids: against millions of sampled
+ * operations they agree within 0.3 percent at p50, p90, p99 and p99.9. Approximations, stated here
  * because a simulation shows them: a node with several cores is taken for one that is as fast as
  * all of them; messages that may not overtake each other come to a node in bunches, and not as
  * Poisson traffic, if links vary by more than the time between two of them; acknowledgements are
@@ -86,12 +79,6 @@
  * <ol>
  *   <li>Howard, Malkhi and Spiegelman, Flexible Paxos: Quorum intersection revisited, OPODIS 2016.
  *   <li>DeCandia et al., Dynamo: Amazon's highly available key-value store, SOSP 2007, section 4.5.
- *   <li>Attiya, Bar-Noy and Dolev, Sharing memory robustly in message-passing systems, JACM 1995.
- *   <li>Lynch and Shvartsman, Robust emulation of shared memory using dynamic quorum-acknowledged
- *       broadcasts, FTCS 1997.
- *   <li>Moraru, Andersen and Kaminsky, There is more consensus in egalitarian parliaments, SOSP
- *       2013, section 4.
- *   <li>Enes et al., State-machine replication for planet-scale systems, EuroSys 2020, section 3.
  *   <li>Placements are compared with fantoch's bote, github.com/vitorenesduarte/fantoch.
  *   <li>Takács, Introduction to the Theory of Queues, 1962, chapter 1.
  * </ol>

@@ -1,12 +1,7 @@
 package dev.synod.advisor.replication;
 
-/**
- * How a failed leader is replaced, for schemes with elections. If each side of a partition has its
- * own leader, only {@link #FIXED} differs from the others.
- */
+/** How a failed leader is replaced, for schemes with elections. */
 public enum Leadership {
-  /** The first replica is always the leader; there are no elections. */
-  FIXED,
   /**
    * An election quorum elects the leader, and must be up for an operation to complete. Exact if the
    * election quorum is not larger than the operation's quorum, as with majorities; otherwise a

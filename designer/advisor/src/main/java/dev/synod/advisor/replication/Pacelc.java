@@ -85,10 +85,6 @@ public record Pacelc(
       }
       case Scheme.Leaderless quorums ->
           near >= (writes ? quorums.writeQuorum() : quorums.readQuorum());
-      case Scheme.Abd quorums -> near >= Math.max(quorums.readQuorum(), quorums.writeQuorum());
-      case Scheme.LeaderlessConsensus consensus ->
-          near >= consensus.fastQuorum()
-              && (consensus.conflicts() == 0 || near >= consensus.slowQuorum());
       case Scheme.Paxos(int quorum) -> near >= quorum;
       case Scheme.MultiLeader ignored -> true;
     };

@@ -61,10 +61,6 @@ final class PacelcReasons {
       case Scheme.Leader leader -> "%d of %d".formatted(leader.writeQuorum(), size);
       case Scheme.Leaderless quorums ->
           "%d of %d".formatted(writes ? quorums.writeQuorum() : quorums.readQuorum(), size);
-      case Scheme.Abd(int read, int write) -> "%d of %d".formatted(Math.max(read, write), size);
-      case Scheme.LeaderlessConsensus consensus ->
-          "%d of %d"
-              .formatted(Math.max(consensus.slowQuorum(), size - consensus.slowQuorum() + 1), size);
       case Scheme.Paxos(int quorum) -> "%d of %d".formatted(quorum, size);
       case Scheme.MultiLeader groups ->
           "%d of a region's".formatted(writes ? groups.writeQuorum() : groups.readQuorum());
@@ -86,8 +82,6 @@ final class PacelcReasons {
           recent
               ? "reads wait for a quorum that intersects with that of writes"
               : "reads may miss the copies that a write waited for";
-      case Scheme.Abd ignored -> "every operation waits for a quorum, twice";
-      case Scheme.LeaderlessConsensus ignored -> "every operation waits for a quorum to agree";
       case Scheme.Paxos ignored ->
           "a read waits for a quorum's promises, and a write for two more answers";
       case Scheme.MultiLeader ignored ->

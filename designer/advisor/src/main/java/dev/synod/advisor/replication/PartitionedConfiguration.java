@@ -81,8 +81,6 @@ record PartitionedConfiguration(Configuration configuration, List<List<String>> 
       case Scheme.Leader leader ->
           leader.reads() != Scheme.LeaderReads.FOLLOWER && !diverges(leader);
       case Scheme.Leaderless(int read, int write) -> read + write > size;
-      case Scheme.Abd(int read, int write) -> read + write > size;
-      case Scheme.LeaderlessConsensus ignored -> true;
       case Scheme.Paxos ignored -> true;
       case Scheme.MultiLeader(int read, int write) ->
           regions(configuration).size() == 1 && read + write > size;

@@ -35,12 +35,6 @@ record RequiredQuorum(int quorum, By by) {
                 case READ -> read;
                 case WRITE -> write;
               });
-      // Both operations ask a read quorum and store to a write quorum.
-      case Scheme.Abd(int read, int write) -> any(Math.max(read, write));
-      // The fast quorum is not needed. A replica that recovers an unfinished command must intersect
-      // all slow quorums; otherwise dependent commands wait.
-      case Scheme.LeaderlessConsensus(int fast, int slow, double conflicts) ->
-          any(Math.max(slow, configuration.size() - slow + 1));
       case Scheme.Paxos(int quorum) -> any(quorum);
       case Scheme.MultiLeader(int read, int write) ->
           List.of(
@@ -68,15 +62,12 @@ record RequiredQuorum(int quorum, By by) {
           case READ -> ofRead(leader);
           case WRITE -> leader.writeQuorum();
         };
-    RequiredQuorum first = new RequiredQuorum(quorum, By.FIRST);
-    if (leadership == Leadership.FIXED) {
-      return List.of(first);
-    }
     return switch (leader.promotion()) {
       case EITHER_SIDE -> any(quorum);
       case ELECTION -> {
         RequiredQuorum elected =
             new RequiredQuorum(Math.max(quorum, leader.electionQuorum()), By.ANY);
+        RequiredQuorum first = new RequiredQuorum(quorum, By.FIRST);
         yield leadership == Leadership.KEPT ? List.of(first, elected) : List.of(elected);
       }
     };

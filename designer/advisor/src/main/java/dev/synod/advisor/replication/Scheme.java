@@ -105,66 +105,6 @@ public sealed interface Scheme {
   }
 
   /**
-   * A linearizable register without a leader (Attiya, Bar-Noy and Dolev, JACM 1995; multi-writer:
-   * Lynch and Shvartsman, FTCS 1997): every operation asks a read quorum for the latest timestamp
-   * and then stores to a write quorum; a read writes its result back.
-   */
-  record Abd(int readQuorum, int writeQuorum) implements Scheme {
-    public Abd {
-      require("a read quorum", readQuorum);
-      require("a write quorum", writeQuorum);
-    }
-
-    @Override
-    public int leastReplicas() {
-      return Math.max(readQuorum, writeQuorum);
-    }
-  }
-
-  /**
-   * Consensus without a leader (EPaxos, Atlas): the replica nearest to the client asks a fast
-   * quorum, itself among them, and commits if all report the same conflicting commands; otherwise,
-   * with the probability {@code conflicts}, it asks a slow quorum in a second round. Reads are
-   * commands too. Linearizable.
-   *
-   * @param conflicts the share of commands that need the second round, 0 to 1
-   */
-  record LeaderlessConsensus(int fastQuorum, int slowQuorum, double conflicts) implements Scheme {
-    public LeaderlessConsensus {
-      require("a fast quorum", fastQuorum);
-      require("a slow quorum", slowQuorum);
-      if (!(conflicts >= 0 && conflicts <= 1)) {
-        throw new IllegalArgumentException(
-            "a share of conflicts must be 0 to 1, and this is " + conflicts);
-      }
-    }
-
-    /**
-     * Moraru, Andersen and Kaminsky, SOSP 2013, section 4.4: f + floor((f + 1) / 2), N = 2f+1.
-     *
-     * @param replicas N, odd and at least 3: of an even number, fast quorums would not intersect
-     */
-    public static LeaderlessConsensus epaxos(int replicas, double conflicts) {
-      if (replicas < 3 || replicas % 2 == 0) {
-        throw new IllegalArgumentException(
-            "EPaxos needs an odd number of replicas, at least 3, and has " + replicas);
-      }
-      int f = (replicas - 1) / 2;
-      return new LeaderlessConsensus(f + (f + 1) / 2, f + 1, conflicts);
-    }
-
-    /** Enes et al., EuroSys 2020, section 3: floor(N / 2) + f for f failures, slow f + 1. */
-    public static LeaderlessConsensus atlas(int replicas, int failures, double conflicts) {
-      return new LeaderlessConsensus(replicas / 2 + failures, failures + 1, conflicts);
-    }
-
-    @Override
-    public int leastReplicas() {
-      return Math.max(fastQuorum, slowQuorum);
-    }
-  }
-
-  /**
    * Paxos for each value by itself, without a leader (Cassandra's lightweight transactions): for a
    * write, the replica nearest to the client asks a quorum to promise, to accept and to commit, one
    * after the other. A read ends with the promises. Linearizable.

@@ -8,7 +8,7 @@
  * <h2>Availability</h2>
  *
  * <p>{@link dev.synod.advisor.replication.AvailabilityModel} computes how often reads and writes
- * complete for the clients of a region, with and without elections ({@link
+ * complete for the clients of a region, with an elected leader or one that stays ({@link
  * dev.synod.advisor.replication.Leadership}), and during a partition ({@link
  * dev.synod.advisor.replication.Connectivity}). An operation completes if the client reaches a
  * replica that reaches a quorum, itself included. The quorums are:
@@ -19,9 +19,8 @@
  *       one replica;
  *   <li>leader on either side of a partition: the write quorum on the client's side; the other side
  *       does not have these writes;
- *   <li>leaderless: the read or the write quorum; ABD: the larger of the two;
- *   <li>leaderless consensus: the slow quorum, and as many as intersect every slow quorum, {@code N
- *       - slow + 1}, since commands that a failed replica left unfinished must be recovered;
+ *   <li>leaderless: the read or the write quorum;
+ *   <li>Paxos without a leader: its quorum;
  *   <li>multi-leader: a quorum of the replicas of one region.
  * </ul>
  *
@@ -58,8 +57,6 @@
  *       2013.
  *   <li>Howard, Malkhi and Spiegelman, Flexible Paxos, OPODIS 2016, section 3: election and write
  *       quorums.
- *   <li>Moraru, Andersen and Kaminsky, EPaxos, SOSP 2013; Enes et al., Atlas, EuroSys 2020: slow
- *       quorums and recovery.
  *   <li>Amazon Web Services, Well-Architected Framework, Reliability Pillar, Availability.
  *   <li>Gilbert and Lynch, SIGACT News 2002: CAP.
  *   <li>Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, IEEE Computer

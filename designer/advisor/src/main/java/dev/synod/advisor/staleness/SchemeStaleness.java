@@ -305,11 +305,6 @@ public final class SchemeStaleness {
       case Scheme.Leaderless(int read, int write) ->
           new QuorumStaleness(legs(configuration, writer, reader), write, tables::sum)
               .visible(read);
-      // A register only if its quorums intersect: then reads are never stale.
-      case Scheme.Abd(int read, int write) ->
-          new QuorumStaleness(legs(configuration, writer, reader), write, tables::sum)
-              .visible(read);
-      case Scheme.LeaderlessConsensus consensus -> DelayTable.ZERO;
       case Scheme.Paxos paxos -> DelayTable.ZERO;
       case Scheme.MultiLeader groups -> multiLeader(configuration, groups, writer, reader);
     };

@@ -33,9 +33,9 @@
  * runs from the coordinator's acknowledgement to the coordinator's start of the read; the ways of
  * the clients to their coordinators come on top, so that a client sees less staleness than this. A
  * replica answers with a write when its own disk has it. What is linearizable by theorem (lease,
- * read index, ABD, leaderless consensus) is not stale at all; leaderless quorums with R + W > N are
- * not stale for writes that are complete, although they are not linearizable. The queue of a disk
- * and of a link ({@link dev.synod.advisor.latency}) are left out: each write is taken by itself.
+ * read index, Paxos) is not stale at all; leaderless quorums with R + W > N are not stale for
+ * writes that are complete, although they are not linearizable. The queue of a disk and of a link
+ * ({@link dev.synod.advisor.latency}) are left out: each write is taken by itself.
  *
  * <h2>Sources</h2>
  *

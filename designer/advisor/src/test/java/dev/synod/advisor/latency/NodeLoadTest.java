@@ -32,9 +32,7 @@ class NodeLoadTest {
   @Test
   void withoutALeaderAllReplicasWork() {
     assertThat(loads(new Scheme.Leaderless(2, 2))).containsOnly(new NodeLoad(400, 30));
-    assertThat(loads(new Scheme.Abd(2, 2))).containsOnly(new NodeLoad(430, 430));
-    assertThat(loads(new Scheme.LeaderlessConsensus(2, 2, 0.5)))
-        .containsExactly(new NodeLoad(100, 645), new NodeLoad(300, 645), new NodeLoad(0, 645));
+    assertThat(loads(new Scheme.Paxos(2))).containsOnly(new NodeLoad(430, 490));
     assertThat(loads(new Scheme.MultiLeader()))
         .containsExactly(new NodeLoad(100, 30), new NodeLoad(300, 30), new NodeLoad(0, 30));
   }

@@ -9,7 +9,6 @@ import dev.synod.advisor.latency.LeaderChoice.Criterion;
 import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
-import dev.synod.advisor.replication.Scheme.LeaderlessConsensus;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -100,11 +99,12 @@ class PublishedPlacementTest {
         .isEqualTo(published.row().whole("expected_ms_or_count"));
   }
 
+  /** Atlas: Enes et al., EuroSys 2020, section 3. EPaxos: Moraru et al., SOSP 2013, section 4.4. */
   private static int fastQuorum(String protocol, int replicas, int failures) {
     return switch (protocol) {
       case "FPaxos" -> Scheme.Leader.flexible(replicas, failures, LeaderReads.LEASE).writeQuorum();
-      case "Atlas" -> LeaderlessConsensus.atlas(replicas, failures, 0).fastQuorum();
-      case "EPaxos" -> LeaderlessConsensus.epaxos(replicas, 0).fastQuorum();
+      case "Atlas" -> replicas / 2 + failures;
+      case "EPaxos" -> replicas / 2 + (replicas / 2 + 1) / 2;
       default -> throw new IllegalArgumentException("no protocol is called " + protocol);
     };
   }
@@ -142,8 +142,8 @@ class PublishedPlacementTest {
       assertThat(quorum).isEqualTo(Integer.parseInt(metric.group(3)));
     }
     if (!protocol.equals("FPaxos")) {
-      Scheme scheme = new LeaderlessConsensus(quorum, failures + 1, 0);
-      verify(published, metric.group(4), writes(scheme, servers, clients));
+      // Without conflicts, a command is one round at the fast quorum.
+      verify(published, metric.group(4), leaderless(servers, quorum, clients));
       return;
     }
     boolean byMean = metric.group(4).equals("best-MEAN leader");

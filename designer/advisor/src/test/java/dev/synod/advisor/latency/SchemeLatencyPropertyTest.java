@@ -71,15 +71,7 @@ class SchemeLatencyPropertyTest {
   }
 
   @Test
-  void registers() {
-    verify(new Scheme.Abd(3, 3), SPREAD, "r2", true);
-    verify(new Scheme.Abd(2, 4), SPREAD, "r0", false);
-  }
-
-  @Test
   void consensusWithoutALeader() {
-    verify(Scheme.LeaderlessConsensus.epaxos(5, 0.07), SPREAD, "r0", true);
-    verify(Scheme.LeaderlessConsensus.atlas(5, 2, 0.6), SPREAD, "r4", false);
     verify(new Scheme.Paxos(3), SPREAD, "r0", true);
     verify(new Scheme.Paxos(3), SPREAD, "r4", false);
   }
@@ -96,11 +88,10 @@ class SchemeLatencyPropertyTest {
     Environment measured =
         TestEnvironments.serving(TestEnvironments.measured(new SplittableRandom(SEED)), 300, 1_100);
     SchemeLatency computed = new SchemeLatency(measured, new CallRates(Map.of()));
-    verify(measured, computed, new Scheme.Abd(2, 4), SPREAD, "r0", true);
+    verify(measured, computed, new Scheme.Paxos(3), SPREAD, "r0", true);
     verify(measured, computed, new Scheme.MultiLeader(1, 2), GROUPS, "r1", true);
   }
 
-  /** Percentiles are kept off the gap between operations with one round and with two. */
   private void verify(Scheme scheme, List<Place> replicas, String region, boolean write) {
     verify(environment, latency, scheme, replicas, region, write);
   }

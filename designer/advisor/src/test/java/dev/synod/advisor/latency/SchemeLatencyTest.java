@@ -2,13 +2,11 @@ package dev.synod.advisor.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
-import dev.synod.advisor.replication.Scheme.LeaderlessConsensus;
 import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
@@ -61,25 +59,6 @@ class SchemeLatencyTest {
     Configuration quorums = new Configuration(new Scheme.Leaderless(1, 2), REPLICAS);
     assertThat(read(quorums, "d")).isEqualTo(trip("d", "b"));
     assertThat(write(quorums, "d")).isEqualTo(trip("d", "b") + trip("b", "a") + DISK);
-  }
-
-  @Test
-  void aRegisterTakesTwoRounds() {
-    Configuration register = new Configuration(new Scheme.Abd(3, 2), REPLICAS);
-    double both = trip("b", "c") + HANDLING + trip("b", "a") + DISK;
-    assertThat(read(register, "d")).isEqualTo(trip("d", "b") + both);
-    assertThat(write(register, "d")).isEqualTo(trip("d", "b") + both);
-  }
-
-  @Test
-  void conflictsTakeASecondRound() {
-    Configuration consensus = new Configuration(new LeaderlessConsensus(3, 2, 0.25), REPLICAS);
-    double fast = trip("d", "b") + trip("b", "c") + DISK;
-    double slow = fast + HANDLING + trip("b", "a") + DISK;
-    Distribution write = latency.write(consensus, "d");
-    assertThat(write.quantile(0.74) / 1e6).isCloseTo(fast, within(0.02));
-    assertThat(write.quantile(0.76) / 1e6).isCloseTo(slow, within(0.02));
-    assertThat(write.cumulative((fast + slow) / 2 * 1e6)).isCloseTo(0.75, within(1e-9));
   }
 
   @Test
@@ -162,7 +141,7 @@ class SchemeLatencyTest {
   @Test
   void theOrderOfQuestionsDoesNotMatter() {
     Configuration one = led(2, LeaderReads.READ_INDEX);
-    Configuration other = new Configuration(new Scheme.Abd(2, 2), REPLICAS);
+    Configuration other = new Configuration(new Scheme.Paxos(2), REPLICAS);
     double before = read(one, "d");
     read(other, "d");
     assertThat(read(one, "d")).isEqualTo(before);

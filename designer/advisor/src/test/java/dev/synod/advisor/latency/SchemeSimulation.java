@@ -94,21 +94,6 @@ final class SchemeSimulation {
               write
                   ? stored(near, replicas, scheme.writeQuorum())
                   : read(near, replicas, scheme.readQuorum()));
-      case Scheme.Abd scheme ->
-          sum(
-              client(region, near),
-              sum(
-                  read(near, replicas, scheme.readQuorum()),
-                  stored(near, replicas, scheme.writeQuorum())));
-      case Scheme.LeaderlessConsensus scheme -> {
-        DoubleSupplier client = client(region, near);
-        DoubleSupplier fast = stored(near, replicas, scheme.fastQuorum());
-        DoubleSupplier slow = stored(near, replicas, scheme.slowQuorum());
-        yield () ->
-            client.getAsDouble()
-                + fast.getAsDouble()
-                + (random.nextDouble() < scheme.conflicts() ? slow.getAsDouble() : 0);
-      }
       case Scheme.Paxos(int quorum) -> {
         DoubleSupplier once = stored(near, replicas, quorum);
         DoubleSupplier first = sum(client(region, near), once);

@@ -9,7 +9,7 @@ import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,29 +45,13 @@ class SchemeTrafficPropertyTest {
   }
 
   @Test
-  void registersTakeTwoRoundsAndReadsStoreAsWell() {
-    double calls = READS + WRITES;
+  void paxosStoresOnceForAReadAndThreeTimesForAWrite() {
+    double rounds = READS + 3 * WRITES;
     verify(
-        new Scheme.Abd(2, 3),
-        twin ->
-            MonteCarloModel.sum(
-                twin.shuffled(answered(twin, 2, 2 * calls)),
-                twin.shuffled(committed(twin, 3, 2 * calls, calls))));
-  }
-
-  @Test
-  void conflictsAddRounds() {
-    double rounds = 1.5 * (READS + WRITES);
-    verify(
-        new Scheme.LeaderlessConsensus(3, 2, 0.5),
+        new Scheme.Paxos(2),
         twin -> {
-          double[] fast = twin.shuffled(committed(twin, 3, rounds, rounds));
-          double[] slow = twin.shuffled(committed(twin, 2, rounds, rounds));
-          SplittableRandom conflicts = new SplittableRandom(1);
-          for (int i = 0; i < SAMPLES; i++) {
-            fast[i] += conflicts.nextDouble() < 0.5 ? slow[i] : 0;
-          }
-          return fast;
+          Supplier<double[]> round = () -> twin.shuffled(committed(twin, 2, rounds, rounds));
+          return MonteCarloModel.sum(round.get(), MonteCarloModel.sum(round.get(), round.get()));
         });
   }
 
@@ -113,15 +97,6 @@ class SchemeTrafficPropertyTest {
               : MonteCarloModel.sum(disk, trip(twin, replica, perSecond)));
     }
     return MonteCarloModel.orderStatistic(quorum, durable.toArray(double[][]::new));
-  }
-
-  private double[] answered(MonteCarloModel twin, int quorum, double perSecond) {
-    List<double[]> answers = new ArrayList<>();
-    for (Place replica : ordered()) {
-      answers.add(
-          replica.equals(coordinator()) ? new double[SAMPLES] : trip(twin, replica, perSecond));
-    }
-    return MonteCarloModel.orderStatistic(quorum, answers.toArray(double[][]::new));
   }
 
   private double[] trip(MonteCarloModel twin, Place replica, double perSecond) {

@@ -138,16 +138,14 @@ final class TestEnvironments {
     int size = replicas.size();
     int reads = 1 + random.nextInt(size);
     int writes = 1 + random.nextInt(size);
-    int fast = Math.max(reads, size / 2 + 1);
+    int majority = Math.max(reads, size / 2 + 1);
     Scheme scheme =
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(6)) {
           case 0 -> Scheme.Leader.flexible(size, writes - 1, LeaderReads.LEASE);
           case 1 -> Scheme.Leader.flexible(size, writes - 1, LeaderReads.READ_INDEX);
           case 2 -> Scheme.Leader.flexible(size, writes - 1, LeaderReads.FOLLOWER);
           case 3 -> new Scheme.Leaderless(reads, writes);
-          case 4 -> new Scheme.Abd(reads, writes);
-          case 5 ->
-              new Scheme.LeaderlessConsensus(fast, Math.min(fast, writes), random.nextDouble());
+          case 4 -> new Scheme.Paxos(majority);
           default -> new Scheme.MultiLeader(1, most);
         };
     return new Configuration(scheme, replicas);

@@ -25,12 +25,11 @@ class AvailabilityModelPropertyTest {
     int size = places.size();
     int one = 1 + (int) draws.below(size);
     int other = 1 + (int) draws.below(size);
-    int fast = Math.max(one, size / 2 + 1);
-    return switch ((int) draws.below(7)) {
+
+    return switch ((int) draws.below(6)) {
       case 0 -> new Scheme.Leaderless(one, other);
-      case 1 -> new Scheme.Abd(one, other);
-      case 2 -> new Scheme.LeaderlessConsensus(fast, Math.min(fast, other), 0.1);
-      case 3 ->
+      case 1 -> new Scheme.Paxos(Math.max(one, size / 2 + 1));
+      case 2 ->
           new Scheme.MultiLeader(
               1 + (int) draws.below(least(places)), 1 + (int) draws.below(least(places)));
       default ->
@@ -91,13 +90,9 @@ class AvailabilityModelPropertyTest {
 
     private boolean enough(Access operation, int coordinator, int heard, int near) {
       boolean reads = operation == Access.READ;
-      int size = configuration.size();
       return switch (configuration.scheme()) {
         case Scheme.MultiLeader(int read, int write) -> near >= (reads ? read : write);
         case Scheme.Leaderless(int read, int write) -> heard >= (reads ? read : write);
-        case Scheme.Abd(int read, int write) -> heard >= read && heard >= write;
-        case Scheme.LeaderlessConsensus(int fast, int slow, double conflicts) ->
-            heard >= slow && heard + slow > size;
         case Scheme.Paxos(int quorum) -> heard >= quorum;
         case Scheme.Leader leader -> {
           if (reads && leader.reads() == LeaderReads.FOLLOWER) {
@@ -109,7 +104,6 @@ class AvailabilityModelPropertyTest {
           boolean electable = electedNeverMatters || heard >= leader.electionQuorum();
           yield acknowledged
               && switch (leadership) {
-                case FIXED -> coordinator == 0;
                 case ELECTED -> electable;
                 case KEPT -> coordinator == 0 || electable;
               };

@@ -53,7 +53,7 @@ class AvailabilityModelTest {
     assertThat(partitioned.completes(Access.WRITE, "a")).isFalse();
     assertThat(partitioned.completes(Access.READ, "a")).isTrue();
     assertThat(partitioned.completes(Access.WRITE, "d")).isTrue();
-    assertThat(partitioned.with(Leadership.FIXED).completes(Access.WRITE, "d")).isFalse();
+
     assertThat(partitioned.of(Access.WRITE, "a").whileRegionUp()).isEqualTo(Availability.NEVER);
     double all = 0.99 * 0.999 * 0.9999;
     assertThat(partitioned.of(Access.WRITE, "d").whileRegionUp().up())
@@ -63,14 +63,9 @@ class AvailabilityModelTest {
     assertThat(model(either).during(sides).completes(Access.WRITE, "d")).isTrue();
   }
 
-  /** A fixed leader is the part without which nothing works; an election makes it one of many. */
+  /** A leader that stays needs no election quorum, which is the larger one here. */
   @Test
-  void anElectionIsWorthTheLeader() {
-    double fixed =
-        model(MAJORITY).with(Leadership.FIXED).of(Access.WRITE, "d").whileRegionUp().down();
-    double elected = model(MAJORITY).of(Access.WRITE, "d").whileRegionUp().down();
-    assertThat(fixed).isGreaterThan(1 - 0.99 * 0.999 * 0.9999);
-    assertThat(elected).isLessThan(fixed / 10);
+  void aLeaderThatStaysIsMoreAvailableThanAnElectedOne() {
     Leader flexible = new Leader(2, 4, LeaderReads.LEASE, Promotion.ELECTION);
     List<Place> five = new ArrayList<>(PLACES);
     five.add(new Place("b", "2"));
@@ -81,7 +76,7 @@ class AvailabilityModelTest {
         .isLessThan(model.of(Access.WRITE, "d").whileRegionUp().down());
   }
 
-  /** A twin that draws every cause: a fixed leader of five at 2-2-1, clients in its region. */
+  /** A twin that draws every cause: a leader of five at 2-2-1, clients in its region. */
   @Test
   void aTwinThatDrawsEveryCauseAgrees() {
     List<Place> places = new ArrayList<>();
@@ -96,26 +91,20 @@ class AvailabilityModelTest {
     Draws draws = new Draws(17);
     int samples = 400_000;
     int completed = 0;
-    int completedByFirst = 0;
     for (int sample = 0; sample < samples; sample++) {
       Map<String, Boolean> up = new TreeMap<>(Map.of("a", true));
       int serving = 0;
-      boolean first = false;
       for (int index = 0; index < places.size(); index++) {
         Place place = places.get(index);
         boolean region = up.computeIfAbsent(place.region(), cause -> draw(draws, 0.85));
         boolean zone = up.computeIfAbsent(place.toString(), cause -> draw(draws, 0.9));
         boolean serves = draw(draws, 0.8) && zone && region;
         serving += serves ? 1 : 0;
-        first |= serves && index == 0;
       }
       completed += serving >= 3 ? 1 : 0;
-      completedByFirst += first && serving >= 3 ? 1 : 0;
     }
     assertThat(model.of(Access.READ, "a").whileRegionUp().up())
         .isEqualTo((double) completed / samples, within(0.004));
-    assertThat(model.with(Leadership.FIXED).of(Access.READ, "a").whileRegionUp().up())
-        .isEqualTo((double) completedByFirst / samples, within(0.004));
   }
 
   private static boolean draw(Draws draws, double probability) {

@@ -45,11 +45,7 @@ class PacelcTest {
         .isEqualTo("PC/EC");
     assertThat(Pacelc.of(Sites.of(new Scheme.Leaderless(2, 1), 1, 1, 1)).classification())
         .isEqualTo("PC/EL");
-    assertThat(Pacelc.of(Sites.of(new Scheme.Abd(2, 2), 1, 1, 1)).classification())
-        .isEqualTo("PC/EC");
-    assertThat(
-            Pacelc.of(Sites.of(Scheme.LeaderlessConsensus.epaxos(5, 0.1), 1, 1, 1, 1, 1))
-                .classification())
+    assertThat(Pacelc.of(Sites.of(new Scheme.Paxos(2), 1, 1, 1)).classification())
         .isEqualTo("PC/EC");
   }
 

@@ -295,21 +295,11 @@ class SchemeStalenessTest {
   }
 
   @Test
-  void aRegisterWhoseQuorumsDoNotIntersectIsAsStaleAsQuorumsAre() {
-    Visibility register =
-        staleness.visibility(new Configuration(new Scheme.Abd(1, 1), PLACES), "b", "c");
-    Visibility quorums =
-        staleness.visibility(new Configuration(new Scheme.Leaderless(1, 1), PLACES), "b", "c");
-    assertThat(register.staleAt(0)).isPositive().isEqualTo(quorums.staleAt(0));
-  }
-
-  @Test
   void linearizableSchemesAreNeverStale() {
     List<Scheme> schemes = new ArrayList<>();
     schemes.add(new Scheme.Leader(2, 2, Scheme.LeaderReads.LEASE, Scheme.Promotion.ELECTION));
     schemes.add(new Scheme.Leader(2, 2, Scheme.LeaderReads.READ_INDEX, Scheme.Promotion.ELECTION));
-    schemes.add(new Scheme.Abd(2, 2));
-    schemes.add(Scheme.LeaderlessConsensus.epaxos(3, 0.1));
+    schemes.add(new Scheme.Paxos(2));
     for (Scheme scheme : schemes) {
       Visibility visibility = staleness.visibility(new Configuration(scheme, PLACES), "b", "c");
       assertThat(visibility.staleAt(0)).isZero();

@@ -135,7 +135,7 @@ record Breakage(
   private void follow(String engine, String section, Runnable commands) {
     try {
       commands.run();
-    } catch (StepFailed failed) {
+    } catch (StepException failed) {
       report(engine, section, failed.getMessage());
     }
   }

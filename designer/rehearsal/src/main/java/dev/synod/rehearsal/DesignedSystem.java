@@ -107,7 +107,7 @@ public record DesignedSystem(
             block.commands().strip(),
             typed.output().strip()));
     if (!typed.succeeded()) {
-      throw new StepFailed(block, where, typed);
+      throw new StepException(block, where, typed);
     }
   }
 }

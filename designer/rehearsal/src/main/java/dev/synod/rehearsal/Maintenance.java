@@ -125,7 +125,7 @@ record Maintenance(
           section,
           wrong.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS,
           wrong.orElse(null));
-    } catch (StepFailed failed) {
+    } catch (StepException failed) {
       return new Instruction(engine, section, Verdict.VIOLATED, failed.getMessage());
     }
   }

@@ -179,7 +179,7 @@ public final class Rehearsal {
       commands.run();
       instructions.add(new Instruction(engine, section, Verdict.HOLDS, null));
       return true;
-    } catch (StepFailed failed) {
+    } catch (StepException failed) {
       instructions.add(new Instruction(engine, section, Verdict.VIOLATED, failed.getMessage()));
       return false;
     }

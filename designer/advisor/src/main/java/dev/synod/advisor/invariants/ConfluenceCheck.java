@@ -50,7 +50,7 @@ final class ConfluenceCheck {
   private Verdict decide() {
     try {
       return search();
-    } catch (WorkLimit.Exhausted exhausted) {
+    } catch (WorkLimit.WorkLimitException exhausted) {
       return new Verdict.Undecided(String.valueOf(exhausted.getMessage()), budget.spent());
     }
   }
@@ -59,7 +59,11 @@ final class ConfluenceCheck {
   // Arrays, because there are many; nobody compares records of this kind.
   @SuppressWarnings("ArrayRecordComponent")
   private record Reached(
-      Replica replica, Snapshot state, @Nullable Reached before, int operation, long[] arguments) {}
+      ReplicaState replica,
+      Snapshot state,
+      @Nullable Reached before,
+      int operation,
+      long[] arguments) {}
 
   private Verdict search() {
     List<Snapshot> ancestors =
@@ -113,8 +117,8 @@ final class ConfluenceCheck {
 
   /** The states by the minimum number of operations that reach them. */
   private List<List<Reached>> levels(Snapshot ancestor, int most) {
-    Replica start = Replica.of(ancestor);
-    Set<Replica.Key> seen = new LinkedHashSet<>();
+    ReplicaState start = ReplicaState.of(ancestor);
+    Set<ReplicaState.Key> seen = new LinkedHashSet<>();
     seen.add(start.key());
     List<List<Reached>> levels = new ArrayList<>();
     levels.add(List.of(new Reached(start, ancestor, null, 0, new long[0])));
@@ -128,11 +132,11 @@ final class ConfluenceCheck {
     return levels;
   }
 
-  private void expand(Reached reached, Set<Replica.Key> seen, List<Reached> next) {
+  private void expand(Reached reached, Set<ReplicaState.Key> seen, List<Reached> next) {
     for (int operation = 0; operation < execution.size(); operation++) {
       for (long[] arguments : execution.arguments(operation, reached.replica(), reached.state())) {
         budget.spend();
-        Replica replica = execution.apply(operation, arguments, reached.replica());
+        ReplicaState replica = execution.apply(operation, arguments, reached.replica());
         if (replica == null) {
           continue;
         }

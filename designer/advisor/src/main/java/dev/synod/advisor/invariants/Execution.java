@@ -6,8 +6,8 @@ import dev.synod.advisor.invariants.FormulaCompiler.Value;
 import dev.synod.advisor.invariants.Operation.Assignment;
 import dev.synod.advisor.invariants.Operation.Effect;
 import dev.synod.advisor.invariants.Operation.Parameter;
-import dev.synod.advisor.invariants.Replica.Cascaded;
-import dev.synod.advisor.invariants.Replica.Row;
+import dev.synod.advisor.invariants.ReplicaState.Cascaded;
+import dev.synod.advisor.invariants.ReplicaState.Row;
 import dev.synod.advisor.invariants.Variable.CellKind;
 import dev.synod.advisor.invariants.Variable.Collection;
 import dev.synod.advisor.invariants.Variable.Domain;
@@ -21,7 +21,7 @@ final class Execution {
 
   /** An effect that can be applied. */
   private interface Action {
-    void on(Replica replica, long[] arguments);
+    void on(ReplicaState replica, long[] arguments);
   }
 
   /** Deletes rows that refer to a deleted value. */
@@ -74,7 +74,7 @@ final class Execution {
   }
 
   /** All arguments that a caller may give, in this state. */
-  List<long[]> arguments(int index, Replica replica, Snapshot state) {
+  List<long[]> arguments(int index, ReplicaState replica, Snapshot state) {
     List<long[]> tuples = new ArrayList<>();
     tuples.add(new long[0]);
     int fresh = 0;
@@ -109,9 +109,9 @@ final class Execution {
   }
 
   /** The replica after the operation; null if its guard does not hold. */
-  @Nullable Replica apply(int index, long[] arguments, Replica before) {
+  @Nullable ReplicaState apply(int index, long[] arguments, ReplicaState before) {
     Prepared operation = prepared.get(index);
-    Replica replica = before.next();
+    ReplicaState replica = before.next();
     replica.takeFreshValues(operation.freshParameters());
     if (!operation.guard().holds(frame(replica, arguments))) {
       return null;
@@ -122,7 +122,7 @@ final class Execution {
   }
 
   /** Rows of tables have no order: so that equal replicas are seen to be equal. */
-  private void sortNewRows(Replica replica) {
+  private void sortNewRows(ReplicaState replica) {
     for (List<Row> rows : replica.rows) {
       int first = 0;
       while (first < rows.size() && !rows.get(first).created()) {
@@ -133,7 +133,7 @@ final class Execution {
     }
   }
 
-  private Frame frame(Replica replica, long[] arguments) {
+  private Frame frame(ReplicaState replica, long[] arguments) {
     return new Frame(
         replica.snapshot(), arguments, new long[variables.size()][], replica::freshValue);
   }
@@ -210,7 +210,7 @@ final class Execution {
   }
 
   /** The row with this key, there already or not, takes the values. */
-  private static void put(Replica replica, int place, List<Change> changes, long[] values) {
+  private static void put(ReplicaState replica, int place, List<Change> changes, long[] values) {
     List<Row> rows = replica.rows.get(place);
     Row row = rows.stream().filter(each -> each.values[0] == values[0]).findFirst().orElse(null);
     if (row == null) {
@@ -227,7 +227,7 @@ final class Execution {
     }
   }
 
-  private List<Row> matching(Replica replica, int place, Test test, long[] arguments) {
+  private List<Row> matching(ReplicaState replica, int place, Test test, long[] arguments) {
     Frame frame = frame(replica, arguments);
     List<Row> matching = new ArrayList<>();
     for (Row row : replica.rows.get(place)) {

@@ -39,7 +39,7 @@ sealed interface InvariantExpression {
   static @Nullable InvariantExpression read(String text) {
     try {
       return new InvariantParser(text).expression();
-    } catch (InvariantParser.Unreadable e) {
+    } catch (InvariantParser.SyntaxException e) {
       return null;
     }
   }

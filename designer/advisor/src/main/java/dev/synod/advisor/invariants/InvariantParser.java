@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class InvariantParser {
 
   /** The text is not of the language. */
-  static final class Unreadable extends RuntimeException {
+  static final class SyntaxException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    Unreadable(String message) {
+    SyntaxException(String message) {
       super(message, null, false, false);
     }
   }
@@ -56,7 +56,7 @@ final class InvariantParser {
 
   InvariantParser(String text) {
     if (text.length() > TEXT_LIMIT) {
-      throw new Unreadable("expected at most %d characters".formatted(TEXT_LIMIT));
+      throw new SyntaxException("expected at most %d characters".formatted(TEXT_LIMIT));
     }
     this.text = text.strip().replaceAll("\\s+", " ");
     Matcher matcher = TOKEN.matcher(text);
@@ -76,7 +76,7 @@ final class InvariantParser {
     }
     int names = Math.max(variables.size(), Collections.frequency(tokens, "->"));
     if (next < tokens.size() || names > NAME_LIMIT) {
-      throw new Unreadable("expected the end, and at most %d names".formatted(NAME_LIMIT));
+      throw new SyntaxException("expected the end, and at most %d names".formatted(NAME_LIMIT));
     }
     return expression;
   }
@@ -103,7 +103,7 @@ final class InvariantParser {
   Formula formula() {
     depth++;
     if (depth > DEPTH_LIMIT) {
-      throw new Unreadable("expected at most %d levels of nesting".formatted(DEPTH_LIMIT));
+      throw new SyntaxException("expected at most %d levels of nesting".formatted(DEPTH_LIMIT));
     }
     Formula formula = conjunction();
     while (take("or")) {
@@ -194,7 +194,7 @@ final class InvariantParser {
         return new Formula.Compare(left, comparison, term());
       }
     }
-    throw new Unreadable("expected a comparison");
+    throw new SyntaxException("expected a comparison");
   }
 
   // ---- terms
@@ -223,21 +223,21 @@ final class InvariantParser {
     if (sees(1, ".")) {
       Column column = column();
       if (!rows.contains(column.collection())) {
-        throw new Unreadable("expected a value: no row of %s is at hand".formatted(column));
+        throw new SyntaxException("expected a value: no row of %s is at hand".formatted(column));
       }
       return column;
     }
     String name = name();
     if (variables.computeIfAbsent(name, key -> new Cell(CellKind.REGISTER, key, UNKNOWN))
         instanceof Collection) {
-      throw new Unreadable("expected a value, and found the table " + name);
+      throw new SyntaxException("expected a value, and found the table " + name);
     }
     return new Term.Name(name);
   }
 
   private long number() {
     if (!sees("\\d+") || Long.parseLong(tokens.get(next)) > NUMBER_LIMIT) {
-      throw new Unreadable("expected a number of at most " + NUMBER_LIMIT);
+      throw new SyntaxException("expected a number of at most " + NUMBER_LIMIT);
     }
     return Long.parseLong(tokens.get(next++));
   }
@@ -249,7 +249,7 @@ final class InvariantParser {
           case "count", "size" -> Function.COUNT;
           case "max" -> Function.MAX;
           case "min" -> Function.MIN;
-          default -> throw new Unreadable("expected sum, count, size, max or min");
+          default -> throw new SyntaxException("expected sum, count, size, max or min");
         };
     expect("(");
     String collection = collection();
@@ -279,7 +279,7 @@ final class InvariantParser {
     if (!(variables.computeIfAbsent(
             name, key -> new Collection(CollectionKind.TABLE, key, List.of()))
         instanceof Collection)) {
-      throw new Unreadable("expected a table, and found the value " + name);
+      throw new SyntaxException("expected a table, and found the value " + name);
     }
     return name;
   }
@@ -296,7 +296,7 @@ final class InvariantParser {
 
   String name() {
     if (!sees("[A-Za-z_]\\w*") || RESERVED.contains(tokens.get(next))) {
-      throw new Unreadable("expected a name");
+      throw new SyntaxException("expected a name");
     }
     return tokens.get(next++);
   }
@@ -321,7 +321,7 @@ final class InvariantParser {
 
   void expect(String token) {
     if (!take(token)) {
-      throw new Unreadable("expected " + token);
+      throw new SyntaxException("expected " + token);
     }
   }
 }

@@ -1,8 +1,8 @@
 package dev.synod.advisor.invariants;
 
 import dev.synod.advisor.invariants.Execution.CascadeRule;
-import dev.synod.advisor.invariants.Replica.Cascaded;
-import dev.synod.advisor.invariants.Replica.Row;
+import dev.synod.advisor.invariants.ReplicaState.Cascaded;
+import dev.synod.advisor.invariants.ReplicaState.Row;
 import dev.synod.advisor.invariants.Variable.CellKind;
 import dev.synod.advisor.invariants.Variable.Collection;
 import dev.synod.advisor.invariants.Variable.CollectionKind;
@@ -77,7 +77,7 @@ final class Merge {
   }
 
   /** The state of both replicas after they have exchanged their changes. */
-  Snapshot merge(Snapshot ancestor, Replica left, Replica right, Clock clock) {
+  Snapshot merge(Snapshot ancestor, ReplicaState left, ReplicaState right, Clock clock) {
     long[] values = new long[variables.size()];
     List<List<Row>> rows = new ArrayList<>();
     for (int place = 0; place < values.length; place++) {
@@ -103,7 +103,7 @@ final class Merge {
     enforce(right.cascades, OTHER_SIDE, rows);
     long[][][] visible = new long[rows.size()][][];
     for (int place = 0; place < visible.length; place++) {
-      visible[place] = Replica.visible(rows.get(place));
+      visible[place] = ReplicaState.visible(rows.get(place));
     }
     return new Snapshot(values, visible);
   }
@@ -146,7 +146,7 @@ final class Merge {
   }
 
   private static long shifted(long value, long shift) {
-    return value >= Replica.FRESH ? value + shift : value;
+    return value >= ReplicaState.FRESH ? value + shift : value;
   }
 
   /** The rows of one collection. */

@@ -80,7 +80,7 @@ final class WitnessWriter {
   }
 
   private String text(long value, Domain domain) {
-    if (value >= Replica.FRESH) {
+    if (value >= ReplicaState.FRESH) {
       return fresh.computeIfAbsent(value, each -> "some" + (fresh.size() + 1));
     }
     String atom = domain instanceof Domain.Names ? atoms.get(value) : null;

@@ -4,10 +4,10 @@ package dev.synod.advisor.invariants;
 final class WorkLimit {
 
   /** The search has gone as far as it may. */
-  static final class Exhausted extends RuntimeException {
+  static final class WorkLimitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    Exhausted(String reason) {
+    WorkLimitException(String reason) {
       super(reason, null, false, false);
     }
   }
@@ -21,14 +21,14 @@ final class WorkLimit {
 
   void spend() {
     if (spent >= limit) {
-      throw new Exhausted("the work of %d steps was not enough".formatted(limit));
+      throw new WorkLimitException("the work of %d steps was not enough".formatted(limit));
     }
     spent++;
   }
 
   static void requireRoom(int size, int limit, String what) {
     if (size >= limit) {
-      throw new Exhausted("there are more than %d %s".formatted(limit, what));
+      throw new WorkLimitException("there are more than %d %s".formatted(limit, what));
     }
   }
 

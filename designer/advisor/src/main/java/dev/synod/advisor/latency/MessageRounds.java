@@ -1,6 +1,6 @@
 package dev.synod.advisor.latency;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.ClassDesign.Access;
@@ -62,7 +62,7 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
   }
 
   /** The rounds of a read, if this replica is nearest to the client. */
-  static MessageRounds read(Configuration configuration, Place nearest) {
+  static MessageRounds read(ReplicaGroup configuration, Place nearest) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader ->
           switch (leader.reads()) {
@@ -80,7 +80,7 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
   }
 
   /** The rounds of a write, if this replica is nearest to the client. */
-  static MessageRounds write(Configuration configuration, Place nearest) {
+  static MessageRounds write(ReplicaGroup configuration, Place nearest) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader ->
           led(
@@ -99,11 +99,11 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
     };
   }
 
-  private static MessageRounds led(Configuration configuration, Round... rounds) {
+  private static MessageRounds led(ReplicaGroup configuration, Round... rounds) {
     return at(configuration.replicas().getFirst(), configuration.replicas(), rounds);
   }
 
-  private static List<Place> group(Configuration configuration, Place nearest) {
+  private static List<Place> group(ReplicaGroup configuration, Place nearest) {
     return configuration.replicas().stream()
         .filter(replica -> replica.region().equals(nearest.region()))
         .toList();

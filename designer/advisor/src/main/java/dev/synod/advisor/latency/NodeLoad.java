@@ -1,6 +1,6 @@
 package dev.synod.advisor.latency;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ record NodeLoad(double reads, double writes) {
    *   <li>Multi-leader: every replica of the client's nearest region processes the read.
    * </ul>
    */
-  static List<NodeLoad> of(Configuration configuration, List<ClientCalls> clients) {
+  static List<NodeLoad> of(ReplicaGroup configuration, List<ClientCalls> clients) {
     List<NodeLoad> loads = new ArrayList<>();
     for (int replica = 0; replica < configuration.size(); replica++) {
       loads.add(of(configuration, clients, replica));
@@ -53,7 +53,7 @@ record NodeLoad(double reads, double writes) {
     return loads;
   }
 
-  private static NodeLoad of(Configuration configuration, List<ClientCalls> clients, int replica) {
+  private static NodeLoad of(ReplicaGroup configuration, List<ClientCalls> clients, int replica) {
     double reads = clients.stream().mapToDouble(ClientCalls::reads).sum();
     double writes = clients.stream().mapToDouble(ClientCalls::writes).sum();
     double nearReads =
@@ -82,7 +82,7 @@ record NodeLoad(double reads, double writes) {
 
   /** The reads of clients whose nearest replica is in the same region as this one. */
   private static double regionalReads(
-      Configuration configuration, List<ClientCalls> clients, int replica) {
+      ReplicaGroup configuration, List<ClientCalls> clients, int replica) {
     String region = configuration.replicas().get(replica).region();
     return clients.stream()
         .filter(each -> configuration.replicas().get(each.nearest()).region().equals(region))

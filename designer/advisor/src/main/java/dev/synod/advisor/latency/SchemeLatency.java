@@ -1,6 +1,6 @@
 package dev.synod.advisor.latency;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.core.topology.Delay;
@@ -47,7 +47,7 @@ public final class SchemeLatency {
   private final Map<Trip, Double> meanTrips = new HashMap<>();
   private final Map<MessageRounds, Distribution> inside = new HashMap<>();
   private final Map<Operation, Distribution> whole = new HashMap<>();
-  private @Nullable Configuration current;
+  private @Nullable ReplicaGroup current;
 
   /** The load of each replica of the current configuration. */
   private Map<Place, NodeLoad> loads = Map.of();
@@ -83,7 +83,7 @@ public final class SchemeLatency {
    *
    * @throws IllegalArgumentException if the region, or a replica's place, is not of the environment
    */
-  public Distribution read(Configuration configuration, String region) {
+  public Distribution read(ReplicaGroup configuration, String region) {
     return latency(
         configuration, region, MessageRounds.read(configuration, nearest(configuration, region)));
   }
@@ -93,13 +93,13 @@ public final class SchemeLatency {
    *
    * @throws IllegalArgumentException if the region, or a replica's place, is not of the environment
    */
-  public Distribution write(Configuration configuration, String region) {
+  public Distribution write(ReplicaGroup configuration, String region) {
     return latency(
         configuration, region, MessageRounds.write(configuration, nearest(configuration, region)));
   }
 
   /** How long a read or a write takes for the clients of a region. */
-  public Distribution of(Configuration configuration, Access access, String region) {
+  public Distribution of(ReplicaGroup configuration, Access access, String region) {
     return switch (access) {
       case READ -> read(configuration, region);
       case WRITE -> write(configuration, region);
@@ -107,7 +107,7 @@ public final class SchemeLatency {
   }
 
   /** The replica that is nearest to the clients of a region, as said above. */
-  public Place nearest(Configuration configuration, String region) {
+  public Place nearest(ReplicaGroup configuration, String region) {
     Place nearest = configuration.replicas().getFirst();
     double least = meanTrip(region, nearest);
     for (Place replica : configuration.replicas()) {
@@ -120,7 +120,7 @@ public final class SchemeLatency {
     return nearest;
   }
 
-  private Distribution latency(Configuration configuration, String region, MessageRounds course) {
+  private Distribution latency(ReplicaGroup configuration, String region, MessageRounds course) {
     turnTo(configuration);
     if (!keepsUp) {
       return Distribution.NEVER;
@@ -135,7 +135,7 @@ public final class SchemeLatency {
     return known;
   }
 
-  private void turnTo(Configuration configuration) {
+  private void turnTo(ReplicaGroup configuration) {
     if (configuration.equals(current)) {
       return;
     }
@@ -160,7 +160,7 @@ public final class SchemeLatency {
   }
 
   /** The calls of each region's clients, with the replica nearest to them. */
-  private List<NodeLoad.ClientCalls> calls(Configuration configuration) {
+  private List<NodeLoad.ClientCalls> calls(ReplicaGroup configuration) {
     List<NodeLoad.ClientCalls> calls = new ArrayList<>();
     demand
         .byRegion()
@@ -176,7 +176,7 @@ public final class SchemeLatency {
   }
 
   /** From an operation's arrival at its coordinator until the answer leaves. */
-  private Distribution inside(Configuration configuration, MessageRounds course) {
+  private Distribution inside(ReplicaGroup configuration, MessageRounds course) {
     Distribution known = inside.get(course);
     if (known == null) {
       LatencyModel model = model(configuration.scheme());

@@ -1,6 +1,6 @@
 package dev.synod.advisor.placement;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.Leader;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
@@ -166,31 +166,31 @@ public record Placement(
   }
 
   /** The scheme by which operations are answered that this way of reading is for. */
-  public Configuration configuration(ReadPolicy readPolicy, boolean leases) {
+  public ReplicaGroup configuration(ReadPolicy readPolicy, boolean leases) {
     return switch (readPolicy) {
       case ReadPolicy.FromLeader latest when kind == Kind.BYZANTINE -> ordering();
       case ReadPolicy.FromLeader latest ->
           led(leases ? LeaderReads.LEASE : LeaderReads.READ_INDEX, copies);
       case ReadPolicy.FromNearest nearest -> led(LeaderReads.FOLLOWER, all());
       case ReadPolicy.FromQuorum quorums ->
-          new Configuration(new Scheme.MultiLeader(quorums.read(), quorums.write()), copies);
+          new ReplicaGroup(new Scheme.MultiLeader(quorums.read(), quorums.write()), copies);
     };
   }
 
   /** The scheme with reads of the latest value that are ordered like writes. */
-  public Configuration ordering() {
+  public ReplicaGroup ordering() {
     return led(LeaderReads.ORDERED, copies);
   }
 
   /** The scheme where any copy proposes. */
-  public Configuration proposing() {
-    return new Configuration(new Scheme.Paxos(writeQuorum), copies);
+  public ReplicaGroup proposing() {
+    return new ReplicaGroup(new Scheme.Paxos(writeQuorum), copies);
   }
 
-  private Configuration led(LeaderReads reads, List<Place> replicas) {
+  private ReplicaGroup led(LeaderReads reads, List<Place> replicas) {
     int election = kind.votes() ? writeQuorum : copies.size() - writeQuorum + 1;
     boolean alone = !kind.votes() && reads == LeaderReads.READ_INDEX;
-    return new Configuration(
+    return new ReplicaGroup(
         new Leader(
             writeQuorum,
             election,

@@ -2,8 +2,8 @@ package dev.synod.advisor.placement;
 
 import dev.synod.advisor.replication.Availability;
 import dev.synod.advisor.replication.AvailabilityModel;
-import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Layout;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.ClassDesign.Access;
@@ -35,7 +35,7 @@ public final class PlacementAvailability {
   private final SortedMap<String, Availability> regions;
   private final Map<Key, Availability> known = new HashMap<>();
 
-  private record Key(Configuration configuration, Access access, String region) {}
+  private record Key(ReplicaGroup configuration, Access access, String region) {}
 
   /**
    * @param node the availability of a node while its zone works
@@ -67,7 +67,7 @@ public final class PlacementAvailability {
       boolean near,
       String region,
       ToDoubleFunction<FailureDomain> pause) {
-    Configuration configuration = structure(placement, readPolicy, near);
+    ReplicaGroup configuration = structure(placement, readPolicy, near);
     Availability enough =
         known.computeIfAbsent(
             new Key(configuration, access, region),
@@ -81,7 +81,7 @@ public final class PlacementAvailability {
   }
 
   /** Standbys can continue alone, since writes wait for fewer copies after a promotion. */
-  private static Configuration structure(Placement placement, ReadPolicy readPolicy, boolean near) {
+  private static ReplicaGroup structure(Placement placement, ReadPolicy readPolicy, boolean near) {
     if (readPolicy instanceof ReadPolicy.FromQuorum) {
       return placement.configuration(readPolicy, true);
     }
@@ -89,7 +89,7 @@ public final class PlacementAvailability {
     Scheme any = new Scheme.Leader(1, 1, Scheme.LeaderReads.FOLLOWER, Scheme.Promotion.ELECTION);
     return votes
         ? placement.configuration(new ReadPolicy.FromLeader(), true)
-        : new Configuration(any, placement.all());
+        : new ReplicaGroup(any, placement.all());
   }
 
   private double waiting(Placement placement, ToDoubleFunction<FailureDomain> pause) {

@@ -14,18 +14,18 @@ import java.util.function.Predicate;
  */
 public final class AvailabilityModel {
 
-  private final Configuration configuration;
+  private final ReplicaGroup configuration;
   private final Layout layout;
-  private final Leadership leadership;
+  private final LeaderSuccession leadership;
   private final Connectivity connectivity;
 
   /** The regions that have replicas, in the order of their names. */
   private final List<String> regions;
 
   private AvailabilityModel(
-      Configuration configuration,
+      ReplicaGroup configuration,
       Layout layout,
-      Leadership leadership,
+      LeaderSuccession leadership,
       Connectivity connectivity) {
     this.configuration = configuration;
     this.layout = layout;
@@ -40,7 +40,7 @@ public final class AvailabilityModel {
    * @param layout its nodes are the configuration's replicas, in the same order; its regions hold
    *     those of the clients that will be asked about
    */
-  public static AvailabilityModel of(Configuration configuration, Layout layout) {
+  public static AvailabilityModel of(ReplicaGroup configuration, Layout layout) {
     if (!layout.nodes().stream()
         .map(Layout.Node::place)
         .toList()
@@ -49,12 +49,12 @@ public final class AvailabilityModel {
           "expected nodes at " + configuration.replicas() + ", found " + layout.nodes());
     }
     return new AvailabilityModel(
-        configuration, layout, Leadership.ELECTED, new Connectivity.Whole());
+        configuration, layout, LeaderSuccession.ELECTED, new Connectivity.Whole());
   }
 
   /** All nodes, zones and regions alike. */
   public static AvailabilityModel of(
-      Configuration configuration, DomainAvailability causes, Collection<String> clientRegions) {
+      ReplicaGroup configuration, DomainAvailability causes, Collection<String> clientRegions) {
     Layout layout = Layout.of(configuration.replicas(), causes);
     for (String region : clientRegions) {
       layout = layout.withRegion(region, causes.region());
@@ -63,7 +63,7 @@ public final class AvailabilityModel {
   }
 
   /** A copy with another rule for the leader. */
-  public AvailabilityModel with(Leadership other) {
+  public AvailabilityModel with(LeaderSuccession other) {
     return new AvailabilityModel(configuration, layout, other, connectivity);
   }
 

@@ -37,12 +37,12 @@ public record Pacelc(
   }
 
   /** Derives the classification from the quorums of each operation. */
-  public static Pacelc of(Configuration configuration) {
+  public static Pacelc of(ReplicaGroup configuration) {
     // An operation that completes on the smallest sides completes on any larger one.
-    PartitionedConfiguration fragments = PartitionedConfiguration.fragments(configuration);
+    PartitionedGroup fragments = PartitionedGroup.fragments(configuration);
     Letters read = new Letters(fragments.everywhere(Access.READ), isNear(configuration, false));
     Letters write = new Letters(fragments.everywhere(Access.WRITE), isNear(configuration, true));
-    boolean recent = PartitionedConfiguration.whole(configuration).readsLatest();
+    boolean recent = PartitionedGroup.whole(configuration).readsLatest();
     return new Pacelc(
         read,
         write,
@@ -63,12 +63,12 @@ public record Pacelc(
   }
 
   /** Whether no client waits for another region: of each region that has copies, none of its. */
-  private static boolean isNear(Configuration configuration, boolean writes) {
+  private static boolean isNear(ReplicaGroup configuration, boolean writes) {
     return configuration.replicas().stream()
         .allMatch(place -> isNear(configuration, place.region(), writes));
   }
 
-  private static boolean isNear(Configuration configuration, String region, boolean writes) {
+  private static boolean isNear(ReplicaGroup configuration, String region, boolean writes) {
     long near =
         configuration.replicas().stream().filter(place -> place.region().equals(region)).count();
     return switch (configuration.scheme()) {

@@ -13,14 +13,14 @@ final class PacelcReasons {
   private PacelcReasons() {}
 
   static List<String> of(
-      Configuration configuration, Pacelc.Letters read, Pacelc.Letters write, boolean recent) {
+      ReplicaGroup configuration, Pacelc.Letters read, Pacelc.Letters write, boolean recent) {
     return List.of(
         "P: " + partitioned(configuration, read, write),
         "E: " + otherwise(configuration.scheme(), recent));
   }
 
   private static String partitioned(
-      Configuration configuration, Pacelc.Letters read, Pacelc.Letters write) {
+      ReplicaGroup configuration, Pacelc.Letters read, Pacelc.Letters write) {
     if (configuration.scheme() instanceof Scheme.Leader leader) {
       return led(leader, configuration.size(), write.available());
     }
@@ -55,7 +55,7 @@ final class PacelcReasons {
         : side + THEOREM;
   }
 
-  private static String copies(Configuration configuration, boolean writes) {
+  private static String copies(ReplicaGroup configuration, boolean writes) {
     int size = configuration.size();
     return switch (configuration.scheme()) {
       case Scheme.Leader leader -> "%d of %d".formatted(leader.writeQuorum(), size);

@@ -26,7 +26,7 @@ record RequiredQuorum(int quorum, By by) {
 
   /** The ways to complete an operation; one is enough. */
   static List<RequiredQuorum> of(
-      Configuration configuration, Access operation, Leadership leadership) {
+      ReplicaGroup configuration, Access operation, LeaderSuccession leadership) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader -> ofLeader(leader, operation, leadership);
       case Scheme.Leaderless(int read, int write) ->
@@ -52,7 +52,7 @@ record RequiredQuorum(int quorum, By by) {
   }
 
   private static List<RequiredQuorum> ofLeader(
-      Scheme.Leader leader, Access operation, Leadership leadership) {
+      Scheme.Leader leader, Access operation, LeaderSuccession leadership) {
     boolean isStale = operation == Access.READ && leader.reads() == Scheme.LeaderReads.FOLLOWER;
     if (isStale) {
       return any(1);
@@ -68,7 +68,7 @@ record RequiredQuorum(int quorum, By by) {
         RequiredQuorum elected =
             new RequiredQuorum(Math.max(quorum, leader.electionQuorum()), By.ANY);
         RequiredQuorum first = new RequiredQuorum(quorum, By.FIRST);
-        yield leadership == Leadership.KEPT ? List.of(first, elected) : List.of(elected);
+        yield leadership == LeaderSuccession.KEPT ? List.of(first, elected) : List.of(elected);
       }
     };
   }

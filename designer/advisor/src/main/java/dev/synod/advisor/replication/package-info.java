@@ -2,14 +2,14 @@
  * Replication schemes and what failures and partitions do to them.
  *
  * <p>A {@link dev.synod.advisor.replication.Scheme} says which replicas an operation waits for; a
- * {@link dev.synod.advisor.replication.Configuration} adds where the replicas are. Latency,
+ * {@link dev.synod.advisor.replication.ReplicaGroup} adds where the replicas are. Latency,
  * staleness and availability are predicted from a configuration. N is the number of replicas.
  *
  * <h2>Availability</h2>
  *
  * <p>{@link dev.synod.advisor.replication.AvailabilityModel} computes how often reads and writes
  * complete for the clients of a region, with an elected leader or one that stays ({@link
- * dev.synod.advisor.replication.Leadership}), and during a partition ({@link
+ * dev.synod.advisor.replication.LeaderSuccession}), and during a partition ({@link
  * dev.synod.advisor.replication.Connectivity}). An operation completes if the client reaches a
  * replica that reaches a quorum, itself included. The quorums are:
  *

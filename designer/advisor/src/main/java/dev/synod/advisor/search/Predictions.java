@@ -12,7 +12,7 @@ import dev.synod.advisor.needs.OperationNeed;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.advisor.replication.Availability;
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.sizing.ClusterSize;
 import dev.synod.advisor.staleness.UnreplicatedWrites;
 import dev.synod.advisor.staleness.Visibility;
@@ -48,8 +48,8 @@ public final class Predictions {
   private final CallRates demand;
   private final SchemeLatency latency;
   private final SchemeLatency nearLatency;
-  private final Configuration leading;
-  private final Configuration near;
+  private final ReplicaGroup leading;
+  private final ReplicaGroup near;
   private final SelectedDeployment selected;
   private final Ordering ordering;
 
@@ -77,7 +77,7 @@ public final class Predictions {
         new SchemeLatency(
             environment, demand(need -> need.writes() ? 1.0 / parts : nearShare() / size.groups()));
     boolean leases = infrastructure.environment().clockDriftPpm() != null;
-    Configuration read = placement.configuration(readPolicy, leases);
+    ReplicaGroup read = placement.configuration(readPolicy, leases);
     this.leading =
         !placement.isLed()
             ? read
@@ -125,7 +125,7 @@ public final class Predictions {
   }
 
   /** The scheme with the reads that may be old. */
-  public Configuration near() {
+  public ReplicaGroup near() {
     return near;
   }
 
@@ -270,8 +270,8 @@ public final class Predictions {
   }
 
   private Optional<Predicted.Loss> loss(String name, Predicate<Place> lost) {
-    Configuration copies =
-        placement.isLed() ? new Configuration(near.scheme(), placement.all()) : near;
+    ReplicaGroup copies =
+        placement.isLed() ? new ReplicaGroup(near.scheme(), placement.all()) : near;
     CallRates all = demand(need -> 1);
     if (all.writes() == 0 || copies.replicas().stream().allMatch(lost)) {
       return Optional.empty();

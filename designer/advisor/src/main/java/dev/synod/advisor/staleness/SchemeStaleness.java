@@ -1,7 +1,7 @@
 package dev.synod.advisor.staleness;
 
 import dev.synod.advisor.latency.CallRates;
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.staleness.LinkTables.Pair;
 import dev.synod.core.topology.Place;
@@ -28,7 +28,7 @@ public final class SchemeStaleness {
   private final LinkTables tables;
   private final Map<String, List<Place>> regions = new HashMap<>();
   private final Map<Delays, DelayTable> known = new HashMap<>();
-  private final Map<Configuration, Results> results = new HashMap<>();
+  private final Map<ReplicaGroup, Results> results = new HashMap<>();
 
   /**
    * All that the staleness between two coordinators depends on.
@@ -59,7 +59,7 @@ public final class SchemeStaleness {
     return regions.computeIfAbsent(region, environment::places);
   }
 
-  private Results results(Configuration configuration) {
+  private Results results(ReplicaGroup configuration) {
     return results.computeIfAbsent(
         configuration,
         key -> new Results(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>()));
@@ -74,7 +74,7 @@ public final class SchemeStaleness {
    * @throws IllegalArgumentException if a region is not of the environment
    */
   public Visibility visibility(
-      Configuration configuration, String writerRegion, String readerRegion) {
+      ReplicaGroup configuration, String writerRegion, String readerRegion) {
     return visibility(
         configuration,
         coordinators(configuration, results(configuration), writerRegion),
@@ -85,7 +85,7 @@ public final class SchemeStaleness {
    * How soon reads in a region see a write: the mean over the writers' regions, weighted by their
    * writes.
    */
-  public Visibility visibility(Configuration configuration, CallRates demand, String readerRegion) {
+  public Visibility visibility(ReplicaGroup configuration, CallRates demand, String readerRegion) {
     return visibility(configuration, writers(configuration, demand), readerRegion);
   }
 
@@ -96,7 +96,7 @@ public final class SchemeStaleness {
    * @param lost the lost places, not all of the replicas'
    */
   public UnreplicatedWrites unprotected(
-      Configuration configuration, CallRates demand, Predicate<Place> lost) {
+      ReplicaGroup configuration, CallRates demand, Predicate<Place> lost) {
     Results kept = results(configuration);
     List<Place> gone = configuration.replicas().stream().filter(lost).toList();
     double end = 0;
@@ -140,7 +140,7 @@ public final class SchemeStaleness {
    * From a write's acknowledgement until it arrives at a place that is not lost. If it was
    * acknowledged before, then by standbys that are lost too.
    */
-  private DelayTable alone(Configuration configuration, int writer, Predicate<Place> lost) {
+  private DelayTable alone(ReplicaGroup configuration, int writer, Predicate<Place> lost) {
     List<Place> places = configuration.replicas();
     List<DelayTable> arrivals = new ArrayList<>();
     List<DelayTable> acknowledgements = new ArrayList<>();
@@ -165,7 +165,7 @@ public final class SchemeStaleness {
   }
 
   /** The share of all writes that each replica takes. */
-  private double[] writers(Configuration configuration, CallRates demand) {
+  private double[] writers(ReplicaGroup configuration, CallRates demand) {
     double[] writers = new double[configuration.size()];
     double total = 0;
     Results kept = results(configuration);
@@ -186,8 +186,7 @@ public final class SchemeStaleness {
     return writers;
   }
 
-  private Visibility visibility(
-      Configuration configuration, double[] writers, String readerRegion) {
+  private Visibility visibility(ReplicaGroup configuration, double[] writers, String readerRegion) {
     Results kept = results(configuration);
     double[] readers = coordinators(configuration, kept, readerRegion);
     List<Visibility.Kind> kinds = new ArrayList<>();
@@ -204,7 +203,7 @@ public final class SchemeStaleness {
   }
 
   private Visibility.Kind kind(
-      Configuration configuration, Results kept, Coordinators pair, double share) {
+      ReplicaGroup configuration, Results kept, Coordinators pair, double share) {
     int writer = pair.writer();
     int reader = pair.reader();
     return new Visibility.Kind(
@@ -222,7 +221,7 @@ public final class SchemeStaleness {
    * is stale as long as no replica that it asks can have received the write.
    */
   private Visibility.Bounds bounds(
-      Configuration configuration, int writer, int reader, double nanos) {
+      ReplicaGroup configuration, int writer, int reader, double nanos) {
     List<Place> places = configuration.replicas();
     Place from = places.get(writer);
     Place to = places.get(reader);
@@ -245,7 +244,7 @@ public final class SchemeStaleness {
   }
 
   /** The share of a region's clients that are nearest to each replica. */
-  private double[] coordinators(Configuration configuration, Results kept, String region) {
+  private double[] coordinators(ReplicaGroup configuration, Results kept, String region) {
     List<Place> zones = zones(region);
     if (zones.isEmpty()) {
       throw new IllegalArgumentException(
@@ -258,12 +257,12 @@ public final class SchemeStaleness {
     return shares;
   }
 
-  private int nearest(Configuration configuration, Results kept, Place zone) {
+  private int nearest(ReplicaGroup configuration, Results kept, Place zone) {
     return kept.nearest().computeIfAbsent(zone, key -> nearest(configuration, zone));
   }
 
   /** The replica that a zone's clients ask; of equal ones the first place. */
-  private int nearest(Configuration configuration, Place zone) {
+  private int nearest(ReplicaGroup configuration, Place zone) {
     int nearest = 0;
     double least = Double.POSITIVE_INFINITY;
     Place chosen = configuration.replicas().getFirst();
@@ -280,12 +279,12 @@ public final class SchemeStaleness {
   }
 
   /** Computed once for all that have the same delays: zones and regions often are alike. */
-  private DelayTable between(Configuration configuration, int writer, int reader) {
+  private DelayTable between(ReplicaGroup configuration, int writer, int reader) {
     return known.computeIfAbsent(
         delays(configuration, writer, reader), key -> computed(configuration, writer, reader));
   }
 
-  private Delays delays(Configuration configuration, int writer, int reader) {
+  private Delays delays(ReplicaGroup configuration, int writer, int reader) {
     List<Place> places = configuration.replicas();
     boolean oneRegion = places.get(writer).region().equals(places.get(reader).region());
     Scheme scheme = configuration.scheme();
@@ -298,7 +297,7 @@ public final class SchemeStaleness {
             scheme instanceof Scheme.Leader ? reader : 0);
   }
 
-  private DelayTable computed(Configuration configuration, int writer, int reader) {
+  private DelayTable computed(ReplicaGroup configuration, int writer, int reader) {
     return switch (configuration.scheme()) {
       case Scheme.Leader leader ->
           follows(leader, reader) ? follower(configuration, leader, reader) : DelayTable.ZERO;
@@ -319,7 +318,7 @@ public final class SchemeStaleness {
    * is committed, which is sent with the acknowledgement of the write. If the leader replicates
    * only entries on its disk, all delays start then.
    */
-  private DelayTable follower(Configuration configuration, Scheme.Leader leader, int reader) {
+  private DelayTable follower(ReplicaGroup configuration, Scheme.Leader leader, int reader) {
     List<Place> places = configuration.replicas();
     DelayTable news = tables.link(places.get(0), places.get(reader));
     List<ReplicaDelays> legs = new ArrayList<>(legs(configuration, 0, 0));
@@ -351,7 +350,7 @@ public final class SchemeStaleness {
 
   /** A write is acknowledged in its own region, and is sent to the others then. */
   private DelayTable multiLeader(
-      Configuration configuration, Scheme.MultiLeader scheme, int writer, int reader) {
+      ReplicaGroup configuration, Scheme.MultiLeader scheme, int writer, int reader) {
     List<Place> places = configuration.replicas();
     String region = places.get(reader).region();
     int awaited = places.get(writer).region().equals(region) ? scheme.writeQuorum() : 0;
@@ -367,7 +366,7 @@ public final class SchemeStaleness {
         .toList();
   }
 
-  private List<ReplicaDelays> legs(Configuration configuration, int writer, int reader) {
+  private List<ReplicaDelays> legs(ReplicaGroup configuration, int writer, int reader) {
     return IntStream.range(0, configuration.size())
         .mapToObj(replica -> leg(configuration.replicas(), writer, reader, replica))
         .toList();

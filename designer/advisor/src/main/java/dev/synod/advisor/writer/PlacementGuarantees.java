@@ -7,8 +7,8 @@ import dev.synod.advisor.needs.ClassNeeds;
 import dev.synod.advisor.placement.FailureCost;
 import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.ReadPolicy;
-import dev.synod.advisor.replication.Configuration;
 import dev.synod.advisor.replication.Pacelc;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.search.Predictions;
 import dev.synod.core.guarantee.Consistency;
@@ -172,7 +172,7 @@ record PlacementGuarantees(
     double[] nearest =
         tails(
             predictions,
-            new Configuration(new Scheme.MultiLeader(), predictions.near().replicas()),
+            new ReplicaGroup(new Scheme.MultiLeader(), predictions.near().replicas()),
             access);
     double most = 0;
     for (int i = 0; i < configured.length; i++) {
@@ -185,7 +185,7 @@ record PlacementGuarantees(
 
   /** The 99th percentile for the clients of each region that calls. */
   private static double[] tails(
-      Predictions predictions, Configuration configuration, Access access) {
+      Predictions predictions, ReplicaGroup configuration, Access access) {
     return predictions.demand().calls().stream()
         .filter(calls -> calls.access() == access)
         .mapToDouble(calls ->

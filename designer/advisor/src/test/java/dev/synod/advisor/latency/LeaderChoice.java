@@ -1,6 +1,6 @@
 package dev.synod.advisor.latency;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Place;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public record LeaderChoice(Place leader, Map<String, Double> writes) {
       List<Place> ordered = new ArrayList<>(replicas);
       ordered.remove(leader);
       ordered.addFirst(leader);
-      Configuration configuration = new Configuration(scheme, ordered);
+      ReplicaGroup configuration = new ReplicaGroup(scheme, ordered);
       Map<String, Double> writes = new LinkedHashMap<>();
       for (String region : regions) {
         writes.put(region, latency.write(configuration, region).quantile(probability));

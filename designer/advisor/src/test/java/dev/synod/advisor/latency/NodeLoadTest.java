@@ -3,7 +3,7 @@ package dev.synod.advisor.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.advisor.latency.NodeLoad.ClientCalls;
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.advisor.replication.Scheme.Promotion;
@@ -41,7 +41,7 @@ class NodeLoadTest {
   void allReplicasOfARegionReadWhereTheRegionAnswersAlone() {
     List<Place> places = List.of(new Place("eu", "a"), new Place("eu", "b"), new Place("us", "a"));
     List<ClientCalls> clients = List.of(new ClientCalls(100, 10, 1), new ClientCalls(300, 20, 2));
-    assertThat(NodeLoad.of(new Configuration(new Scheme.MultiLeader(), places), clients))
+    assertThat(NodeLoad.of(new ReplicaGroup(new Scheme.MultiLeader(), places), clients))
         .containsExactly(new NodeLoad(100, 30), new NodeLoad(100, 30), new NodeLoad(300, 30));
   }
 
@@ -50,6 +50,6 @@ class NodeLoadTest {
   }
 
   private static List<NodeLoad> loads(Scheme scheme) {
-    return NodeLoad.of(new Configuration(scheme, PLACES), CLIENTS);
+    return NodeLoad.of(new ReplicaGroup(scheme, PLACES), CLIENTS);
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.advisor.PublishedTable;
 import dev.synod.advisor.PublishedTable.Row;
 import dev.synod.advisor.latency.LeaderChoice.Criterion;
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import java.util.ArrayList;
@@ -169,8 +169,8 @@ class PublishedPlacementTest {
 
   private DoubleSummaryStatistics writes(
       Scheme scheme, List<String> servers, List<String> clients) {
-    Configuration configuration =
-        new Configuration(scheme, servers.stream().map(TestEnvironments::only).toList());
+    ReplicaGroup configuration =
+        new ReplicaGroup(scheme, servers.stream().map(TestEnvironments::only).toList());
     return clients.stream()
         .mapToDouble(client -> latency.write(configuration, client).quantile(0.5) / 1e6)
         .summaryStatistics();

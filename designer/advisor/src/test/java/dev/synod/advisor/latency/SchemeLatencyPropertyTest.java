@@ -3,7 +3,7 @@ package dev.synod.advisor.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.advisor.replication.Scheme.Promotion;
@@ -103,7 +103,7 @@ class SchemeLatencyPropertyTest {
       List<Place> replicas,
       String region,
       boolean write) {
-    Configuration configuration = new Configuration(scheme, replicas);
+    ReplicaGroup configuration = new ReplicaGroup(scheme, replicas);
     Distribution computed =
         write ? latency.write(configuration, region) : latency.read(configuration, region);
     double[] sample =

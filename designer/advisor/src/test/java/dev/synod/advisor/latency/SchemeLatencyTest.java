@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.core.topology.Delay;
@@ -39,7 +39,7 @@ class SchemeLatencyTest {
 
   @Test
   void aLeaderAnswersWhenItsQuorumHasAWriteOnDisk() {
-    Configuration led = led(2, LeaderReads.LEASE);
+    ReplicaGroup led = led(2, LeaderReads.LEASE);
     assertThat(write(led, "d")).isEqualTo(trip("d", "a") + trip("a", "b") + DISK);
     assertThat(write(led(1, LeaderReads.LEASE), "d")).isEqualTo(trip("d", "a") + DISK);
     assertThat(write(led(3, LeaderReads.LEASE), "d"))
@@ -56,7 +56,7 @@ class SchemeLatencyTest {
 
   @Test
   void theNearestReplicaCoordinatesAndCountsItself() {
-    Configuration quorums = new Configuration(new Scheme.Leaderless(1, 2), REPLICAS);
+    ReplicaGroup quorums = new ReplicaGroup(new Scheme.Leaderless(1, 2), REPLICAS);
     assertThat(read(quorums, "d")).isEqualTo(trip("d", "b"));
     assertThat(write(quorums, "d")).isEqualTo(trip("d", "b") + trip("b", "a") + DISK);
   }
@@ -65,7 +65,7 @@ class SchemeLatencyTest {
   void whereEveryRegionLeadsItsOwnReplicasAnswer() {
     List<Place> groups =
         List.of(new Place("a", "x"), new Place("a", "y"), new Place("b", "x"), new Place("b", "y"));
-    Configuration each = new Configuration(new Scheme.MultiLeader(1, 2), groups);
+    ReplicaGroup each = new ReplicaGroup(new Scheme.MultiLeader(1, 2), groups);
     // A millisecond each way between zones.
     assertThat(write(each, "d")).isEqualTo(trip("d", "b") + 2 + HANDLING + DISK);
     assertThat(read(each, "d")).isEqualTo(trip("d", "b"));
@@ -73,8 +73,8 @@ class SchemeLatencyTest {
 
   @Test
   void ofReplicasThatAreEquallyNearTheFirstPlaceCounts() {
-    Configuration twins =
-        new Configuration(
+    ReplicaGroup twins =
+        new ReplicaGroup(
             new Scheme.Leaderless(1, 1), List.of(new Place("b", "y"), new Place("b", "x")));
     assertThat(latency.nearest(twins, "d")).isEqualTo(new Place("b", "x"));
   }
@@ -96,7 +96,7 @@ class SchemeLatencyTest {
               null,
               1,
               Basis.ASSUMED);
-      Configuration configuration = new Configuration(new Scheme.Leaderless(1, 1), replicas);
+      ReplicaGroup configuration = new ReplicaGroup(new Scheme.Leaderless(1, 1), replicas);
       assertThat(new SchemeLatency(alone, new CallRates(Map.of())).nearest(configuration, "a"))
           .as("world %d", world)
           .isEqualTo(replicas.getFirst());
@@ -109,7 +109,7 @@ class SchemeLatencyTest {
     SchemeLatency busy = new SchemeLatency(environment(), new CallRates(Map.of("d", half)));
     SchemeLatency busier =
         new SchemeLatency(environment(), new CallRates(Map.of("a", half, "d", half)));
-    Configuration led = led(2, LeaderReads.LEASE);
+    ReplicaGroup led = led(2, LeaderReads.LEASE);
 
     assertThat(busy.read(led, "d").quantile(0.5)).isBetween(trip("d", "a") * 1e6, 1e8);
     assertThat(busier.read(led, "d").quantile(0.01)).isInfinite();
@@ -123,8 +123,8 @@ class SchemeLatencyTest {
     int regions = SchemeLatency.MOST_REGIONS_FOR_FINE_GRIDS;
     SchemeLatency fine = new SchemeLatency(TestEnvironments.near(regions), demand);
     SchemeLatency coarse = new SchemeLatency(TestEnvironments.near(regions + 1), demand);
-    Configuration led =
-        new Configuration(
+    ReplicaGroup led =
+        new ReplicaGroup(
             led(2, LeaderReads.READ_INDEX).scheme(),
             List.of(new Place("r0", "x"), new Place("r1", "x"), new Place("r2", "x")));
 
@@ -140,8 +140,8 @@ class SchemeLatencyTest {
 
   @Test
   void theOrderOfQuestionsDoesNotMatter() {
-    Configuration one = led(2, LeaderReads.READ_INDEX);
-    Configuration other = new Configuration(new Scheme.Paxos(2), REPLICAS);
+    ReplicaGroup one = led(2, LeaderReads.READ_INDEX);
+    ReplicaGroup other = new ReplicaGroup(new Scheme.Paxos(2), REPLICAS);
     double before = read(one, "d");
     read(other, "d");
     assertThat(read(one, "d")).isEqualTo(before);
@@ -152,8 +152,8 @@ class SchemeLatencyTest {
     assertThatThrownBy(() -> latency.read(led(2, LeaderReads.LEASE), "e"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("clients are in e, and the regions are [a, b, c, d]");
-    Configuration stray =
-        new Configuration(new Scheme.Leaderless(1, 1), List.of(new Place("b", "z")));
+    ReplicaGroup stray =
+        new ReplicaGroup(new Scheme.Leaderless(1, 1), List.of(new Place("b", "z")));
     assertThatThrownBy(() -> latency.write(stray, "a"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("a replica is at b/z");
@@ -181,15 +181,15 @@ class SchemeLatencyTest {
         .hasMessageStartingWith("clients are in e, and the regions are");
   }
 
-  private static Configuration led(int quorum, LeaderReads reads) {
-    return new Configuration(Scheme.Leader.flexible(3, quorum - 1, reads), REPLICAS);
+  private static ReplicaGroup led(int quorum, LeaderReads reads) {
+    return new ReplicaGroup(Scheme.Leader.flexible(3, quorum - 1, reads), REPLICAS);
   }
 
-  private double read(Configuration configuration, String region) {
+  private double read(ReplicaGroup configuration, String region) {
     return rounded(latency.read(configuration, region));
   }
 
-  private double write(Configuration configuration, String region) {
+  private double write(ReplicaGroup configuration, String region) {
     return rounded(latency.write(configuration, region));
   }
 

@@ -2,7 +2,7 @@ package dev.synod.advisor.latency;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
@@ -38,7 +38,7 @@ final class SchemeSimulation {
   }
 
   /** The latencies of so many operations, in order of size. */
-  double[] sorted(Configuration configuration, String region, boolean write, int trials) {
+  double[] sorted(ReplicaGroup configuration, String region, boolean write, int trials) {
     DoubleSupplier operation = operation(configuration, region, write);
     double[] sample = new double[trials];
     for (int i = 0; i < trials; i++) {
@@ -49,7 +49,7 @@ final class SchemeSimulation {
   }
 
   /** The replica with the least mean round trip to a region's clients. */
-  Place nearest(Configuration configuration, String region) {
+  Place nearest(ReplicaGroup configuration, String region) {
     return configuration.replicas().stream()
         .min(
             Comparator.comparingDouble((Place replica) ->
@@ -63,7 +63,7 @@ final class SchemeSimulation {
         .orElseThrow();
   }
 
-  private DoubleSupplier operation(Configuration configuration, String region, boolean write) {
+  private DoubleSupplier operation(ReplicaGroup configuration, String region, boolean write) {
     List<Place> replicas = configuration.replicas();
     Place leader = replicas.getFirst();
     Place near = nearest(configuration, region);

@@ -1,6 +1,6 @@
 package dev.synod.advisor.latency;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.core.topology.Place;
@@ -64,7 +64,7 @@ class SchemeTrafficPropertyTest {
     MonteCarloModel twin = new MonteCarloModel(11, SAMPLES);
     Topology topology = environment.topology();
     Place client = new Place("r2", "x");
-    Configuration configuration = new Configuration(scheme, ordered());
+    ReplicaGroup configuration = new ReplicaGroup(scheme, ordered());
     double[] trip =
         MonteCarloModel.sum(
             twin.ordered(topology.delay(client, coordinator()), SELDOM),
@@ -76,7 +76,7 @@ class SchemeTrafficPropertyTest {
 
   /** The replica that is nearest to the clients leads as well. */
   private Place coordinator() {
-    return latency.nearest(new Configuration(new Scheme.Leaderless(1, 1), REPLICAS), "r2");
+    return latency.nearest(new ReplicaGroup(new Scheme.Leaderless(1, 1), REPLICAS), "r2");
   }
 
   private List<Place> ordered() {

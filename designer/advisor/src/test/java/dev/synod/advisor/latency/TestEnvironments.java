@@ -2,7 +2,7 @@ package dev.synod.advisor.latency;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.core.topology.Delay;
@@ -128,7 +128,7 @@ final class TestEnvironments {
   }
 
   /** Any scheme over replicas in different zones, one or two in each region. */
-  static Configuration configuration(Environment environment, SplittableRandom random) {
+  static ReplicaGroup configuration(Environment environment, SplittableRandom random) {
     List<Place> replicas = new ArrayList<>();
     int most = 1 + random.nextInt(2);
     for (Environment.Site site : environment.regions()) {
@@ -148,7 +148,7 @@ final class TestEnvironments {
           case 4 -> new Scheme.Paxos(majority);
           default -> new Scheme.MultiLeader(1, most);
         };
-    return new Configuration(scheme, replicas);
+    return new ReplicaGroup(scheme, replicas);
   }
 
   /** The only place of a region of Google's. */

@@ -65,7 +65,7 @@ class AvailabilityModelPropertyTest {
 
   /** Written down from the schemes, replica by replica, and not by regions and counts. */
   private record Naive(
-      Configuration configuration, Leadership leadership, Connectivity connectivity) {
+      ReplicaGroup configuration, LeaderSuccession leadership, Connectivity connectivity) {
 
     boolean completes(Access operation, String client, int serving) {
       for (int coordinator = 0; coordinator < configuration.size(); coordinator++) {
@@ -142,8 +142,8 @@ class AvailabilityModelPropertyTest {
             layout.withRegion(client, layout.regions().getOrDefault(client, Availability.of(0.9)));
       }
       List<Place> places = layout.nodes().stream().map(Layout.Node::place).toList();
-      Configuration configuration = new Configuration(scheme(draws, places), places);
-      Leadership leadership = one(draws, List.of(Leadership.values()));
+      ReplicaGroup configuration = new ReplicaGroup(scheme(draws, places), places);
+      LeaderSuccession leadership = one(draws, List.of(LeaderSuccession.values()));
       Connectivity connectivity = connectivity(draws);
       Access operation = one(draws, List.of(Access.values()));
       String client = one(draws, CLIENTS);

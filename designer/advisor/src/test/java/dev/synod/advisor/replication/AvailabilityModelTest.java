@@ -27,7 +27,7 @@ class AvailabilityModelTest {
 
   private static AvailabilityModel model(Scheme scheme) {
     return AvailabilityModel.of(
-        new Configuration(scheme, PLACES), CAUSES, List.of("a", "b", "c", "d"));
+        new ReplicaGroup(scheme, PLACES), CAUSES, List.of("a", "b", "c", "d"));
   }
 
   /** Three regions of one node each: by hand. */
@@ -71,8 +71,8 @@ class AvailabilityModelTest {
     five.add(new Place("b", "2"));
     five.add(new Place("c", "2"));
     AvailabilityModel model =
-        AvailabilityModel.of(new Configuration(flexible, five), CAUSES, List.of("d"));
-    assertThat(model.with(Leadership.KEPT).of(Access.WRITE, "d").whileRegionUp().down())
+        AvailabilityModel.of(new ReplicaGroup(flexible, five), CAUSES, List.of("d"));
+    assertThat(model.with(LeaderSuccession.KEPT).of(Access.WRITE, "d").whileRegionUp().down())
         .isLessThan(model.of(Access.WRITE, "d").whileRegionUp().down());
   }
 
@@ -87,7 +87,7 @@ class AvailabilityModelTest {
         new DomainAvailability(Availability.of(0.8), Availability.of(0.9), Availability.of(0.85));
     Leader leader = new Leader(3, 3, LeaderReads.READ_INDEX, Promotion.ELECTION);
     AvailabilityModel model =
-        AvailabilityModel.of(new Configuration(leader, places), causes, List.of());
+        AvailabilityModel.of(new ReplicaGroup(leader, places), causes, List.of());
     Draws draws = new Draws(17);
     int samples = 400_000;
     int completed = 0;
@@ -113,7 +113,7 @@ class AvailabilityModelTest {
 
   @Test
   void whatCannotBeToldIsRefused() {
-    Configuration configuration = new Configuration(MAJORITY, PLACES);
+    ReplicaGroup configuration = new ReplicaGroup(MAJORITY, PLACES);
     Layout other = Layout.of(PLACES.subList(0, 2), CAUSES);
     assertThatThrownBy(() -> AvailabilityModel.of(configuration, other))
         .hasMessageStartingWith("expected nodes at [a/1, b/1, c/1], found ");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PublishedPacelcTest {
 
-  private static final Map<String, Configuration> DEFAULTS =
+  private static final Map<String, ReplicaGroup> DEFAULTS =
       Map.of(
           // Reads and writes at ONE, replicas in all datacentres, hinted hand-off for the others.
           "Cassandra (default)",
@@ -51,7 +51,7 @@ class PublishedPacelcTest {
   @ParameterizedTest
   @MethodSource("rows")
   void isDerived(Row row) {
-    Configuration defaults = DEFAULTS.get(row.text("system"));
+    ReplicaGroup defaults = DEFAULTS.get(row.text("system"));
     assertThat(defaults).as("the defaults of %s", row.text("system")).isNotNull();
     assertThat(Pacelc.of(defaults).classification()).isEqualTo(row.text("class"));
   }

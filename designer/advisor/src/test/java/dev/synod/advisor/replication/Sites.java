@@ -9,14 +9,14 @@ final class Sites {
 
   private Sites() {}
 
-  static Configuration of(Scheme scheme, int... replicas) {
+  static ReplicaGroup of(Scheme scheme, int... replicas) {
     List<Place> places = new ArrayList<>();
     for (int region = 0; region < replicas.length; region++) {
       for (int zone = 0; zone < replicas[region]; zone++) {
         places.add(new Place("r" + region, "z" + zone));
       }
     }
-    return new Configuration(scheme, places);
+    return new ReplicaGroup(scheme, places);
   }
 
   static Connectivity.Sides parted(String... sides) {

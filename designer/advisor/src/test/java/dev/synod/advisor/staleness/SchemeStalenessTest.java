@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.advisor.latency.CallRates;
 import dev.synod.advisor.latency.SchemeLatency;
-import dev.synod.advisor.replication.Configuration;
+import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.staleness.PublishedDelays.Group;
 import dev.synod.core.topology.Delay;
@@ -72,8 +72,8 @@ class SchemeStalenessTest {
     return environment.fsync().quantile(random.nextDouble());
   }
 
-  private static Configuration primary(int disks, List<Place> places) {
-    return new Configuration(
+  private static ReplicaGroup primary(int disks, List<Place> places) {
+    return new ReplicaGroup(
         new Scheme.Leader(
             disks,
             2,
@@ -98,7 +98,7 @@ class SchemeStalenessTest {
   }
 
   private void loses(
-      Configuration configuration, CallRates demand, String regions, DoubleSupplier alone) {
+      ReplicaGroup configuration, CallRates demand, String regions, DoubleSupplier alone) {
     double total = 0;
     double squares = 0;
     for (int trial = 0; trial < TRIALS; trial++) {
@@ -190,7 +190,7 @@ class SchemeStalenessTest {
       Scheme scheme =
           new Scheme.Leader(
               quorum, 4 - quorum, Scheme.LeaderReads.FOLLOWER, Scheme.Promotion.ELECTION);
-      Configuration configuration = new Configuration(scheme, PLACES);
+      ReplicaGroup configuration = new ReplicaGroup(scheme, PLACES);
       agree(
           "follower, quorum " + quorum,
           staleness.visibility(configuration, "b", "c"),
@@ -222,8 +222,8 @@ class SchemeStalenessTest {
   void leaderlessQuorumsHaveTheDelaysOfTheirCoordinators() {
     int[][] quorums = {{1, 1}, {1, 2}, {2, 1}};
     for (int[] quorum : quorums) {
-      Configuration configuration =
-          new Configuration(new Scheme.Leaderless(quorum[0], quorum[1]), PLACES);
+      ReplicaGroup configuration =
+          new ReplicaGroup(new Scheme.Leaderless(quorum[0], quorum[1]), PLACES);
       agree(
           "leaderless " + Arrays.toString(quorum),
           staleness.visibility(configuration, "b", "c"),
@@ -231,7 +231,7 @@ class SchemeStalenessTest {
     }
     assertThat(
             staleness
-                .visibility(new Configuration(new Scheme.Leaderless(2, 2), PLACES), "b", "c")
+                .visibility(new ReplicaGroup(new Scheme.Leaderless(2, 2), PLACES), "b", "c")
                 .staleAt(0))
         .isZero();
   }
@@ -264,7 +264,7 @@ class SchemeStalenessTest {
         List.of(new Place("a", "1"), new Place("a", "1"), new Place("b", "1"), new Place("b", "2"));
     for (int readQuorum = 1; readQuorum <= 2; readQuorum++) {
       int reads = readQuorum;
-      Configuration configuration = new Configuration(new Scheme.MultiLeader(reads, 1), replicas);
+      ReplicaGroup configuration = new ReplicaGroup(new Scheme.MultiLeader(reads, 1), replicas);
       agree(
           "multi-leader, R " + reads,
           staleness.visibility(configuration, "b", "a"),
@@ -275,7 +275,7 @@ class SchemeStalenessTest {
             return staleAt(reads == 1 ? here : Math.min(here, other - 0.1e6));
           });
     }
-    Configuration alone = new Configuration(new Scheme.MultiLeader(), PLACES);
+    ReplicaGroup alone = new ReplicaGroup(new Scheme.MultiLeader(), PLACES);
     Visibility visibility = staleness.visibility(alone, "a", "b");
     assertThat(visibility.staleAt(20e6)).isCloseTo(1, within(1e-4));
     assertThat(visibility.timeFor(0.5)).isBetween(22e6, 26e6);
@@ -285,8 +285,8 @@ class SchemeStalenessTest {
   @Test
   void ofReplicasThatAreEquallyNearTheFirstPlaceAnswersWhicheverLeads() {
     List<Place> leaderLast = List.of(new Place("b", "2"), new Place("b", "1"));
-    Configuration configuration =
-        new Configuration(
+    ReplicaGroup configuration =
+        new ReplicaGroup(
             new Scheme.Leader(1, 2, Scheme.LeaderReads.FOLLOWER, Scheme.Promotion.ELECTION),
             leaderLast);
     assertThat(staleness.visibility(configuration, "a", "a").staleAt(0)).isPositive();
@@ -301,7 +301,7 @@ class SchemeStalenessTest {
     schemes.add(new Scheme.Leader(2, 2, Scheme.LeaderReads.READ_INDEX, Scheme.Promotion.ELECTION));
     schemes.add(new Scheme.Paxos(2));
     for (Scheme scheme : schemes) {
-      Visibility visibility = staleness.visibility(new Configuration(scheme, PLACES), "b", "c");
+      Visibility visibility = staleness.visibility(new ReplicaGroup(scheme, PLACES), "b", "c");
       assertThat(visibility.staleAt(0)).isZero();
       assertThat(visibility.timeFor(0.999)).isZero();
     }
@@ -309,7 +309,7 @@ class SchemeStalenessTest {
 
   @Test
   void writersCountByTheirRates() {
-    Configuration configuration = new Configuration(new Scheme.MultiLeader(), PLACES);
+    ReplicaGroup configuration = new ReplicaGroup(new Scheme.MultiLeader(), PLACES);
     Map<String, CallRates.Rates> rates = new LinkedHashMap<>();
     rates.put("a", new CallRates.Rates(1, 30));
     rates.put("b", new CallRates.Rates(1, 0));
@@ -337,7 +337,7 @@ class SchemeStalenessTest {
     CallRates demand =
         new CallRates(Map.of("a", new CallRates.Rates(1, 30), "b", new CallRates.Rates(1, 10)));
     for (Scheme scheme : schemes) {
-      Configuration configuration = new Configuration(scheme, PLACES);
+      ReplicaGroup configuration = new ReplicaGroup(scheme, PLACES);
       for (double nanos : new double[] {0, 10e6, 21e6, 25e6, 40e6, 60e6, 5e9}) {
         // What was asked before must not matter.
         Visibility asked = staleness.visibility(configuration, demand, "b");
@@ -353,7 +353,7 @@ class SchemeStalenessTest {
 
   @Test
   void whatCannotBeComputedIsRefused() {
-    Configuration configuration = new Configuration(new Scheme.MultiLeader(), PLACES);
+    ReplicaGroup configuration = new ReplicaGroup(new Scheme.MultiLeader(), PLACES);
     assertThatThrownBy(() -> staleness.visibility(configuration, "x", "a"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("no region x in [a, b, c]");

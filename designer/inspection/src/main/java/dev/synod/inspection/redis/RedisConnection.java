@@ -30,10 +30,10 @@ final class RedisConnection implements AutoCloseable {
   private final InputStream input;
 
   /** The server refuses a command. */
-  static final class Refused extends IOException {
+  static final class ErrorReplyException extends IOException {
     private static final long serialVersionUID = 1;
 
-    Refused(String reason) {
+    ErrorReplyException(String reason) {
       super(reason);
     }
   }
@@ -69,7 +69,7 @@ final class RedisConnection implements AutoCloseable {
   /**
    * Sends a command and returns its answer: a text, a number, a list, or nothing.
    *
-   * @throws Refused if the server answers with an error
+   * @throws ErrorReplyException if the server answers with an error
    */
   @Nullable Object ask(String... words) throws IOException {
     StringBuilder command = new StringBuilder("*%d\r\n".formatted(words.length));
@@ -88,7 +88,7 @@ final class RedisConnection implements AutoCloseable {
     String line = line();
     return switch (kind) {
       case '+' -> line;
-      case '-' -> throw new Refused(line);
+      case '-' -> throw new ErrorReplyException(line);
       case ':' -> Long.valueOf(line);
       case '$' -> bulk(Integer.parseInt(line));
       case '*' -> list(Integer.parseInt(line));

@@ -1,6 +1,6 @@
 package dev.synod.rehearsal.client;
 
-import dev.synod.rehearsal.client.RedisConnection.Refused;
+import dev.synod.rehearsal.client.RedisConnection.ErrorReplyException;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,13 +66,13 @@ public final class RedisClient implements EngineClient {
     RedisConnection connection;
     try {
       connection = connected(near ? any(addresses.getLast()) : place(command.key()), near);
-    } catch (IOException | Refused unreachable) {
+    } catch (IOException | ErrorReplyException unreachable) {
       forget();
       return new Answer.Failed(String.valueOf(unreachable.getMessage()));
     }
     try {
       return answer(ask(connection, command, near));
-    } catch (Refused refused) {
+    } catch (ErrorReplyException refused) {
       forget();
       return WITHOUT_EFFECT.contains(refused.code())
           ? new Answer.Failed(refused.text())
@@ -103,12 +103,12 @@ public final class RedisClient implements EngineClient {
 
   /** Asks a server, and then those to which it refers. */
   private Object ask(RedisConnection first, RedisCommand command, boolean near)
-      throws IOException, Refused {
+      throws IOException, ErrorReplyException {
     RedisConnection connection = first;
     for (int redirects = 0; ; redirects++) {
       try {
         return connection.ask(command.words());
-      } catch (Refused refused) {
+      } catch (ErrorReplyException refused) {
         if (!refused.code().equals("MOVED") || redirects == REDIRECTS) {
           throw refused;
         }
@@ -118,13 +118,13 @@ public final class RedisClient implements EngineClient {
         try {
           connection = connected(place, near);
         } catch (IOException unreachable) {
-          throw new Refused("MOVED " + unreachable.getMessage());
+          throw new ErrorReplyException("MOVED " + unreachable.getMessage());
         }
       }
     }
   }
 
-  private String place(String key) throws IOException, Refused {
+  private String place(String key) throws IOException, ErrorReplyException {
     RedisAddress address = addresses.getFirst();
     String known = places.get(address.isSentinel() ? "" : key);
     return known != null ? known : address.isSentinel() ? primary(address) : any(address);
@@ -136,7 +136,7 @@ public final class RedisClient implements EngineClient {
   }
 
   /** The primary that the first Sentinel names that answers, if it calls itself one too. */
-  private String primary(RedisAddress address) throws IOException, Refused {
+  private String primary(RedisAddress address) throws IOException, ErrorReplyException {
     String server = named(address);
     if (connected(server, false).ask(List.of("ROLE")) instanceof List<?> role
         && "master".equals(role.getFirst())) {
@@ -146,7 +146,7 @@ public final class RedisClient implements EngineClient {
     throw new IOException(server + " is no primary any more");
   }
 
-  private String named(RedisAddress address) throws IOException, Refused {
+  private String named(RedisAddress address) throws IOException, ErrorReplyException {
     List<String> question = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", address.name());
     for (String sentinel : address.servers()) {
       try (RedisConnection connection = RedisConnection.open(sentinel, identity)) {
@@ -165,7 +165,8 @@ public final class RedisClient implements EngineClient {
    *
    * @param near whether a replica may answer from its own data
    */
-  private RedisConnection connected(String server, boolean near) throws IOException, Refused {
+  private RedisConnection connected(String server, boolean near)
+      throws IOException, ErrorReplyException {
     String name = near ? "near " + server : server;
     RedisConnection known = connections.get(name);
     if (known != null) {

@@ -23,11 +23,11 @@ final class RedisConnection implements AutoCloseable {
   private final InputStream answers;
 
   /** An answer that says that a command failed. */
-  static final class Refused extends Exception {
+  static final class ErrorReplyException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    Refused(String message) {
+    ErrorReplyException(String message) {
       super(message);
     }
 
@@ -51,7 +51,8 @@ final class RedisConnection implements AutoCloseable {
    *
    * @param server its name and port
    */
-  static RedisConnection open(String server, ServiceIdentity identity) throws IOException, Refused {
+  static RedisConnection open(String server, ServiceIdentity identity)
+      throws IOException, ErrorReplyException {
     int colon = server.lastIndexOf(':');
     String host = server.substring(0, colon);
     Socket plain = new Socket();
@@ -69,14 +70,14 @@ final class RedisConnection implements AutoCloseable {
       RedisConnection connection = new RedisConnection(socket);
       connection.ask(List.of("AUTH", identity.user(), identity.password()));
       return connection;
-    } catch (IOException | Refused failure) {
+    } catch (IOException | ErrorReplyException failure) {
       plain.close();
       throw failure;
     }
   }
 
   /** Sends a command, and waits for the answer: a text, a number, or a list of these. */
-  Object ask(List<String> words) throws IOException, Refused {
+  Object ask(List<String> words) throws IOException, ErrorReplyException {
     ByteArrayOutputStream command = new ByteArrayOutputStream();
     command.writeBytes(bytes("*" + words.size() + "\r\n"));
     for (String word : words) {
@@ -93,13 +94,13 @@ final class RedisConnection implements AutoCloseable {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private Object answer() throws IOException, Refused {
+  private Object answer() throws IOException, ErrorReplyException {
     String line = line();
     String rest = line.substring(1);
     return switch (line.charAt(0)) {
       case '+' -> rest;
       case ':' -> Long.parseLong(rest);
-      case '-' -> throw new Refused(rest);
+      case '-' -> throw new ErrorReplyException(rest);
       case '$' -> text(Integer.parseInt(rest));
       case '*' -> {
         List<Object> items = new ArrayList<>();

@@ -39,13 +39,13 @@ final class Caller {
   record Waiting(Place place, String dataClass, long sinceNanos) {}
 
   /** An engine did not do what it was asked to, or did not say so. */
-  private static final class Unanswered extends IOException {
+  private static final class NoAnswerException extends IOException {
 
     private static final long serialVersionUID = 1;
 
     private final transient Answer answer;
 
-    Unanswered(Answer answer) {
+    NoAnswerException(Answer answer) {
       super(answer.toString());
       this.answer = answer;
     }
@@ -203,11 +203,11 @@ final class Caller {
       return policy.idempotent(() -> {
         Answer answer = attempt(data, statement, operation, values);
         if (answer instanceof Answer.Failed || answer instanceof Answer.Unknown) {
-          throw new Unanswered(answer);
+          throw new NoAnswerException(answer);
         }
         return answer;
       });
-    } catch (Unanswered last) {
+    } catch (NoAnswerException last) {
       return last.answer;
     } catch (DeadlineExceededException late) {
       return new Answer.Unknown(String.valueOf(late.getMessage()));

@@ -37,11 +37,11 @@ public record InvariantTrial(DataSet data, EngineClient client) {
   private record Untried(String why) implements Result {}
 
   /** A statement ended with an error, so that nobody knows what the engine would refuse. */
-  private static final class Unanswered extends RuntimeException {
+  private static final class NoAnswerException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    Unanswered(Statement statement, Answer answer) {
+    NoAnswerException(Statement statement, Answer answer) {
       super("%s: %s".formatted(statement.operation(), answer));
     }
   }
@@ -81,7 +81,7 @@ public record InvariantTrial(DataSet data, EngineClient client) {
     }
     try {
       return result(constraint);
-    } catch (Unanswered unanswered) {
+    } catch (NoAnswerException unanswered) {
       return new Untried(String.valueOf(unanswered.getMessage()));
     }
   }
@@ -280,7 +280,7 @@ public record InvariantTrial(DataSet data, EngineClient client) {
   private Answer call(Statement statement, Map<String, String> values) {
     Answer answer = client.call(statement, values);
     if (answer instanceof Answer.Failed || answer instanceof Answer.Unknown) {
-      throw new Unanswered(statement, answer);
+      throw new NoAnswerException(statement, answer);
     }
     return answer;
   }

@@ -1,7 +1,7 @@
 package dev.synod.advisor.replication;
 
 /** How a failed leader is replaced, for schemes with elections. */
-public enum Leadership {
+public enum LeaderSuccession {
   /**
    * An election quorum elects the leader, and must be up for an operation to complete. Exact if the
    * election quorum is not larger than the operation's quorum, as with majorities; otherwise a

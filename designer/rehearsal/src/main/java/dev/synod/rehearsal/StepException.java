@@ -4,11 +4,11 @@ import dev.synod.rehearsal.instructions.Instructions.Block;
 import dev.synod.rehearsal.machine.Machine.Typed;
 
 /** Commands of the README did not do what they should. */
-public final class StepFailed extends RuntimeException {
+public final class StepException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  StepFailed(Block block, String where, Typed typed) {
+  StepException(Block block, String where, Typed typed) {
     super(
         "README.md, line %d, on %s: %s:\n%s\n%s"
             .formatted(

@@ -9,7 +9,7 @@ import java.util.List;
  * last writer of each register, the deleted rows and the new rows. Indexes are those of the
  * variables.
  */
-final class Replica {
+final class ReplicaState {
 
   /** Values chosen by the system are from here on, so far apart that sums do not meet. */
   static final long FRESH = 1L << 40;
@@ -85,7 +85,8 @@ final class Replica {
   int operations;
   private int fresh;
 
-  private Replica(long[] values, int[] writers, List<List<Row>> rows, List<Cascaded> cascades) {
+  private ReplicaState(
+      long[] values, int[] writers, List<List<Row>> rows, List<Cascaded> cascades) {
     this.values = values;
     this.writers = writers;
     this.rows = rows;
@@ -93,7 +94,7 @@ final class Replica {
   }
 
   /** A copy of the ancestor to which nothing has happened yet. */
-  static Replica of(Snapshot ancestor) {
+  static ReplicaState of(Snapshot ancestor) {
     List<List<Row>> rows = new ArrayList<>();
     for (long[][] collection : ancestor.rows()) {
       List<Row> copies = new ArrayList<>();
@@ -104,19 +105,20 @@ final class Replica {
       }
       rows.add(copies);
     }
-    return new Replica(
+    return new ReplicaState(
         ancestor.values().clone(), new int[ancestor.values().length], rows, new ArrayList<>());
   }
 
   /** A copy, for the next operation to work on. */
-  Replica next() {
+  ReplicaState next() {
     List<List<Row>> copies = new ArrayList<>();
     for (List<Row> collection : rows) {
       List<Row> copy = new ArrayList<>(collection.size() + 1);
       collection.forEach(row -> copy.add(row.copy()));
       copies.add(copy);
     }
-    Replica copy = new Replica(values.clone(), writers.clone(), copies, new ArrayList<>(cascades));
+    ReplicaState copy =
+        new ReplicaState(values.clone(), writers.clone(), copies, new ArrayList<>(cascades));
     copy.operations = operations + 1;
     copy.fresh = fresh;
     return copy;

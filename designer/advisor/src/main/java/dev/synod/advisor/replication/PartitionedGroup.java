@@ -9,34 +9,34 @@ import java.util.List;
  *
  * @param sides of regions; each region with replicas is on one of them
  */
-record PartitionedConfiguration(Configuration configuration, List<List<String>> sides) {
+record PartitionedGroup(ReplicaGroup configuration, List<List<String>> sides) {
 
   private static final DomainAvailability NONE =
       new DomainAvailability(Availability.ALWAYS, Availability.ALWAYS, Availability.ALWAYS);
 
   /** No partition. */
-  static PartitionedConfiguration whole(Configuration configuration) {
-    return new PartitionedConfiguration(configuration, List.of(regions(configuration)));
+  static PartitionedGroup whole(ReplicaGroup configuration) {
+    return new PartitionedGroup(configuration, List.of(regions(configuration)));
   }
 
   /** Every region for itself; or, if there is only one, every zone. */
-  static PartitionedConfiguration fragments(Configuration configuration) {
+  static PartitionedGroup fragments(ReplicaGroup configuration) {
     List<String> regions = regions(configuration);
-    Configuration parts = regions.size() > 1 ? configuration : byZone(configuration);
-    return new PartitionedConfiguration(parts, regions(parts).stream().map(List::of).toList());
+    ReplicaGroup parts = regions.size() > 1 ? configuration : byZone(configuration);
+    return new PartitionedGroup(parts, regions(parts).stream().map(List::of).toList());
   }
 
-  private static List<String> regions(Configuration configuration) {
+  private static List<String> regions(ReplicaGroup configuration) {
     return configuration.replicas().stream().map(Place::region).distinct().toList();
   }
 
   /** One region's zones taken for regions; its quorums then are those of all. */
-  private static Configuration byZone(Configuration configuration) {
+  private static ReplicaGroup byZone(ReplicaGroup configuration) {
     Scheme scheme =
         configuration.scheme() instanceof Scheme.MultiLeader(int read, int write)
             ? new Scheme.Leaderless(read, write)
             : configuration.scheme();
-    return new Configuration(
+    return new ReplicaGroup(
         scheme,
         configuration.replicas().stream().map(place -> new Place(place.zone(), "")).toList());
   }
@@ -44,7 +44,7 @@ record PartitionedConfiguration(Configuration configuration, List<List<String>> 
   /** Whether an operation completes for the clients of a region. */
   boolean completes(Access operation, String region) {
     return AvailabilityModel.of(configuration, NONE, List.of())
-        .with(Leadership.KEPT)
+        .with(LeaderSuccession.KEPT)
         .during(new Connectivity.Sides(sides))
         .completes(operation, region);
   }

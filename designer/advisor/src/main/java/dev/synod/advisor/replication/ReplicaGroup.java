@@ -9,9 +9,9 @@ import java.util.List;
  * @param replicas at least as many as the scheme's quorums need; where there is a leader, it is the
  *     first
  */
-public record Configuration(Scheme scheme, List<Place> replicas) {
+public record ReplicaGroup(Scheme scheme, List<Place> replicas) {
 
-  public Configuration {
+  public ReplicaGroup {
     replicas = List.copyOf(replicas);
     if (replicas.size() < scheme.leastReplicas()) {
       throw new IllegalArgumentException(

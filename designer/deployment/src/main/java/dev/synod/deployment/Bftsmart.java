@@ -2,11 +2,8 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.deployment.Cluster.StoredClass;
+import dev.synod.design.document.Resources;
 import dev.synod.design.requirements.DataClass.Operation;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,7 +59,7 @@ record Bftsmart(Cluster cluster) implements EngineFiles {
             "security.provider.10=org.bouncycastle.jce.provider.BouncyCastleProvider\n"),
         cluster.file("logback.xml", LOG),
         cluster.file("bftsmart.service", UNIT),
-        cluster.file("Service.java", service()));
+        cluster.file("Service.java", Resources.text(Bftsmart.class, "Service.java")));
   }
 
   private String hosts() {
@@ -151,14 +148,6 @@ record Bftsmart(Cluster cluster) implements EngineFiles {
       grep -v -e ----- > "$1/keysECDSA/publickey%d"
     """
         .formatted(names(), CLIENT);
-  }
-
-  private static String service() {
-    try (InputStream code = Bftsmart.class.getResourceAsStream("Service.java")) {
-      return new String(code.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
   }
 
   @Override

@@ -1,9 +1,6 @@
 package dev.synod.deployment;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.synod.design.document.Resources;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -41,20 +38,11 @@ record CopyScript(List<ReadmeWriter.Section> sections) {
   BuildFile file() {
     return new BuildFile(
         NAME,
-        begin()
+        Resources.text(CopyScript.class, NAME)
             + sections.stream()
                 .filter(section -> !section.engine().isManaged())
                 .map(CopyScript::lines)
                 .collect(Collectors.joining()));
-  }
-
-  /** What is the same for all designs. */
-  private static String begin() {
-    try (InputStream script = CopyScript.class.getResourceAsStream(NAME)) {
-      return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
   }
 
   private static String lines(ReadmeWriter.Section section) {

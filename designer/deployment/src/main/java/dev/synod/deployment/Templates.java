@@ -1,9 +1,6 @@
 package dev.synod.deployment;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.synod.design.document.Resources;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -28,11 +25,7 @@ record Templates(Cluster cluster, String folder, Map<String, String> values) {
   String text(String... resources) {
     StringBuilder all = new StringBuilder();
     for (String name : resources) {
-      try (InputStream resource = Templates.class.getResourceAsStream(folder + "/" + name)) {
-        all.append(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
-      } catch (IOException broken) {
-        throw new UncheckedIOException(broken);
-      }
+      all.append(Resources.text(Templates.class, folder + "/" + name));
     }
     String text = all.toString();
     for (Map.Entry<String, String> value : values.entrySet()) {

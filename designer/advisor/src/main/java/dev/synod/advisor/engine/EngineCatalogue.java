@@ -2,21 +2,17 @@ package dev.synod.advisor.engine;
 
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.design.document.Resources;
 import dev.synod.design.document.Suggestions;
 import dev.synod.design.document.YamlNode;
 import dev.synod.design.document.YamlNode.Entry;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlNode.Sequence;
-import dev.synod.design.document.YamlReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The engines that a design can name. */
@@ -71,7 +67,7 @@ public final class EngineCatalogue {
   }
 
   /** The complete entries of the file. Only tests validate them, to save time at runtime. */
-  static List<YamlNode> configurations() throws DocumentException {
+  static List<YamlNode> configurations() {
     List<YamlNode> complete = new ArrayList<>();
     for (YamlNode group : file(FILE).items()) {
       collect(Map.of(), group, complete);
@@ -79,20 +75,15 @@ public final class EngineCatalogue {
     return complete;
   }
 
-  private static YamlNode file(String name) throws DocumentException {
-    try (InputStream stream = EngineCatalogue.class.getResourceAsStream(name)) {
-      return YamlReader.read(name, Objects.requireNonNull(stream, name).readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static YamlNode file(String name) {
+    return Resources.yaml(EngineCatalogue.class, name);
   }
 
   /**
    * Collects the configurations below a mapping, or below the one in the file that is named, each
    * with the keys that it inherits. Lists are concatenated; other values are overridden.
    */
-  private static void collect(Map<String, Entry> above, YamlNode group, List<YamlNode> complete)
-      throws DocumentException {
+  private static void collect(Map<String, Entry> above, YamlNode group, List<YamlNode> complete) {
     Mapping mapping = (Mapping) (group instanceof YamlNode.Scalar name ? file(name.text()) : group);
     LinkedHashMap<String, Entry> merged = new LinkedHashMap<>(above);
     mapping.entries().forEach((key, own) -> merged.merge(key, own, EngineCatalogue::joined));

@@ -3,11 +3,8 @@ package dev.synod.advisor.service;
 import dev.synod.advisor.engine.EngineConfiguration;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode;
-import dev.synod.design.document.YamlReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,13 +47,11 @@ public final class ManagedServices {
   private static List<ManagedService> read() {
     List<ManagedService> services = new ArrayList<>();
     for (String file : FILES) {
-      try (InputStream stream = ManagedServices.class.getResourceAsStream(file)) {
-        byte[] bytes = Objects.requireNonNull(stream, file).readAllBytes();
-        for (YamlNode service : YamlReader.read(file, bytes).items()) {
+      try {
+        for (YamlNode service : Resources.yaml(ManagedServices.class, file).items()) {
           services.add(RecordCodec.read(ManagedService.class, service));
         }
-      } catch (IOException broken) {
-        throw new UncheckedIOException(broken);
+
       } catch (DocumentException wrong) {
         throw new IllegalStateException(wrong);
       }

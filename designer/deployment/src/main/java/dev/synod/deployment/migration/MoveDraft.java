@@ -3,11 +3,9 @@ package dev.synod.deployment.migration;
 import dev.synod.deployment.BuildFile;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,10 +104,6 @@ final class MoveDraft {
   }
 
   private static String text(String resource) {
-    try (InputStream stream = MoveDraft.class.getResourceAsStream(resource)) {
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
+    return Resources.text(MoveDraft.class, resource);
   }
 }

@@ -2,9 +2,6 @@ package dev.synod.design.document;
 
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlNode.Scalar;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,16 +60,7 @@ public final class Schema {
    * @param name the name of the resource, in the package of {@code owner}
    */
   public static Schema ofResource(Class<?> owner, String name) {
-    try (InputStream stream = owner.getResourceAsStream(name)) {
-      if (stream == null) {
-        throw new IllegalArgumentException("no resource " + name + " beside " + owner);
-      }
-      return new Schema((Mapping) YamlReader.read(name, stream.readAllBytes()));
-    } catch (DocumentException e) {
-      throw new IllegalArgumentException(e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new Schema((Mapping) Resources.yaml(owner, name));
   }
 
   /** The schema itself. */

@@ -1,9 +1,5 @@
 package dev.synod.design.document;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,18 +12,7 @@ public record TsvTable(List<String> lines) {
    * @param owner the class beside which the file is
    */
   public TsvTable(Class<?> owner, String name) {
-    this(lines(owner, name));
-  }
-
-  private static List<String> lines(Class<?> owner, String name) {
-    try (InputStream stream = owner.getResourceAsStream(name)) {
-      if (stream == null) {
-        throw new IllegalStateException("no table " + name);
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    this(Resources.text(owner, name).lines().toList());
   }
 
   public String source() {

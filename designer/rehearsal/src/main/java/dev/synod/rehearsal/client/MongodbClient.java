@@ -1,11 +1,11 @@
 package dev.synod.rehearsal.client;
 
+import dev.synod.design.document.Resources;
 import dev.synod.rehearsal.instructions.Operations;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -107,10 +107,9 @@ public final class MongodbClient implements EngineClient {
     shell = started;
     answers = started.inputReader(StandardCharsets.UTF_8);
     statements = started.outputWriter(StandardCharsets.UTF_8);
-    try (InputStream functions = MongodbClient.class.getResourceAsStream("mongodb.js")) {
+    try {
       // The shell takes a statement a line.
-      String text =
-          new String(functions.readAllBytes(), StandardCharsets.UTF_8).replaceAll("//.*", "");
+      String text = Resources.text(MongodbClient.class, "mongodb.js").replaceAll("//.*", "");
       write(text.replace("\n", " "));
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);

@@ -1,13 +1,12 @@
 package dev.synod.rehearsal.cloud;
 
+import dev.synod.design.document.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,11 +59,7 @@ public record DynamodbStandIn(Process process, Path folder, int port) implements
   }
 
   private static Path copy(String name, Path folder) throws IOException {
-    Path file = folder.resolve(name);
-    try (InputStream stream = DynamodbStandIn.class.getResourceAsStream(name)) {
-      Files.copy(Objects.requireNonNull(stream, name), file, StandardCopyOption.REPLACE_EXISTING);
-    }
-    return file;
+    return Files.writeString(folder.resolve(name), Resources.text(DynamodbStandIn.class, name));
   }
 
   private static Path program(String name) throws IOException {

@@ -1,9 +1,8 @@
 package dev.synod.rehearsal.machine;
 
+import dev.synod.design.document.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -18,14 +17,7 @@ final class Resource {
   }
 
   static String text(String name) {
-    try (InputStream stream = Resource.class.getResourceAsStream(name)) {
-      if (stream == null) {
-        throw new IllegalArgumentException(name);
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
+    return Resources.text(Resource.class, name);
   }
 
   /** Copies a script into a folder, under another name. */

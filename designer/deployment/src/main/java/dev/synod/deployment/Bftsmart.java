@@ -7,7 +7,6 @@ import dev.synod.design.requirements.DataClass.Operation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** BFT-SMaRt: a library that runs a service of one's own on machines of which some may lie. */
 record Bftsmart(Cluster cluster) implements EngineFiles {
@@ -273,10 +272,5 @@ record Bftsmart(Cluster cluster) implements EngineFiles {
     return List.of(
         "Stop one machine hard: operations go on.",
         "Let one machine answer wrongly on purpose: clients get the right answer.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

@@ -299,9 +299,4 @@ record Cassandra(Cluster cluster) implements EngineFiles {
         "Stop one node in each region: each operation of `operations.md` goes on, and what was"
             + " acknowledged is read.");
   }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
-  }
 }

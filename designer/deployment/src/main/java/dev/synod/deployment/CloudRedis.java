@@ -66,6 +66,6 @@ record CloudRedis(Cluster cluster, CloudInstances instances) implements EngineFi
 
   @Override
   public Store store() {
-    return new Store("RedisStore", "synod-store-redis", false);
+    return Store.REDIS;
   }
 }

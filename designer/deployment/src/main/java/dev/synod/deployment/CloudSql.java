@@ -1,17 +1,14 @@
 package dev.synod.deployment;
 
-import dev.synod.deployment.Cluster.StoredClass;
-import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL or MySQL that a cloud runs. */
-record CloudSql(Cluster cluster, SqlServers sql, CloudInstances instances) implements EngineFiles {
+record CloudSql(Cluster cluster, Dialect dialect, CloudInstances instances) implements SqlEngine {
 
   static CloudSql of(Cluster cluster, Dialect dialect) {
-    SqlServers sql = new SqlServers(cluster, dialect);
-    return new CloudSql(cluster, sql, CloudInstances.of(cluster, database(sql.database())));
+
+    return new CloudSql(cluster, dialect, CloudInstances.of(cluster, database(cluster.database())));
   }
 
   /** Some clouds want a letter first, and none but letters, digits and underscores. */
@@ -38,28 +35,8 @@ record CloudSql(Cluster cluster, SqlServers sql, CloudInstances instances) imple
   }
 
   @Override
-  public Call call(StoredClass stored, Operation operation) {
-    return sql.call(stored, operation);
-  }
-
-  @Override
-  public @Nullable String scan(StoredClass stored, Operation operation) {
-    return sql.scan(stored);
-  }
-
-  @Override
-  public String keeps(Table table, TableConstraint constraint) {
-    return sql.keeps(table, constraint);
-  }
-
-  @Override
   public boolean partitionsByTime() {
     return dialect() == Dialect.POSTGRESQL;
-  }
-
-  @Override
-  public Dialect dialect() {
-    return sql.dialect();
   }
 
   @Override
@@ -89,8 +66,6 @@ record CloudSql(Cluster cluster, SqlServers sql, CloudInstances instances) imple
 
   @Override
   public Store store() {
-    return dialect() == Dialect.MARIADB
-        ? Mariadb.STORE
-        : new Store("PostgresStore", "synod-store-postgres", true);
+    return dialect() == Dialect.MARIADB ? Store.MARIADB : Store.POSTGRES;
   }
 }

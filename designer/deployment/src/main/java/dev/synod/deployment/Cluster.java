@@ -74,6 +74,11 @@ record Cluster(
           .orElse(AnsweredBy.LEADER);
     }
 
+    /** Whether the nearest copy answers an operation, which then only reads. */
+    boolean readsNearby(Operation operation) {
+      return !operation.kind().writes() && answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    }
+
     /** How old the values may be that an operation reads; null if there is no such limit. */
     @Nullable Staleness staleness(Operation operation) {
       return operation.staleness() == null ? data.staleness() : operation.staleness();
@@ -183,6 +188,11 @@ record Cluster(
     return Escape.host(deployment.id().split("\\.", 2)[0]);
   }
 
+  /** The name of its database: lower-case letters, digits and hyphens. */
+  String database() {
+    return Escape.host(system);
+  }
+
   /** Its machines that keep data. */
   List<Machine> copies() {
     return machines.stream().filter(machine -> machine.role().keepsData()).toList();
@@ -278,9 +288,7 @@ record Cluster(
   /** Whether the nearest copy answers some operation. */
   boolean isReadNearby() {
     return classes.stream()
-        .anyMatch(stored ->
-            stored.data().ops().stream()
-                .anyMatch(operation -> stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY));
+        .anyMatch(stored -> stored.data().ops().stream().anyMatch(stored::readsNearby));
   }
 
   /** The most of its classes. */

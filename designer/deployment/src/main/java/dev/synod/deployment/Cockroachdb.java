@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.ClassDesign.Replica;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.Staleness;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** CockroachDB, with copies of each table where the design has them. */
-record Cockroachdb(Cluster cluster) implements EngineFiles {
+record Cockroachdb(Cluster cluster) implements SqlEngine {
 
   /** How old the moment is that every copy knows. */
   private static final double USUAL_AGE_MS = 4_200;
@@ -139,15 +138,13 @@ record Cockroachdb(Cluster cluster) implements EngineFiles {
         `service` with its password. Transactions are SERIALIZABLE by default: after error 40001, \
         run the whole transaction again.\
         """
-            .formatted(
-                Cluster.names(cluster.copies(), "", ":26257", ","), Escape.host(cluster.system())));
+            .formatted(Cluster.names(cluster.copies(), "", ":26257", ","), cluster.database()));
   }
 
   @Override
   public Call call(StoredClass stored, Operation operation) {
-    SqlCalls.Statement statement = new SqlCalls(Dialect.POSTGRESQL).of(stored.table(), operation);
-    boolean near =
-        !operation.kind().writes() && stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    SqlCalls.Statement statement = statement(stored, operation);
+    boolean near = stored.readsNearby(operation);
     return new Call(
         "sql",
         near && operation.isTop()
@@ -175,11 +172,10 @@ record Cockroachdb(Cluster cluster) implements EngineFiles {
   /** A bounded age is for single rows only, so this reads as of a moment that copies know. */
   @Override
   public @Nullable String scan(StoredClass stored, Operation operation) {
-    String statement = new SqlCalls(Dialect.POSTGRESQL).scan(stored.table(), stored.data());
+    String statement = SqlEngine.super.scan(stored, operation);
     Staleness staleness = stored.staleness(operation);
     boolean near =
-        stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY
-            && (staleness == null || staleness.maxMs() >= USUAL_AGE_MS);
+        stored.readsNearby(operation) && (staleness == null || staleness.maxMs() >= USUAL_AGE_MS);
     return statement == null || !near
         ? statement
         : statement.replace(" WHERE ", " AS OF SYSTEM TIME follower_read_timestamp() WHERE ");
@@ -237,10 +233,5 @@ record Cockroachdb(Cluster cluster) implements EngineFiles {
         "`SHOW RANGES FROM TABLE ... WITH DETAILS` shows copies where `placement.sql` has them.",
         "Insert rows in a loop, and stop the node that holds the lease hard: after a few seconds"
             + " the loop goes on, and every acknowledged row is there.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

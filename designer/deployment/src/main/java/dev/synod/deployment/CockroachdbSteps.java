@@ -80,7 +80,7 @@ record CockroachdbSteps(Cluster cluster) {
     END
     cockroach sql -d %1$s -f schema.sql
     """
-            .formatted(database())
+            .formatted(cluster.database())
         + place();
   }
 
@@ -91,12 +91,7 @@ record CockroachdbSteps(Cluster cluster) {
     cockroach sql -d %1$s \\
       -e 'GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO service'
     """
-        .formatted(database());
-  }
-
-  /** It has letters, digits and hyphens, and is quoted in SQL for these. */
-  private String database() {
-    return Escape.host(cluster.system());
+        .formatted(cluster.database());
   }
 
   /** A table separated by tabs, since places have commas. */
@@ -148,7 +143,7 @@ record CockroachdbSteps(Cluster cluster) {
             BACKUP DATABASE "%s" INTO 'nodelocal://$node/backup';
             END
             """
-                .formatted(database())),
+                .formatted(cluster.database())),
         backupFile().make(List.of(cluster.first()), "tar -C %s -cz backup".formatted(FILES)),
         Step.note(
             """
@@ -178,7 +173,7 @@ record CockroachdbSteps(Cluster cluster) {
             RESTORE DATABASE "%2$s" FROM LATEST IN 'nodelocal://$node/backup';
             END
             """
-                    .formatted(FILES, database())
+                    .formatted(FILES, cluster.database())
                 + place()));
   }
 }

@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Throughput;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +52,8 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
                 ? " --enable-multiple-write-locations true"
                 : " --enable-automatic-failover true",
             String.join(" \\\n  --locations ", regions),
-            database(),
+            cluster.database(),
             cluster.classes().stream().map(this::container).collect(Collectors.joining()));
-  }
-
-  private String database() {
-    return Escape.host(cluster.system());
   }
 
   private String container(StoredClass stored) {
@@ -66,7 +61,7 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
     az cosmosdb sql container create --account-name "$1" --resource-group "$2" \\
       --database-name %s --name %s --partition-key-path /id --throughput %d
     """
-        .formatted(database(), Escape.shell(stored.table().name()), throughput(stored));
+        .formatted(cluster.database(), Escape.shell(stored.table().name()), throughput(stored));
   }
 
   private int throughput(StoredClass stored) {
@@ -102,9 +97,9 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
   public Call call(StoredClass stored, Operation operation) {
     Table table = stored.table();
     ValueUpdate change = ValueUpdate.of(table, operation.id());
-    String items = "/dbs/%s/colls/%s/docs".formatted(database(), table.name());
+    String items = "/dbs/%s/colls/%s/docs".formatted(cluster.database(), table.name());
     String item = items + "/" + key(table);
-    boolean near = stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    boolean near = stored.readsNearby(operation);
     return switch (operation.kind()) {
       case READ ->
           http(
@@ -214,7 +209,7 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
     account=%1$s-data group=%1$s   # a name that no other account in Azure has, and your group
     sh %2$s/%3$s\
     """
-        .formatted(database(), cluster.name(), script);
+        .formatted(cluster.database(), cluster.name(), script);
   }
 
   @Override
@@ -253,10 +248,5 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
         "`az cosmosdb show` names the consistency level and the %d regions of `create.sh`."
             .formatted(cluster.regions().size()),
         "Send one conditional patch twice at the same time: one of them gets 412.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Throughput;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -226,7 +225,7 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
   @Override
   public Call call(StoredClass stored, Operation operation) {
     return new DynamodbCalls(tables(), hasTransactions())
-        .of(stored.table(), operation, stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY);
+        .of(stored.table(), operation, stored.readsNearby(operation));
   }
 
   @Override
@@ -323,10 +322,5 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
                 : "."),
         "Send one conditional change twice at the same time: one of them gets"
             + " ConditionalCheckFailedException.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

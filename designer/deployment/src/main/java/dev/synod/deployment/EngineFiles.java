@@ -112,7 +112,9 @@ interface EngineFiles {
   List<String> checks();
 
   /** Which store of the patterns is on it; null where there is none. */
-  @Nullable Store store();
+  default @Nullable Store store() {
+    return null;
+  }
 
   /**
    * The TCP ports of an engine's machines.
@@ -146,7 +148,11 @@ interface EngineFiles {
    * @param type the name of its class
    * @param joins whether a record can be written in the transaction of its effect
    */
-  record Store(String type, String artifact, boolean joins) {}
+  record Store(String type, String artifact, boolean joins) {
+    static final Store POSTGRES = new Store("PostgresStore", "synod-store-postgres", true);
+    static final Store MARIADB = new Store("MariadbStore", "synod-store-mariadb", true);
+    static final Store REDIS = new Store("RedisStore", "synod-store-redis", false);
+  }
 
   /**
    * A call of an operation.

@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.ClassDesign.Consensus;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +55,7 @@ record Etcd(Cluster cluster) implements EngineFiles {
   @Override
   public Call call(StoredClass stored, Operation operation) {
     return new EtcdStatements(new KeyPaths(cluster.system(), stored.table()))
-        .of(operation, stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY);
+        .of(operation, stored.readsNearby(operation));
   }
 
   @Override

@@ -1,14 +1,11 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Role;
-import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * MariaDB or MySQL on one server, or on a primary and replicas that people promote. All servers
@@ -16,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mysql which of both
  */
-record Mariadb(Cluster cluster, boolean mysql) implements EngineFiles {
-
-  static final Store STORE = new Store("MariadbStore", "synod-store-mariadb", true);
+record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
 
   private static final String TAKE_OVER = "sh take-over.sh";
 
@@ -46,7 +41,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements EngineFiles {
   }
 
   private SqlServers shared() {
-    return new SqlServers(cluster, Dialect.MARIADB);
+    return new SqlServers(cluster);
   }
 
   /** The folder of scripts, in which {@code @name@} stands for what differs between clusters. */
@@ -54,7 +49,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements EngineFiles {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("cluster", cluster.name());
     values.put("service", service());
-    values.put("database", shared().database());
+    values.put("database", cluster.database());
     values.put("acknowledges", "rpl_semi_sync_%s_enabled".formatted(mysql ? "replica" : "slave"));
     values.put("waits", "rpl_semi_sync_%s_enabled".formatted(mysql ? "source" : "master"));
     values.put("applied", mysql ? "WAIT_FOR_EXECUTED_GTID_SET" : "MASTER_GTID_WAIT");
@@ -161,28 +156,13 @@ record Mariadb(Cluster cluster, boolean mysql) implements EngineFiles {
         .formatted(
             cluster.others().isEmpty() ? "" : "sequential:",
             Cluster.names(cluster.copies()),
-            shared().database(),
+            cluster.database(),
             options);
-  }
-
-  @Override
-  public Call call(StoredClass stored, Operation operation) {
-    return shared().call(stored, operation);
-  }
-
-  @Override
-  public @Nullable String scan(StoredClass stored, Operation operation) {
-    return shared().scan(stored);
   }
 
   @Override
   public Dialect dialect() {
     return Dialect.MARIADB;
-  }
-
-  @Override
-  public String keeps(Table table, TableConstraint constraint) {
-    return shared().keeps(table, constraint);
   }
 
   @Override
@@ -342,6 +322,6 @@ record Mariadb(Cluster cluster, boolean mysql) implements EngineFiles {
 
   @Override
   public Store store() {
-    return STORE;
+    return Store.MARIADB;
   }
 }

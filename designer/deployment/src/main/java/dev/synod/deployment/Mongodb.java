@@ -4,7 +4,6 @@ import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** MongoDB as a replica set, or as a sharded cluster of them. */
 record Mongodb(Cluster cluster) implements EngineFiles {
@@ -43,7 +42,7 @@ record Mongodb(Cluster cluster) implements EngineFiles {
             .formatted(
                 servers().isSharded() ? "any router" : "all servers",
                 Cluster.names(cluster.copies(), "", ":27017", ","),
-                Escape.host(cluster.system()),
+                cluster.database(),
                 servers().options(),
                 cluster.name()));
   }
@@ -120,10 +119,5 @@ record Mongodb(Cluster cluster) implements EngineFiles {
                 .formatted(cluster.copies().size() - 1),
         "Insert documents in a loop, and stop a primary hard: after about ten seconds the loop goes"
             + " on, and every acknowledged document is there.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

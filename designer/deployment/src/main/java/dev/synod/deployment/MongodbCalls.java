@@ -5,7 +5,6 @@ import static dev.synod.deployment.MongodbText.text;
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.deployment.EngineFiles.Call;
 import dev.synod.deployment.Table.Kind;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.Pick;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 record MongodbCalls(Cluster cluster, boolean sharded) {
 
   Call of(StoredClass stored, Operation operation) {
-    boolean near = stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    boolean near = stored.readsNearby(operation);
     Table table = stored.table();
     if (operation.pick() != null) {
       return operation.isTake()

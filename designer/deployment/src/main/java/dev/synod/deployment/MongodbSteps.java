@@ -62,10 +62,6 @@ record MongodbSteps(Cluster cluster) {
     return new MongodbServers(cluster);
   }
 
-  private String database() {
-    return Escape.host(cluster.system());
-  }
-
   /** The address of the whole cluster for root, without the name of a database. */
   private String address(String user) {
     return "mongodb://%s@%s/?%s&tlsCAFile=/etc/mongodb/ca.crt"
@@ -84,7 +80,8 @@ record MongodbSteps(Cluster cluster) {
               "%s" "$@"
             """
                 .formatted(
-                    address(ADMIN).replace("/?", "/%s?authSource=admin&".formatted(database())))),
+                    address(ADMIN)
+                        .replace("/?", "/%s?authSource=admin&".formatted(cluster.database())))),
         cluster.file("healthy.js", HEALTHY),
         cluster.file("backup.sh", servers().isSharded() ? lockedBackup() : backup()),
         cluster.file("restore.sh", restoration()));
@@ -120,7 +117,7 @@ record MongodbSteps(Cluster cluster) {
     sh shell.sh --eval 'sh.stopBalancer(); db.adminCommand({fsync: 1, lock: true})' >&2
     mongodump --config=tools.yml --db=%s --gzip --archive
     """
-        .formatted(toolSettings(address(ADMIN)), database());
+        .formatted(toolSettings(address(ADMIN)), cluster.database());
   }
 
   /**
@@ -136,7 +133,7 @@ record MongodbSteps(Cluster cluster) {
         sh shell.sh --eval 'db.getCollectionNames().forEach(name => db[name].deleteMany({}))'
         mongorestore --config=tools.yml --nsInclude='%s.*' --gzip --archive
         """
-            .formatted(toolSettings(address(ADMIN)), database())
+            .formatted(toolSettings(address(ADMIN)), cluster.database())
         : """
         # Puts a backup from the standard input in the place of all data and users.
         %s
@@ -233,7 +230,7 @@ record MongodbSteps(Cluster cluster) {
         sh shell.sh --eval 'db.getSiblingDB("admin").createUser({user: "service",
           pwd: process.env.service, roles: [{role: "readWrite", db: "%s"}]})'
         """
-            .formatted(database());
+            .formatted(cluster.database());
   }
 
   List<Step> replace() {

@@ -1,15 +1,12 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Role;
-import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL with Patroni, which promotes a standby by itself. Who leads stands in etcd. */
-record Patroni(Cluster cluster) implements EngineFiles {
+record Patroni(Cluster cluster) implements SqlEngine {
 
   private static final int ETCD_MEMBERS = 3;
 
@@ -97,16 +94,6 @@ record Patroni(Cluster cluster) implements EngineFiles {
   }
 
   @Override
-  public Call call(StoredClass stored, Operation operation) {
-    return postgresql().call(stored, operation);
-  }
-
-  @Override
-  public @Nullable String scan(StoredClass stored, Operation operation) {
-    return postgresql().scan(stored, operation);
-  }
-
-  @Override
   public boolean partitionsByTime() {
     return true;
   }
@@ -114,11 +101,6 @@ record Patroni(Cluster cluster) implements EngineFiles {
   @Override
   public Dialect dialect() {
     return Dialect.POSTGRESQL;
-  }
-
-  @Override
-  public String keeps(Table table, TableConstraint constraint) {
-    return postgresql().keeps(table, constraint);
   }
 
   @Override

@@ -1,17 +1,14 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.deployment.Cluster.StoredClass;
-import dev.synod.design.requirements.DataClass.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * PostgreSQL on one server, or on a primary and standbys that people promote. All servers have the
  * same settings, so that a promotion changes none: a file in the data folder makes a standby.
  */
-record Postgresql(Cluster cluster) implements EngineFiles {
+record Postgresql(Cluster cluster) implements SqlEngine {
 
   private static final String INSTALL =
       """
@@ -117,11 +114,6 @@ record Postgresql(Cluster cluster) implements EngineFiles {
   }
 
   @Override
-  public @Nullable String scan(StoredClass stored, Operation operation) {
-    return server().sql().scan(stored);
-  }
-
-  @Override
   public boolean partitionsByTime() {
     return true;
   }
@@ -129,16 +121,6 @@ record Postgresql(Cluster cluster) implements EngineFiles {
   @Override
   public Dialect dialect() {
     return Dialect.POSTGRESQL;
-  }
-
-  @Override
-  public String keeps(Table table, TableConstraint constraint) {
-    return server().sql().keeps(table, constraint);
-  }
-
-  @Override
-  public Call call(StoredClass stored, Operation operation) {
-    return server().sql().call(stored, operation);
   }
 
   @Override
@@ -150,7 +132,7 @@ record Postgresql(Cluster cluster) implements EngineFiles {
   public List<String> connections() {
     String address =
         "jdbc:postgresql://%s/%s?sslmode=verify-full&stringtype=unspecified&targetServerType="
-            .formatted(Cluster.names(cluster.copies()), server().sql().database());
+            .formatted(Cluster.names(cluster.copies()), cluster.database());
     List<String> connections = new ArrayList<>();
     connections.add(
         """
@@ -204,7 +186,7 @@ record Postgresql(Cluster cluster) implements EngineFiles {
         List.of(cluster.first()),
         "make the tables, as the service's user:",
         "psql 'service=primary user=service dbname=%s' -v ON_ERROR_STOP=1 -f schema.sql"
-            .formatted(server().sql().database()));
+            .formatted(cluster.database()));
   }
 
   @Override
@@ -295,6 +277,6 @@ record Postgresql(Cluster cluster) implements EngineFiles {
 
   @Override
   public Store store() {
-    return new Store("PostgresStore", "synod-store-postgres", true);
+    return Store.POSTGRES;
   }
 }

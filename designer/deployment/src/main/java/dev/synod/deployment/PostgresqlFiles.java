@@ -46,7 +46,7 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
   }
 
   SqlServers sql() {
-    return new SqlServers(cluster, Dialect.POSTGRESQL);
+    return new SqlServers(cluster);
   }
 
   /** For how many standbys a commit waits. */
@@ -141,7 +141,7 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
     values.put("service", service);
     values.put("settings", settings);
     values.put("version", version());
-    values.put("database", sql().database());
+    values.put("database", cluster.database());
     values.put("servers", Cluster.names(cluster.copies()));
     values.put("all", Cluster.words(cluster.copies()));
     values.put("voters", Cluster.words(voters()));

@@ -9,8 +9,8 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.Service;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.FileCheck;
+import dev.synod.design.architecture.Formatting;
 import dev.synod.design.architecture.TransactionDesign;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -225,8 +225,8 @@ record ReadmeWriter(Design design, List<Section> sections) {
     return "| %s | %s | %s | %s |"
         .formatted(
             Escape.markdown(charge.unit()),
-            BigDecimal.valueOf(charge.amount()).stripTrailingZeros().toPlainString(),
-            BigDecimal.valueOf(charge.dollars()).stripTrailingZeros().toPlainString(),
+            Formatting.plain(charge.amount()),
+            Formatting.plain(charge.dollars()),
             Escape.markdown(charge.source()));
   }
 

@@ -107,6 +107,6 @@ record Redis(Cluster cluster) implements EngineFiles {
 
   @Override
   public Store store() {
-    return new Store("RedisStore", "synod-store-redis", false);
+    return Store.REDIS;
   }
 }

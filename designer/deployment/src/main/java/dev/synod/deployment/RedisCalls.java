@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.deployment.EngineFiles.Call;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +25,7 @@ record RedisCalls(Cluster cluster, boolean sharded) {
   Call of(StoredClass stored, Operation operation) {
     RedisScripts scripts = new RedisScripts(cluster, stored.table(), sharded);
     String where =
-        stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY
-            ? "on any replica, which may be behind"
-            : "on the primary";
+        stored.readsNearby(operation) ? "on any replica, which may be behind" : "on the primary";
     if (operation.pick() != null || operation.kind().writes()) {
       RedisScript script = scripts.of(operation);
       String refusals =

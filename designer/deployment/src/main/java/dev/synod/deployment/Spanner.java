@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Service;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.Staleness;
 import java.util.List;
@@ -34,7 +33,7 @@ record Spanner(Cluster cluster) implements EngineFiles {
   }
 
   private String database() {
-    return Escape.host(cluster.system()).replace('-', '_');
+    return cluster.database().replace('-', '_');
   }
 
   private String create() {
@@ -147,8 +146,7 @@ record Spanner(Cluster cluster) implements EngineFiles {
   @Override
   public Call call(StoredClass stored, Operation operation) {
     SqlCalls.Statement statement = new SpannerCalls(stored.table()).of(operation);
-    boolean near =
-        !operation.kind().writes() && stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    boolean near = stored.readsNearby(operation);
     Staleness staleness = stored.staleness(operation);
     return new Call(
         "sql",
@@ -220,10 +218,5 @@ record Spanner(Cluster cluster) implements EngineFiles {
         "`gcloud spanner instances describe %s` shows the configuration of `create.sh`."
             .formatted(cluster.name()),
         "Run one conditional change twice at the same time: for one of them it is 0 rows.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

@@ -1,37 +1,9 @@
 package dev.synod.deployment;
 
-import dev.synod.deployment.Cluster.StoredClass;
-import dev.synod.deployment.EngineFiles.Call;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
-import dev.synod.design.requirements.DataClass.Operation;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** What engines with SQL have in common whose primary takes all writes. */
-record SqlServers(Cluster cluster, Dialect dialect) {
-
-  String database() {
-    return Escape.host(cluster.system());
-  }
-
-  Call call(StoredClass stored, Operation operation) {
-    SqlCalls.Statement statement = new SqlCalls(dialect).of(stored.table(), operation);
-    boolean near =
-        !operation.kind().writes() && stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
-    return new Call(
-        "sql",
-        statement.sql(),
-        near ? "on any server, which may be behind" : "on the primary",
-        statement.refusal());
-  }
-
-  @Nullable String scan(StoredClass stored) {
-    return new SqlCalls(dialect).scan(stored.table(), stored.data());
-  }
-
-  String keeps(Table table, TableConstraint constraint) {
-    return SqlInvariants.of(cluster, true).keeps(table, constraint);
-  }
+/** The steps that PostgreSQL, MariaDB and MySQL have in common. */
+record SqlServers(Cluster cluster) {
 
   /**
    * Copies the data by {@code back-up.sh}.

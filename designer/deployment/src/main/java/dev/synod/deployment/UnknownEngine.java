@@ -46,9 +46,4 @@ record UnknownEngine(Cluster cluster) implements EngineFiles {
   public List<String> checks() {
     return List.of("Test the promises below while you stop its machines one after the other.");
   }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
-  }
 }

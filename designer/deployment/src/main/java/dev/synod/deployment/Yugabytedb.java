@@ -5,17 +5,15 @@ import dev.synod.deployment.Cluster.Machine;
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.ClassDesign.Replica;
 import dev.synod.design.architecture.Deployment.Role;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.Staleness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** YugabyteDB by its SQL, with a tablespace for each table's copies. */
-record Yugabytedb(Cluster cluster) implements EngineFiles {
+record Yugabytedb(Cluster cluster) implements SqlEngine {
 
   /** The first part of each place, which the design does not name. */
   static final String CLOUD = "cloud";
@@ -212,8 +210,7 @@ record Yugabytedb(Cluster cluster) implements EngineFiles {
         `jdbc:postgresql://%s/%s?stringtype=unspecified`. After error 40001, run the whole \
         transaction again.\
         """
-            .formatted(
-                Cluster.names(cluster.copies(), "", ":5433", ","), Escape.host(cluster.system()));
+            .formatted(Cluster.names(cluster.copies(), "", ":5433", ","), cluster.database());
     return !cluster.isReadNearby()
         ? List.of(nodes)
         : List.of(
@@ -224,9 +221,8 @@ record Yugabytedb(Cluster cluster) implements EngineFiles {
 
   @Override
   public Call call(StoredClass stored, Operation operation) {
-    SqlCalls.Statement statement = new SqlCalls(Dialect.POSTGRESQL).of(stored.table(), operation);
-    boolean near =
-        !operation.kind().writes() && stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY;
+    SqlCalls.Statement statement = statement(stored, operation);
+    boolean near = stored.readsNearby(operation);
     Staleness staleness = stored.staleness(operation);
     return new Call(
         "sql",
@@ -243,18 +239,8 @@ record Yugabytedb(Cluster cluster) implements EngineFiles {
   }
 
   @Override
-  public @Nullable String scan(StoredClass stored, Operation operation) {
-    return new SqlCalls(Dialect.POSTGRESQL).scan(stored.table(), stored.data());
-  }
-
-  @Override
   public Dialect dialect() {
     return Dialect.POSTGRESQL;
-  }
-
-  @Override
-  public String keeps(Table table, TableConstraint constraint) {
-    return SqlInvariants.of(cluster, true).keeps(table, constraint);
   }
 
   @Override
@@ -294,10 +280,5 @@ record Yugabytedb(Cluster cluster) implements EngineFiles {
             .formatted(cluster.copies().size()),
         "Insert rows in a loop, and stop a node hard: after a few seconds the loop goes on, and"
             + " every acknowledged row is there.");
-  }
-
-  @Override
-  public @Nullable Store store() {
-    return null;
   }
 }

@@ -106,11 +106,7 @@ record YugabytedbSteps(Cluster cluster) {
     GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO service;
     END
     """
-        .formatted(database());
-  }
-
-  private String database() {
-    return Escape.host(cluster.system());
+        .formatted(cluster.database());
   }
 
   /**
@@ -176,7 +172,8 @@ record YugabytedbSteps(Cluster cluster) {
         backupFile()
             .make(
                 cluster.copies(),
-                "/opt/yugabyte/postgres/bin/ysql_dump --clean --if-exists -d " + database()),
+                "/opt/yugabyte/postgres/bin/ysql_dump --clean --if-exists -d "
+                    + cluster.database()),
         Step.note(
             """
             It has all rows of one moment. For more data than that can write in a night, use \
@@ -192,6 +189,6 @@ record YugabytedbSteps(Cluster cluster) {
             backupFile()
                 .send(
                     cluster.first().name(),
-                    "/opt/yugabyte/bin/ysqlsh -v ON_ERROR_STOP=1 -d " + database())));
+                    "/opt/yugabyte/bin/ysqlsh -v ON_ERROR_STOP=1 -d " + cluster.database())));
   }
 }

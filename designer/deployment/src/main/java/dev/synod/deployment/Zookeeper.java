@@ -3,7 +3,6 @@ package dev.synod.deployment;
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.Deployment.Role;
-import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import java.util.ArrayList;
@@ -148,7 +147,7 @@ record Zookeeper(Cluster cluster) implements EngineFiles {
     boolean deletes =
         stored.data().ops().stream().anyMatch(each -> each.kind() == OperationKind.DELETE);
     return new ZookeeperStatements(new KeyPaths(cluster.system(), stored.table()), deletes)
-        .of(operation, stored.answeredBy(operation) == AnsweredBy.NEAREST_COPY);
+        .of(operation, stored.readsNearby(operation));
   }
 
   @Override

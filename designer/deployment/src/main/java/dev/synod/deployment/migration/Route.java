@@ -2,7 +2,7 @@ package dev.synod.deployment.migration;
 
 import dev.synod.deployment.ClusterOutline;
 import dev.synod.deployment.Escape;
-import java.math.BigDecimal;
+import dev.synod.design.architecture.Formatting;
 import java.util.List;
 
 /**
@@ -41,7 +41,7 @@ record Route(
   }
 
   static String gigabytes(double size) {
-    return BigDecimal.valueOf(size).stripTrailingZeros().toPlainString() + " GB";
+    return Formatting.plain(size) + " GB";
   }
 
   /** The first names in Markdown. */

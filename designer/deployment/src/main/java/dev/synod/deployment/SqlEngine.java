@@ -1,0 +1,38 @@
+package dev.synod.deployment;
+
+import dev.synod.deployment.Cluster.StoredClass;
+import dev.synod.design.requirements.DataClass.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** An engine to which services connect by JDBC. Most take the same statements in their dialect. */
+interface SqlEngine extends EngineFiles {
+
+  Cluster cluster();
+
+  @Override
+  Dialect dialect();
+
+  /** On a primary, which takes all writes. */
+  @Override
+  default Call call(StoredClass stored, Operation operation) {
+    SqlCalls.Statement statement = statement(stored, operation);
+    String where =
+        stored.readsNearby(operation) ? "on any server, which may be behind" : "on the primary";
+    return new Call("sql", statement.sql(), where, statement.refusal());
+  }
+
+  /** The statement of an operation, wherever it runs. */
+  default SqlCalls.Statement statement(StoredClass stored, Operation operation) {
+    return new SqlCalls(dialect()).of(stored.table(), operation);
+  }
+
+  @Override
+  default @Nullable String scan(StoredClass stored, Operation operation) {
+    return new SqlCalls(dialect()).scan(stored.table(), stored.data());
+  }
+
+  @Override
+  default String keeps(Table table, TableConstraint constraint) {
+    return SqlInvariants.of(cluster(), true).keeps(table, constraint);
+  }
+}

@@ -110,11 +110,6 @@ public final class LatencyModel {
     return reach;
   }
 
-  /** The clients' rates. */
-  public CallRates demand() {
-    return demand;
-  }
-
   /**
    * The time from the leader's processing of a write until {@code quorum} voters have it on disk.
    * Followers need as long for each write as the leader, so that there is no queue.
@@ -241,20 +236,6 @@ public final class LatencyModel {
   private record Ends(Place from, Place to) {}
 
   private record Clients(String region, Place to) {}
-
-  /**
-   * From a call until its answer where the leader answers alone: the round trip, the wait for the
-   * leader, and its work.
-   */
-  public Distribution call(String region, Place leader, Access access) {
-    Distribution trip = clientRoundTrip(region, leader);
-    return service.areNone()
-        ? trip
-        : keep(
-            access + " " + region + " " + leader,
-            () ->
-                Distribution.sum(linkPoints, trip, service.of(access, NodeLoad.ofLeader(demand))));
-  }
 
   /** The round trip between the clients of a region, in all its zones, and a place. */
   public Distribution clientRoundTrip(String region, Place to) {

@@ -26,11 +26,6 @@ record NodeLoad(double reads, double writes) {
    */
   record ClientCalls(double reads, double writes, int nearest) {}
 
-  /** The load of a leader that answers all calls. */
-  static NodeLoad ofLeader(CallRates rates) {
-    return new NodeLoad(rates.reads(), rates.writes());
-  }
-
   /**
    * The load of each replica, in the order of the configuration.
    *

@@ -137,11 +137,6 @@ final class Simplex {
     return multipliers(violation);
   }
 
-  /** How often a variable entered the basis. */
-  int pivots() {
-    return pivots;
-  }
-
   private double[] multipliers(double[] cost) {
     double[] multipliers = new double[rows.length - equations];
     for (int index = 0; index < multipliers.length; index++) {

@@ -118,11 +118,6 @@ public final class Strategy {
     return seconds;
   }
 
-  /** The system whose quorums are chosen. */
-  public QuorumSystem system() {
-    return system;
-  }
-
   /** The read quorums of positive probability. */
   public List<Choice> reads() {
     return reads;

@@ -62,10 +62,6 @@ public final class Machine {
     return place;
   }
 
-  public String address() {
-    return address;
-  }
-
   public boolean isRunning() {
     return process != null && process.isAlive();
   }

@@ -14,6 +14,7 @@ import dev.synod.advisor.search.PlacementSearch;
 import dev.synod.advisor.search.Predictions;
 import dev.synod.advisor.search.Progress;
 import dev.synod.advisor.search.Score;
+import dev.synod.advisor.search.SearchGoals;
 import dev.synod.advisor.search.SelectedDeployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
@@ -22,9 +23,7 @@ import dev.synod.design.architecture.Shortfall;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Budget;
-import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListIterator;
@@ -87,10 +86,9 @@ public record DesignChoice(
   /** The best by the goals of the requirements; the cheapest if that exceeds their budget. */
   public static DesignChoice of(Requirements requirements, Progress progress) {
     Infrastructure infrastructure = Infrastructure.of(requirements);
-    List<Goal> goals =
-        requirements.objective() == null ? Score.USUAL_ORDER : requirements.objective().order();
+
     DesignChoice best =
-        of(requirements, infrastructure, goals, Score.order(goals), 1, progress, Depth.PREDICTED);
+        of(requirements, infrastructure, SearchGoals.of(requirements), progress, Depth.PREDICTED);
     Budget budget = requirements.budget();
     return budget == null
         ? best
@@ -103,8 +101,6 @@ public record DesignChoice(
             requirements,
             search.infrastructure().with(requirements),
             search.goals(),
-            search.order(),
-            search.usualFailures(),
             (what, done, of) -> {},
             Depth.POSSIBLE)
         .decision();
@@ -131,9 +127,7 @@ public record DesignChoice(
     return of(
         requirements,
         infrastructure,
-        List.of(Goal.COST_PER_MONTH),
-        Score.cheapest(),
-        usualFailures,
+        SearchGoals.cheapest(usualFailures),
         (what, done, of) -> {},
         depth);
   }
@@ -141,17 +135,14 @@ public record DesignChoice(
   private static DesignChoice of(
       Requirements requirements,
       Infrastructure infrastructure,
-      List<Goal> goals,
-      Comparator<Score> order,
-      int usualFailures,
+      SearchGoals goals,
       Progress progress,
       Depth depth) {
     List<Conflict> conflicts = new ArrayList<>();
     List<Undecided> undecided = new ArrayList<>();
     List<ClassNeeds> classes = needs(requirements, infrastructure, conflicts, undecided);
     PlacementSearch search =
-        new PlacementSearch(
-            requirements, infrastructure, goals, order, usualFailures, classes, progress);
+        new PlacementSearch(requirements, infrastructure, goals, classes, progress);
     List<ClassOptions> dataClasses = new ArrayList<>(search.dataClasses());
     String decision = null;
     while (true) {

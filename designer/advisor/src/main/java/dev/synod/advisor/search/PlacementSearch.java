@@ -19,7 +19,6 @@ import dev.synod.advisor.placement.Placement;
 import dev.synod.advisor.placement.PlacementCandidates;
 import dev.synod.advisor.placement.ReadPolicy;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.design.requirements.Requirements.Goal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -42,9 +41,7 @@ public final class PlacementSearch {
   private final Requirements requirements;
   private final EnginePreferences preferences;
   private final Infrastructure infrastructure;
-  private final List<Goal> goals;
-  private final Comparator<Score> order;
-  private final int usualFailures;
+  private final SearchGoals goals;
   private final List<Placement> placements;
   private final Map<EngineConfiguration, BitSet> supported = new LinkedHashMap<>();
   private final List<ClassOptions> dataClasses = new ArrayList<>();
@@ -52,17 +49,14 @@ public final class PlacementSearch {
   public PlacementSearch(
       Requirements requirements,
       Infrastructure infrastructure,
-      List<Goal> goals,
-      Comparator<Score> order,
-      int usualFailures,
+      SearchGoals goals,
       List<ClassNeeds> classes,
       Progress progress) {
     this.requirements = requirements;
     this.preferences = EnginePreferences.of(requirements);
     this.infrastructure = infrastructure;
     this.goals = goals;
-    this.order = order;
-    this.usualFailures = usualFailures;
+
     this.placements = placements(classes);
     EngineCatalogue.all().stream()
         .filter(engine -> preferences.excluded(engine) == null)
@@ -136,13 +130,14 @@ public final class PlacementSearch {
    */
   private ClassOptions dataClass(ClassNeeds needs) {
     Integer asked = ClassRequirements.nodeFailures(needs.data());
-    ClassOptions dataClass = dataClass(needs, asked == null ? usualFailures : asked);
+    ClassOptions dataClass = dataClass(needs, asked == null ? goals.usualFailures() : asked);
     if (dataClass.options().isEmpty()) {
       ClassOptions weaker = withoutFailures(dataClass);
       dataClass = weaker.options().isEmpty() ? dataClass : weaker;
     }
     if (dataClass.options().isEmpty() && needs.isDivisible()) {
-      ClassOptions shares = dataClass(needs.inShares(), asked == null ? usualFailures : asked);
+      ClassOptions shares =
+          dataClass(needs.inShares(), asked == null ? goals.usualFailures() : asked);
       dataClass = shares.options().isEmpty() ? dataClass : shares;
     }
     return dataClass;
@@ -235,7 +230,7 @@ public final class PlacementSearch {
     List<ClassNeeds> classes = some.stream().map(ClassOptions::needs).toList();
     return DeploymentSelection.best(
         infrastructure,
-        order,
+        goals.order(),
         classes,
         ClassLinks.of(requirements, classes),
         candidates(some, engines).toList());
@@ -246,16 +241,8 @@ public final class PlacementSearch {
     return supported.getOrDefault(engine, new BitSet()).stream().mapToObj(placements::get).toList();
   }
 
-  public List<Goal> goals() {
+  public SearchGoals goals() {
     return goals;
-  }
-
-  public Comparator<Score> order() {
-    return order;
-  }
-
-  public int usualFailures() {
-    return usualFailures;
   }
 
   /** They are made one by one, for callers that need only the first that fits. */

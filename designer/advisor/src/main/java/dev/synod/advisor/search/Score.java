@@ -29,7 +29,7 @@ public record Score(
   static final double MARGIN_CLASS = 0.05;
 
   /** The goals where the requirements name none. */
-  public static final List<Goal> USUAL_ORDER =
+  static final List<Goal> USUAL_ORDER =
       List.of(Goal.COST_PER_MONTH, Goal.COMPLEXITY, Goal.SLO_MARGIN);
 
   public static final Score NOTHING = new Score(0, Double.POSITIVE_INFINITY, 0, 0, 0, 0, 0);
@@ -46,13 +46,13 @@ public record Score(
   }
 
   /** The lowest price first, without the work of operation. */
-  public static Comparator<Score> cheapest() {
+  static Comparator<Score> cheapest() {
     return Comparator.comparingDouble((Score score) -> Math.rint(score.bill))
         .thenComparing(order(List.of()));
   }
 
   /** The best first. */
-  public static Comparator<Score> order(List<Goal> goals) {
+  static Comparator<Score> order(List<Goal> goals) {
     Comparator<Score> order = Comparator.comparingInt(Score::foreign);
     for (Goal goal : goals) {
       order = order.thenComparingDouble(score -> score.worse(goal));

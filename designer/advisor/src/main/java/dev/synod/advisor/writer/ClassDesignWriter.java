@@ -362,7 +362,9 @@ final class ClassDesignWriter {
   /** The goals in words. */
   private String criterion() {
     return "all requirements met, then "
-        + choice.search().goals().stream().map(RecordCodec::word).collect(Collectors.joining(", "))
+        + choice.search().goals().goals().stream()
+            .map(RecordCodec::word)
+            .collect(Collectors.joining(", "))
         + " of all classes together, then the lower latency";
   }
 }

@@ -35,7 +35,7 @@ class RelaxationPropertyTest {
         DesignChoice after = choice(less);
         String what = "seed %d%n%s%nrelaxed to%n%s".formatted(seed, wanted.yaml(), less.yaml());
         assertThat(after.conflicts()).as(what).isEmpty();
-        Goal goal = after.search().goals().getFirst();
+        Goal goal = after.search().goals().goals().getFirst();
         assertThat(after.score().worse(goal))
             .as(what)
             .isLessThanOrEqualTo(before.score().worse(goal));

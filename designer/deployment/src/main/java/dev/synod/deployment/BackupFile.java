@@ -14,7 +14,7 @@ record BackupFile(Cluster cluster, String ending) {
   }
 
   /**
-   * Makes it. It gets its name when it is whole, so none that was begun takes the place of another.
+   * Makes a backup. It gets its name only when complete, so a partial file replaces no other.
    *
    * @param machines that have all data, the first choice first; one that runs is enough
    * @param commands for a machine, in its folder; they print the data, or fail
@@ -46,7 +46,7 @@ record BackupFile(Cluster cluster, String ending) {
   }
 
   /**
-   * Gives a machine the last one as its input.
+   * Sends the last backup to the standard input of commands on a machine.
    *
    * @param commands for the machine
    */
@@ -55,7 +55,7 @@ record BackupFile(Cluster cluster, String ending) {
         .formatted(machine, commands, folder(), ending);
   }
 
-  /** Copies it to machines that are new. */
+  /** Copies the last backup to new machines. */
   Step copyTo(List<Machine> machines) {
     String copy = send("$machine", "cat > /srv/%s/backup.%s".formatted(cluster.name(), ending));
     return Step.at(

@@ -7,7 +7,7 @@ package dev.synod.deployment;
 record BackupFolder(Cluster cluster) {
 
   /**
-   * Makes one. It gets its name when it is whole.
+   * Makes a backup. The folder gets its name only when complete.
    *
    * @param commands for each machine; they print the archive
    */
@@ -32,7 +32,7 @@ record BackupFolder(Cluster cluster) {
             .formatted(cluster.name(), Cluster.words(cluster.machines()), commands));
   }
 
-  /** Prints the last one, in a shell. */
+  /** A shell command that prints the folder of the last backup. */
   String last() {
     return "ls -d backup/%s/*Z | tail -n 1".formatted(cluster.name());
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** BFT-SMaRt: a library that runs a service of one's own on machines of which some may lie. */
+/** BFT-SMaRt: a library that runs the user's service on machines of which some may be Byzantine. */
 record Bftsmart(Cluster cluster) implements EngineFiles {
 
   private static final int CLIENTS = 11_000;

@@ -40,7 +40,7 @@ record CassandraSteps(Cluster cluster) {
       done
       """;
 
-  /** A seed never fetches what it is to keep, so a new node is none until it has. */
+  /** A seed node does not bootstrap, so a new node must not be a seed until it has its data. */
   private static final String JOIN =
       """
       sed -i "s/\\b$(hostname),\\|,$(hostname)\\b//" /opt/cassandra/conf/cassandra.yaml

@@ -97,7 +97,7 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
     return values;
   }
 
-  /** Names of a provider have no other letters. */
+  /** Keeps only the characters that providers use in their names. */
   private static String word(@Nullable String text) {
     return Objects.requireNonNullElse(text, "").replaceAll("[^A-Za-z0-9._-]", "");
   }

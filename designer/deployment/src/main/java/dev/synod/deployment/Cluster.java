@@ -265,7 +265,7 @@ record Cluster(
     return most(Replication::writeQuorum);
   }
 
-  /** Whether all classes bear the loss of a second's writes with a machine. */
+  /** Whether all classes may lose the last second of writes when a machine fails. */
   boolean mayLoseASecond() {
     return classes.stream().allMatch(stored -> stored.data().mayLoseASecond());
   }
@@ -291,7 +291,7 @@ record Cluster(
         .anyMatch(stored -> stored.data().ops().stream().anyMatch(stored::readsNearby));
   }
 
-  /** The most of its classes. */
+  /** The maximum of a number over its classes. */
   int most(ToIntFunction<Replication> number) {
     return classes.stream()
         .map(stored -> stored.design().replication())

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** CockroachDB, with copies of each table where the design has them. */
 record Cockroachdb(Cluster cluster) implements SqlEngine {
 
-  /** How old the moment is that every copy knows. */
+  /** The usual age of {@code follower_read_timestamp()}. */
   private static final double USUAL_AGE_MS = 4_200;
 
   /** The documentation recommends to name three to five nodes. */
@@ -169,7 +169,7 @@ record Cockroachdb(Cluster cluster) implements SqlEngine {
         : "with_max_staleness('%sms')".formatted(OperationsPage.number(staleness.maxMs()));
   }
 
-  /** A bounded age is for single rows only, so this reads as of a moment that copies know. */
+  /** Bounded staleness works for single rows only, so a scan reads at the follower timestamp. */
   @Override
   public @Nullable String scan(StoredClass stored, Operation operation) {
     String statement = SqlEngine.super.scan(stored, operation);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Azure Cosmos DB for NoSQL. */
 record Cosmosdb(Cluster cluster) implements EngineFiles {
 
-  /** What a container gets without an order. */
+  /** The throughput of a container for which the design orders none. */
   private static final int LEAST = 400;
 
   @Override

@@ -41,8 +41,8 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
   }
 
   /**
-   * Whether some operations look before they write; then all that write have to. Where each region
-   * takes writes by itself, none can.
+   * Whether writes are conditional. If one is, all must be; if each region accepts writes by
+   * itself, none can be.
    */
   boolean isConditional() {
     if (stored.design().replication().scheme() == Scheme.MULTI_LEADER || isMerged()) {
@@ -197,8 +197,8 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
   }
 
   /**
-   * Takes unique values, before any row has them. Also the same key cannot take one twice, so that
-   * only who took it gives it back.
+   * Reserves unique values before a row gets them. Even the same key cannot reserve a value twice,
+   * so only the client that reserved it releases it.
    *
    * @param prefix of the names of these values
    */
@@ -216,7 +216,7 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
         .collect(Collectors.joining());
   }
 
-  /** Gives unique values back, which no row has any more. */
+  /** Releases unique values that no row has any more. */
   private String release(List<TableConstraint.Unique> uniques) {
     return uniques.stream()
         .map(constraint ->
@@ -225,7 +225,7 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
         .collect(Collectors.joining());
   }
 
-  /** That a row is there, with the unique values that were read. */
+  /** The condition that the row exists and still has the unique values that the client read. */
   private String unchanged() {
     return uniques().isEmpty()
         ? "EXISTS"

@@ -32,7 +32,7 @@ record CqlSchema(Cluster cluster) {
     return replication(most);
   }
 
-  /** How many copies regions have, each such number once. */
+  /** The distinct replication factors by region. */
   private List<Map<String, Long>> places() {
     return cluster.classes().stream().map(CqlSchema::copies).distinct().toList();
   }

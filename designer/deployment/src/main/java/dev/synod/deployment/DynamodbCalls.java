@@ -81,7 +81,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
     return owned(table, unique, release);
   }
 
-  /** Refuses to touch what belongs to another value. */
+  /** Fails if the item belongs to another value. */
   private DynamodbRequest owned(
       Table table, TableConstraint.Unique unique, DynamodbRequest request) {
     String owner = request.name(tables.attribute(table));
@@ -170,7 +170,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
     return new DynamodbRequest(tables.name(table, unique)).item(item);
   }
 
-  /** Counts, if nobody else has since the number was read. */
+  /** Increments the counter unless another client did since it was read. */
   private DynamodbRequest next(Table table, TableConstraint.Sequence sequence) {
     DynamodbRequest next = new DynamodbRequest(tables.name(table, sequence)).key(tables.counter());
     String last = next.name(DynamodbTables.LAST);
@@ -181,7 +181,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
                 .formatted(last, next.value("old_last", value(Kind.NUMBER, ":old_last"))));
   }
 
-  /** Looks whether that is there which a value refers to. */
+  /** Checks that the item exists to which a value refers. */
   private List<Object> references(Table table) {
     List<Object> checks = new ArrayList<>();
     for (TableConstraint.Reference reference : table.constraints(TableConstraint.Reference.class)) {
@@ -248,7 +248,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
                 + " first request: begin again.");
   }
 
-  /** Begins the time anew after which an item expires. */
+  /** Restarts the item's time to live. */
   private static void postpone(Table table, DynamodbRequest update) {
     if (table.expirySeconds() != null) {
       update.set(
@@ -282,7 +282,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
                   addition.sign(),
                   update.value("amount", value(addition.column().kind(), ":amount"))));
       for (TableConstraint.Bound bound : addition.bounds()) {
-        // A condition cannot compute, so the service does.
+        // Condition expressions have no arithmetic, so the service computes the limit.
         String limit =
             addition.lowers()
                 ? bound.limit().equals("0") ? ":amount" : ":amount + " + bound.limit()

@@ -102,7 +102,7 @@ interface EngineFiles {
 
   /**
    * Commands that succeed if all machines are up and have all data, so that the next one may fail.
-   * They end at once, also if not.
+   * They do not wait for that.
    */
   default List<Step> healthy() {
     return List.of();

@@ -48,7 +48,7 @@ public final class Escape {
     return name.isEmpty() || Character.isDigit(name.charAt(0)) ? "X" + name : name.toString();
   }
 
-  /** A name that is not taken yet, and is then. */
+  /** Returns a name that is not taken yet, and marks it as taken. */
   static String unique(Set<String> taken, String name) {
     String free = name;
     while (!taken.add(free)) {

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
  *
  * <p>Clients connect to port 2379 of any member by TLS, with a certificate of the design's own
  * authority: {@code ca.crt}, {@code server.crt} and {@code server.key} on the machines, those of
- * {@code service} elsewhere. Who has one may do everything: etcd's own users would shut out clients
- * that speak HTTP and have a certificate, such as Patroni, which takes the members from {@link
- * #hosts}. On each machine that has the cluster's files, {@code . ./etcdctl.sh} tells etcdctl all
- * that.
+ * {@code service} elsewhere. A client with a certificate has all rights: etcd's own users would
+ * shut out clients that speak HTTP and have a certificate, such as Patroni, which takes the members
+ * from {@link #hosts}. On each machine that has the cluster's files, {@code . ./etcdctl.sh} tells
+ * etcdctl all that.
  *
  * @param name of the etcd cluster, which tells it from others
  * @param members at least three of the cluster's machines, or one
@@ -27,7 +27,7 @@ record EtcdMembers(
     double heartbeatMillis,
     double electionMillis) {
 
-  /** As etcd has it by itself. */
+  /** The default of etcd. */
   private static final double HEARTBEAT_MILLIS = 100;
 
   private static final String WAIT = "wait until it is a member:";

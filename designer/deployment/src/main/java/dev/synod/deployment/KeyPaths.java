@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where engines without columns keep a class of data: a key for each value, one for each of its
- * unique columns, and one that counts a sequence. Whoever changes a value changes the others with
- * it, in one transaction that fails if somebody else was faster.
+ * unique columns, and one that counts a sequence. A client changes a value and these keys in one
+ * transaction, which fails after a concurrent change.
  */
 record KeyPaths(String system, Table table) {
 
@@ -29,7 +29,7 @@ record KeyPaths(String system, Table table) {
     return "/%s/%s".formatted(system, table.name());
   }
 
-  /** That and the folders of the rules, but for the key that counts. */
+  /** The folders of the values and of the rules, without the counter's key. */
   List<String> folders() {
     List<String> folders = new ArrayList<>(List.of(folder()));
     table.uniques().forEach(unique -> folders.add(folder(unique)));
@@ -63,7 +63,7 @@ record KeyPaths(String system, Table table) {
   }
 
   /**
-   * How an operation changes who has the text of a unique column.
+   * How an operation reserves or releases the value of a unique column.
    *
    * @param released the key that is deleted; null if there is none
    * @param taken the key that must not be there, and is created; null if there is none
@@ -141,7 +141,7 @@ record KeyPaths(String system, Table table) {
         .collect(Collectors.joining());
   }
 
-  /** The key that counts; null if the class has no sequence. */
+  /** The key of the counter; null if the class has no sequence. */
   @Nullable String counter() {
     return table.constraints(Sequence.class).stream().findFirst().map(this::folder).orElse(null);
   }
@@ -155,8 +155,8 @@ record KeyPaths(String system, Table table) {
   }
 
   /**
-   * Whether a value may only be overwritten by somebody who knows it: its unique columns have keys,
-   * its state allows only some others, or it is a sum that has to stay.
+   * Whether a client must read a value before it overwrites it: its unique columns have keys, its
+   * state allows only some others, or it is a sum that has to stay.
    */
   boolean isOrdered() {
     return !table.uniques().isEmpty()

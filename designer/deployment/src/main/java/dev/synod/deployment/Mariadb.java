@@ -230,7 +230,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
                 TAKE_OVER));
   }
 
-  /** The same, but the servers that are left have to hear that the others do not come back. */
+  /** A takeover that also names the lost servers, so that the others stop waiting for them. */
   @Override
   public List<RegionLoss> regionLosses() {
     List<Machine> voters = cluster.with(Role.PRIMARY, Role.VOTER);

@@ -163,7 +163,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     return onPrimary(transaction(all, moves), refusal);
   }
 
-  /** Begins the time anew after which it expires. */
+  /** Restarts the document's time to live. */
   private static String written(Table table) {
     return table.expirySeconds() == null
         ? ""
@@ -178,7 +178,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
         + missing(table);
   }
 
-  /** Refuses the deletion of what others refer to. */
+  /** Refuses to delete a document to which others refer. */
   private Call delete(Table table) {
     List<String> after = new ArrayList<>();
     for (StoredClass other : cluster.classes()) {
@@ -221,7 +221,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     return sharded ? table.uniques() : List.of();
   }
 
-  /** Writes to what a new document refers to: so nobody deletes it at the same time. */
+  /** Writes to the referenced document, so that a concurrent deletion conflicts. */
   private List<String> references(Table table) {
     return targets(table).stream()
         .map(reference -> {

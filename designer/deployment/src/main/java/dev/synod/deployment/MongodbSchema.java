@@ -47,7 +47,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
                 + counters(table));
   }
 
-  /** What is true of a single document. */
+  /** The rules that MongoDB can validate within one document. */
   private static List<String> rules(Table table) {
     List<String> rules = new ArrayList<>();
     for (TableConstraint.Bound constraint : table.constraints(TableConstraint.Bound.class)) {

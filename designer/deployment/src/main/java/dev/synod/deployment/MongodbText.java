@@ -52,7 +52,7 @@ final class MongodbText {
             });
   }
 
-  /** The collection that has a document for each value that may be there once only. */
+  /** The collection that has a document for each value of a unique column. */
   static String proxy(Table table, TableConstraint.Unique constraint) {
     return text(table.name(constraint));
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record OperationsPage(Cluster cluster, EngineFiles engine) {
 
-  /** About a statement that overwrites a value without a look at it. */
+  /** The note for a statement that overwrites a value without a condition. */
   static final String LAST_WINS =
       "The last write wins: of two changes at the same time, one is lost.";
 

@@ -5,12 +5,14 @@ import dev.synod.design.architecture.Deployment.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** PostgreSQL with Patroni, which promotes a standby by itself. Who leads stands in etcd. */
+/**
+ * PostgreSQL with Patroni, which promotes a standby by itself. It keeps the leader's name in etcd.
+ */
 record Patroni(Cluster cluster) implements SqlEngine {
 
   private static final int ETCD_MEMBERS = 3;
 
-  /** As replaced machines begin too: Patroni copies the primary's data if there is one. */
+  /** Also for replaced machines: Patroni copies the primary's data if there is one. */
   static final String INSTALL =
       """
       apt-get install -y postgresql patroni python3-etcd etcd-client

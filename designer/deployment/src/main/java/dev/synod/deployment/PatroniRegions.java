@@ -43,7 +43,7 @@ record PatroniRegions(Patroni patroni) {
         > members.size();
   }
 
-  /** Nobody can tell the loss of most members from a partition, except people. */
+  /** Only an operator can tell the loss of most etcd members from a partition. */
   private List<Step> leaveEtcd(String region, List<Machine> left) {
     List<Step> steps = new ArrayList<>();
     steps.add(
@@ -109,8 +109,8 @@ record PatroniRegions(Patroni patroni) {
   }
 
   /**
-   * Lets a server lead that follows nobody, by an etcd that knows nothing of the cluster. Until all
-   * have been restarted, the leader has a name that none of them has.
+   * Promotes a server that follows no primary, with an empty etcd. Until all servers have
+   * restarted, the leader key holds a name that no server has.
    */
   private List<Step> elect(List<Machine> servers) {
     String leader = "/service/%s/leader".formatted(cluster().name());

@@ -54,7 +54,10 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
     return Math.min(cluster.writeQuorum() - 1, cluster.with(Role.VOTER).size());
   }
 
-  /** Whether a loss may take all servers with the last commits, so that others go on without. */
+  /**
+   * Whether a loss may take all servers with the last commits, so that the others continue without
+   * these commits.
+   */
   boolean mayLose() {
     return synchronousCopies() == 0 || cluster.regions().size() > 1;
   }

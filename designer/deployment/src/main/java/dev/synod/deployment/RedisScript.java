@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A script in the making. Redis does not undo what a script has done before an error, so all
- * refusals come before the first change.
+ * Builds a Lua script. Redis does not undo what a script has done before an error, so all refusals
+ * come before the first change.
  */
 final class RedisScript {
 

@@ -92,7 +92,7 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
     return machines.equals(cluster.machines()) ? commands : Step.ifLost(machines, commands);
   }
 
-  /** Rather from a replica, which has less to do. */
+  /** Prefers a replica, which has less load. */
   @Override
   public List<Step> backUp() {
     List<Machine> servers = new ArrayList<>(cluster.others());
@@ -100,7 +100,7 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
     return RedisServers.backUp(cluster, servers);
   }
 
-  /** After failovers any server may lead. The first one does when this ends. */
+  /** After failovers any server may lead. These commands make the first one the primary. */
   @Override
   public List<Step> restore() {
     return List.of(

@@ -89,12 +89,12 @@ sealed interface RedisServers permits RedisServers.Single, RedisSentinels, Redis
         .toList();
   }
 
-  /** The data of a server that has all. */
+  /** Copies the data of a server that has all of them. */
   static BackupFile backupFile(Cluster cluster) {
     return new BackupFile(cluster, "rdb");
   }
 
-  /** A replica that has lost its primary refuses, so no old data take the place of the last. */
+  /** A replica that has lost its primary refuses, so stale data never replace the last backup. */
   static List<Step> backUp(Cluster cluster, List<Machine> servers) {
     return List.of(backupFile(cluster).make(servers, "sh cli.sh --rdb new.rdb >&2\ncat new.rdb"));
   }
@@ -117,7 +117,7 @@ sealed interface RedisServers permits RedisServers.Single, RedisSentinels, Redis
       return List.of(Step.on(cluster, cluster.copies(), "install Redis, and start it:", START));
     }
 
-    /** There is nobody whose data it could take: it is set up and restored. */
+    /** No other server has the data, so the replacement restores a backup. */
     @Override
     public List<Step> replace() {
       return List.of();

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
 
-  /** The method that runs an action while nobody else does. */
+  /** The method that runs an action under the lock. */
   static final String ALONE = "alone";
 
   private static final String JOINED =

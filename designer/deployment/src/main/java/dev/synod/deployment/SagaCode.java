@@ -55,7 +55,7 @@ record SagaCode(String system, TransactionDesign transaction, String type) {
     return calls;
   }
 
-  /** As the library takes names: a suffix keeps those apart that are cut. */
+  /** A name that the library accepts. A suffix keeps truncated names distinct. */
   private static String name(Set<String> taken, String text) {
     String name = Escape.host(text);
     String start = name.substring(0, Math.min(MOST_NAME - 4, name.length()));

@@ -87,7 +87,7 @@ record Spanner(Cluster cluster) implements EngineFiles {
             .formatted(added.isEmpty() ? Escape.shell(layout) : "custom-$instance", edition, units);
   }
 
-  /** The rows that count. */
+  /** Inserts the rows of the counters. */
   private String counters() {
     return cluster.classes().stream()
         .map(StoredClass::table)

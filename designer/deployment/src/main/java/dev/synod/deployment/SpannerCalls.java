@@ -44,7 +44,7 @@ record SpannerCalls(Table table) {
         : " Error ALREADY_EXISTS: another value has the same %s.".formatted(table.uniqueColumns());
   }
 
-  /** One of the two changes a row, whether it is there or not. */
+  /** Two statements, of which one changes the row, depending on whether it exists. */
   private Statement write() {
     String changes =
         table.given().stream()

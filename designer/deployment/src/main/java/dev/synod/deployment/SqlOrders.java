@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** Statements on the first rows in the order of an indexed column: queues, rankings, expiry. */
 record SqlOrders(Dialect dialect) {
 
-  /** What whoever takes a job has to know. */
+  /** The note for clients that take a job. */
   static final String AFTERWARDS =
       "What you take is yours for %d minutes. Delete it when the work is done: otherwise it is due"
               .formatted(Table.TAKEN_SECONDS / 60)

@@ -144,7 +144,7 @@ record SqlSchema(
             options.apply(stored));
   }
 
-  /** A row that counts, for each sequence without gaps. */
+  /** A counter row for each sequence without gaps. */
   private String counters(StoredClass stored) {
     Table table = stored.table();
     return table.constraints(TableConstraint.Sequence.class).stream()
@@ -158,7 +158,7 @@ record SqlSchema(
                 .formatted(
                     Escape.line(constraint.column()),
                     name(table.counter(constraint)),
-                    // Spanner's tables have keys, and its schemas no rows.
+                    // Spanner needs a key in each table, and its schema cannot insert rows.
                     dialect == Dialect.SPANNER
                         ? "\"id\" bigint NOT NULL, \"last\" bigint NOT NULL, PRIMARY KEY (\"id\")"
                         : name("last") + " bigint NOT NULL",

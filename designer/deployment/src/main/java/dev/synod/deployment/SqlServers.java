@@ -25,7 +25,7 @@ record SqlServers(Cluster cluster) {
                 .formatted(cluster.name(), log)));
   }
 
-  /** The first step of a restore: what the log has not brought to the backup yet, is not in it. */
+  /** The first step of a restore: the backup lacks the changes since the last copy of the log. */
   Step copyLastChanges() {
     return Step.note(
         """

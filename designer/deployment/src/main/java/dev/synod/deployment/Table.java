@@ -42,7 +42,7 @@ public record Table(
   /** Counts the changes of a value, for optimistic locking. */
   public static final String VERSION = "version";
 
-  /** Kinds of columns that a new value has without being told. */
+  /** Kinds of columns that get a default in a new row. */
   private static final Set<Kind> OWN = EnumSet.of(Kind.STATE, Kind.VERSION, Kind.TIME);
 
   /** Such as time, ts, eventTime, created_at and sentAt. */
@@ -56,7 +56,7 @@ public record Table(
   }
 
   /**
-   * How that is called which stands beside the table in its database.
+   * The names of the table's indexes, constraints and further tables.
    *
    * @param constraints also the names of their indexes and triggers
    * @param counters tables that count, by the sequence
@@ -199,7 +199,7 @@ public record Table(
     return names.constraints().getOrDefault(constraint, name + "_" + constraint.invariant().id());
   }
 
-  /** The name of the table that counts. */
+  /** The name of the counter's table. */
   String counter(TableConstraint.Sequence sequence) {
     return names.counters().getOrDefault(sequence, name + "_" + sequence.column());
   }

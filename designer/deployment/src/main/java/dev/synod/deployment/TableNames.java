@@ -58,7 +58,7 @@ final class TableNames {
         new Table.Names(constraints, counters, referring));
   }
 
-  /** A name that is not taken yet, and is then. */
+  /** Returns a name that is not taken yet, and marks it as taken. */
   private String free(String wanted) {
     String name = cut(wanted, LONGEST);
     for (int number = 2; !taken.add(name.toLowerCase(Locale.ROOT)); number++) {

@@ -109,9 +109,7 @@ record YugabytedbSteps(Cluster cluster) {
         .formatted(cluster.database());
   }
 
-  /**
-   * A server that ended is called alive for a minute more, but its last sign of life gets older.
-   */
+  /** YugabyteDB lists a stopped server as alive for a minute, so this checks its last heartbeat. */
   List<Step> healthy() {
     return List.of(
         Step.on(
@@ -127,7 +125,7 @@ record YugabytedbSteps(Cluster cluster) {
                 .formatted(new Yugabytedb(cluster).masters().size(), cluster.machines().size())));
   }
 
-  /** A catalogue server without data joins the others only if it is told of none at first. */
+  /** A master without data joins the others only if it starts without their addresses. */
   List<Step> replace() {
     return List.of(
         Step.copyFiles(),

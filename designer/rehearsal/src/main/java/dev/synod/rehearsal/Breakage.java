@@ -279,7 +279,7 @@ record Breakage(
     }
   }
 
-  /** What hinders clients, by their last calls; empty if all were answered. */
+  /** The errors of the clients' last calls; empty if all were answered. */
   private static Optional<String> unanswered(EngineService service, Predicate<Recorded> calls) {
     long since = System.nanoTime() - STEADY.toNanos();
     List<Recorded> last =

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The machines of a design, and whoever follows its README on them.
+ * Runs the commands of a design's README on its machines.
  *
  * @param build a copy of the folder with the README
  * @param log is told each block of commands and what it printed
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public record DesignedSystem(
     MachineRoom room, Instructions instructions, Path build, Consumer<String> log) {
 
-  /** People do not wait longer for a command either, without looking what is wrong. */
+  /** The time limit of a command; an operator would not wait longer either. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** Switches the machines on and types the commands of all sections "Set up". */

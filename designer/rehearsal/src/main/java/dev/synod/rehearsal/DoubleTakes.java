@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks for jobs that a client got while they were still somebody else's.
+ * Looks for jobs that a client got while another client still held them.
  *
  * @param log the calls on a class of data; a job that was taken is a read of its row
  * @param deleted the keys of rows that some client deleted, which may be new jobs
@@ -26,7 +26,7 @@ record DoubleTakes(List<Recorded> log, Set<String> deleted, List<Episode> losing
 
   private static final long NANOS = Table.TAKEN_SECONDS * 1_000_000_000L;
 
-  /** What came of it; empty if the class is no queue. */
+  /** The verdict; empty if the class is no queue. */
   Optional<Finding> finding() {
     Map<String, List<Call>> takes = new HashMap<>();
     boolean isQueue = false;

@@ -101,7 +101,7 @@ record Judge(
         .orElse(design.consistency().model());
   }
 
-  /** Something that was found out about what survives. */
+  /** A finding about the failures that the class survives. */
   private record Reason(Verdict verdict, String text) {}
 
   /** Whether operations went on in time after each failure, and nothing was lost. */

@@ -28,7 +28,7 @@ record Maintenance(
   static final String BACK_UP = "Back up";
   static final String RESTORE = "Restore a backup";
 
-  /** What is left out where not all was well before. */
+  /** The steps that are skipped if the system was unhealthy before. */
   static List<Instruction> skipped(RehearsalPlan plan) {
     return Stream.of(Map.entry("replace", Breakage.REPLACE), Map.entry("restore", RESTORE))
         .filter(each -> plan.tried().contains(each.getKey()))

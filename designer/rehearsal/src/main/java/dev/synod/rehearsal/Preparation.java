@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Brings what machines have from the network: their systems with packages, and other downloads. The
- * machines themselves have no way there.
+ * Fetches what the machines need from the network: their systems with packages, and other
+ * downloads. The machines themselves have no access to it.
  *
  * @param images the folder that keeps it all
  */

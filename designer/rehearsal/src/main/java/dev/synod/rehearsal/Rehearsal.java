@@ -46,7 +46,7 @@ public final class Rehearsal {
     this.progress = progress;
   }
 
-  /** What came of it; the caller knows the date and the time that it took. */
+  /** The result; the caller knows the date and the time that it took. */
   public record Outcome(
       List<Engine> engines,
       List<Instruction> instructions,

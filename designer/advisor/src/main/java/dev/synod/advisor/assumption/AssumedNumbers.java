@@ -34,7 +34,7 @@ final class AssumedNumbers {
   private static final String COSTS = "all costs, and which of several designs is cheapest";
   private static final double BUSIEST = 0.95;
 
-  /** Those that decide most often: where not all can be tried, they are. */
+  /** The numbers that most often change the design. They are tried first. */
   private static final List<String> FIRST =
       List.of("network.rtt", "prices.nodeHour", "nodes.writesPerSecond", "fsync-p99");
 
@@ -257,7 +257,7 @@ final class AssumedNumbers {
             with));
   }
 
-  /** A share of time, of which the rest grows or shrinks. */
+  /** An availability; a factor scales the downtime. */
   private void availability(
       String id, String statement, double share, String source, DoubleFunction<Requirements> with) {
     numbers.add(

@@ -40,7 +40,7 @@ public final class EngineFit {
     }
     int copies = copies(engine, placement);
     Integer most = engine.voters().max();
-    // How many copies a service keeps in each region is its own affair.
+    // The provider of a service decides how many copies each region has.
     boolean few = copies < engine.voters().min() && (placement.isLed() || engine.isSelfHosted());
     boolean pair = placement.size() == 2 && engine.voters().pair();
     if ((few && !pair) || (placement.isLed() && most != null && copies > most)) {

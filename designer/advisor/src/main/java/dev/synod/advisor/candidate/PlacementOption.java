@@ -37,7 +37,7 @@ public record PlacementOption(
         placement, readPolicy, margin, nanos, distanceMs, dollars, load, writesPerSecond);
   }
 
-  /** The way of reading that keeps all requirements with the fewest surprises; null if none. */
+  /** The way of reading that keeps all requirements with the freshest reads; null if none. */
   public static @Nullable PlacementOption of(
       ClassNeeds needs,
       List<Constraint> constraints,
@@ -63,7 +63,7 @@ public record PlacementOption(
         : null;
   }
 
-  /** Where values may be old by so much, reads are spread over the copies at once. */
+  /** The read policies in order of preference. A staleness bound prefers the nearest copy. */
   static List<ReadPolicy> readings(ClassNeeds needs, Placement placement) {
     List<ReadPolicy> readings = ReadPolicy.of(placement);
     boolean spread =

@@ -26,7 +26,8 @@ public final class ServiceFit {
   }
 
   /**
-   * Why a service is not offered for some placements, with its name; null if nothing stands out.
+   * Why a service is not offered for some placements, with its name; null if there is no such
+   * reason.
    */
   public static @Nullable String refusal(EngineConfiguration engine, List<Placement> placements) {
     ManagedService service = ManagedServices.of(engine);

@@ -96,7 +96,7 @@ final class ImpossibilityTheorems {
     return causal && observedElsewhere() != null ? causal() : null;
   }
 
-  /** No theorem forbids it, but nobody can buy it. */
+  /** No theorem forbids causal consistency in every region, but no engine offers it. */
   private Conflict causal() {
     return conflict(
         List.of(EVERY_REGION, CAUSAL),

@@ -109,7 +109,7 @@ public record Infrastructure(
         regions);
   }
 
-  /** The environment as the writes of a placement meet it. */
+  /** The environment for a placement, without disk syncs if its writes do not wait for them. */
   public Environment environment(Placement placement) {
     return placement.inMemory() ? environment.acknowledgingInMemory() : environment;
   }

@@ -70,7 +70,7 @@ public record Machine(
   /** Small machines have two, and may use them for a while. */
   private static final double BURST_PROCESSORS = 2;
 
-  /** Of which a latency consists at most, with those that wait before it. */
+  /** The most service times that a latency contains, with the operations queued before it. */
   private static final double SEVERAL_OPERATIONS = 20;
 
   /** Larger machines are no faster for one operation. */

@@ -95,7 +95,7 @@ public final class MachineOffers {
   }
 
   /**
-   * The machines for an engine, in no order; one of no importance for a managed service.
+   * The machines for an engine, in no order; a placeholder for a managed service without instances.
    *
    * @param region where it has its leader
    * @param classes the classes of data on them

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tells a witness in the words of the problem. */
+/** Describes a witness with the names of the problem. */
 final class WitnessWriter {
 
   private final List<Variable> variables;

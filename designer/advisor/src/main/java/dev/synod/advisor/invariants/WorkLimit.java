@@ -1,9 +1,9 @@
 package dev.synod.advisor.invariants;
 
-/** Counts the work, and ends it. */
+/** Counts the steps of a search, and stops it at the limit. */
 final class WorkLimit {
 
-  /** The search has gone as far as it may. */
+  /** The search has reached its limit. */
   static final class WorkLimitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -47,7 +47,7 @@ public final class Distribution {
     double[] cumulative = new double[size];
     double before = 0;
     for (int i = 0; i < size; i++) {
-      // Once everything has happened there is nothing left to ask.
+      // The probability stays 1 once it has reached 1.
       before =
           before >= 1
               ? 1
@@ -123,7 +123,7 @@ public final class Distribution {
     return shift + (low + 0.5 + share) * step;
   }
 
-  /** How far the span reaches beyond its shortest, but for next to nothing of it. */
+  /** How far the span reaches beyond its minimum, without a negligible tail. */
   double spread() {
     return cumulative[0] >= 1 - UNSEEN ? 0 : quantile(1 - UNSEEN) - shift;
   }
@@ -300,7 +300,7 @@ public final class Distribution {
         nanos -> weight * cumulative(nanos) + (1 - weight) * other.cumulative(nanos));
   }
 
-  /** The same on a grid of so many points, which ends where next to nothing is left of either. */
+  /** The same on a grid of so many points, which ends where both tails are negligible. */
   Distribution mixedWith(Distribution other, double weight, int points) {
     double from = Math.min(shift, other.shift);
     double to = Math.max(shift + spread(), other.shift + other.spread());
@@ -311,7 +311,7 @@ public final class Distribution {
         nanos -> weight * cumulative(nanos) + (1 - weight) * other.cumulative(nanos));
   }
 
-  /** The same span on a grid that ends where next to nothing of it is left. */
+  /** The same span on a grid that ends where its tail is negligible. */
   Distribution trimmed(int points) {
     return on(Math.max(spread() / (points - 1), 1e-3), points);
   }

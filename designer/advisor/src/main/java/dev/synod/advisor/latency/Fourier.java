@@ -5,7 +5,10 @@ import java.util.Arrays;
 /** Convolution of sequences of masses by the fast Fourier transform (Cooley and Tukey 1965). */
 final class Fourier {
 
-  /** For each stage the turns of its butterflies, side by side, so that they are read in order. */
+  /**
+   * For each stage the twiddle factors of its butterflies, side by side, so that they are read in
+   * order.
+   */
   private static final double[][] COSINE = new double[16][];
 
   private static final double[][] SINE = new double[16][];

@@ -27,14 +27,14 @@ public final class CallPolicies {
   private static final double SHORTEST_TIMEOUT_MS = 50;
   private static final double LONGEST_DEADLINE_MS = 30_000;
 
-  /** How many calls the layers that repeat may make of one. */
+  /** The maximum amplification of one call by retries in all layers. */
   private static final double AMPLIFICATION = 1.2;
 
   private static final int LAYERS = 2;
   private static final double RETRY_BUDGET =
       Math.floor(1000 * (StrictMath.pow(AMPLIFICATION, 1.0 / LAYERS) - 1)) / 1000;
 
-  /** People come in groups, which matters where few calls are expected. */
+  /** Calls arrive in bursts, which matters where few are expected. */
   private static final int LEAST_CALLS = 8;
 
   private static final double BUSY = 0.6;

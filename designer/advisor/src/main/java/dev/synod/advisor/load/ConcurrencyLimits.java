@@ -1,6 +1,6 @@
 package dev.synod.advisor.load;
 
-/** Limits of the calls that are under way, and of those that wait to be. */
+/** Limits on concurrent calls and on queued ones. */
 public final class ConcurrencyLimits {
 
   /** The share of calls that find the limit of concurrency reached. */

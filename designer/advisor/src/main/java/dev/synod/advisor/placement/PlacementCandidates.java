@@ -132,7 +132,7 @@ public final class PlacementCandidates {
         voters(near, voters, together, Kind.CONSENSUS, voters / 2 + 1);
       }
     }
-    // As many may fail in another way as may lie.
+    // PBFT tolerates as many crashed nodes as Byzantine ones.
     int most = mostByzantineNodes == 0 ? 0 : Math.max(mostByzantineNodes, mostNodeFailures);
     for (int byzantineNodes = 1;
         byzantineNodes <= Math.min(most, (MOST_VOTERS - 1) / 3);
@@ -177,7 +177,7 @@ public final class PlacementCandidates {
       Kind kind, List<Place> copies, int quorum, List<Place> followers, Promotion promotion) {
     placements.add(new Placement(kind, copies, quorum, followers, promotion));
     if (kind == Kind.BYZANTINE) {
-      return; // no copy is believed alone
+      return; // Clients trust no single Byzantine copy.
     }
     List<Place> readers = new ArrayList<>(followers);
     for (String region : clients) {
@@ -236,7 +236,8 @@ public final class PlacementCandidates {
         List<Place> zones = environment.places(region);
         all.addAll(zones.subList(0, Math.min(copies, zones.size())));
       }
-      // Two copies either lose writes or refuse them when one fails, so they need a lack of zones.
+      // Two copies either lose writes or refuse them when one fails, so they are only for regions
+      // with two zones.
       boolean needless =
           copies == 2 && regions.stream().allMatch(each -> environment.places(each).size() > 2);
       if (all.size() == copies * regions.size() && !needless) {

@@ -17,10 +17,10 @@ public sealed interface ReadPolicy {
   /** Quorums of the copies in the client's nearest region. */
   record FromQuorum(int read, int write) implements ReadPolicy {}
 
-  /** The ways that a placement allows, the one with the fewest surprises first. */
+  /** The ways that a placement allows, the most consistent first. */
   static List<ReadPolicy> of(Placement placement) {
     if (placement.kind() == Placement.Kind.BYZANTINE) {
-      return List.of(new FromLeader()); // no copy is believed alone
+      return List.of(new FromLeader()); // Clients trust no single Byzantine copy.
     }
     if (placement.isLed()) {
       return List.of(new FromLeader(), new FromNearest());

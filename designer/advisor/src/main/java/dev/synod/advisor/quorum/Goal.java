@@ -42,7 +42,7 @@ public record Goal(
     }
   }
 
-  /** Minimises without limits, for quorums that no failure has to leave standing. */
+  /** Minimises without limits, and without a requirement on failures. */
   public static Goal least(Metric metric) {
     double none = Double.POSITIVE_INFINITY;
     return new Goal(metric, none, none, none, 0);

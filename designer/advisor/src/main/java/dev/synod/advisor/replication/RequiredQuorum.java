@@ -4,8 +4,8 @@ import dev.synod.design.architecture.ClassDesign.Access;
 import java.util.List;
 
 /**
- * A way to complete an operation: some replica that the client talks with talks with so many
- * replicas, itself among them.
+ * A way to complete an operation: the client reaches a replica that reaches a quorum, itself
+ * included.
  */
 record RequiredQuorum(int quorum, By by) {
 

@@ -64,7 +64,7 @@ public record Score(
         .thenComparingDouble(score -> Math.rint(score.nanos / 1e4));
   }
 
-  /** The more, the worse. */
+  /** The value of a goal; lower is better. */
   public double worse(Goal goal) {
     return switch (goal) {
       case SLO_MARGIN -> -Math.floor(margin / MARGIN_CLASS);

@@ -66,8 +66,8 @@ public record ClusterSize(int groups, int readers, int leaders, double utilisati
   }
 
   /**
-   * So many groups or a few more, so that most leaders are left when a zone is lost: they elect
-   * those that take the places of the others. Infinite if there are too few zones for that.
+   * So many groups or a few more, so that most leaders are left when a zone is lost: they elect the
+   * successors of the lost ones. Infinite if there are too few zones for that.
    */
   private static double withMajority(double groups, int zones) {
     if (zones < 3) {

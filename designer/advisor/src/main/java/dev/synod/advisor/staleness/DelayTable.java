@@ -249,7 +249,7 @@ final class DelayTable {
   }
 
   /**
-   * How old most spans are that are not over, if one begins at every instant.
+   * A quantile of the age of unfinished spans, if they begin at a constant rate.
    *
    * @param share of them that are not older
    */

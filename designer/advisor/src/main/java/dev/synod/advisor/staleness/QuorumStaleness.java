@@ -13,7 +13,7 @@ import java.util.function.BinaryOperator;
  */
 final class QuorumStaleness {
 
-  /** Of answers at the same instant that of the replica that is listed first is first. */
+  /** Of simultaneous answers, that of the replica with the lower index counts as first. */
   private static final double TURN = 10 * DelayTable.JUMP;
 
   /** Sets of replicas that are the first to answer more seldom than this are left out. */

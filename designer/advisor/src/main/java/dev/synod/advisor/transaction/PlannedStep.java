@@ -26,7 +26,7 @@ record PlannedStep(
     return operation.kind().writes();
   }
 
-  /** Whether all that its data forbid is that a quantity leaves its bounds. */
+  /** Whether all invariants of its data are bounds on quantities. */
   boolean takesFromQuantity() {
     return data.invariants().stream().anyMatch(each -> each.ops().contains(operation.id()))
         && data.invariants().stream()

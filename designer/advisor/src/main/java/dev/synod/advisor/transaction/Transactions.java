@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Chooses how several operations become one. */
 public final class Transactions {
 
-  /** The one that promises most for the least comes first. */
+  /** The patterns in the order of preference: the most guarantees for the least cost. */
   private static final List<Pattern> PREFERENCE =
       List.of(
           Pattern.INDEPENDENT,

@@ -28,7 +28,7 @@ final class BesideTheDatabase {
             new Undecided(
                 Subject.REQUIREMENT, data.id() + "." + each.id(), reason(each.purpose())));
       }
-      // Whoever reads ranges for reports usually reads all of them.
+      // A report over a range usually reads all of its values.
       Matcher report = REPORTS.matcher(data.description() == null ? "" : data.description());
       if (data.rangeScans() && data.elsewhere().isEmpty() && report.find()) {
         uses.add(

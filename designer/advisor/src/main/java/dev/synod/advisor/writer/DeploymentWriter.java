@@ -108,7 +108,7 @@ final class DeploymentWriter {
   private List<Machines> places(SelectedDeployment each) {
     Placement placement = each.placement();
     List<Place> home = infrastructure.environment().places(placement.home());
-    // How many machines a provider has is its own affair.
+    // The provider of a service decides how many machines it has.
     int groups = hasMachines(each) ? each.size().groups() : 1;
     List<Machines> machines = new ArrayList<>();
     if (each.engine().leadersVote()) {

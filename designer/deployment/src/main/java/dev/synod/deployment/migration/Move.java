@@ -4,7 +4,7 @@ import dev.synod.deployment.BuildFile;
 import java.util.List;
 
 /**
- * One part of the way to a design; without steps, what is to be said about a part.
+ * One part of the way to a design; without steps, a note about that part.
  *
  * @param title plain text
  * @param paragraphs in Markdown

@@ -55,7 +55,7 @@ final class MoveChoice {
     this.clusters = clusters;
   }
 
-  /** The moves in their order, with notes on all that needs none or has none. */
+  /** The moves in their order, with a note for each database that needs no move or has no plan. */
   static List<Move> of(List<PresentDatabase> databases, List<ClusterOutline> clusters) {
     MoveChoice choice = new MoveChoice(databases, clusters);
     databases.forEach(choice::choose);

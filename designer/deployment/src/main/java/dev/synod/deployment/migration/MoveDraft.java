@@ -41,7 +41,7 @@ final class MoveDraft {
     return "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** Says what stands for a name in steps, files and paragraphs. */
+  /** Sets the value of a placeholder in steps, files and paragraphs. */
   MoveDraft value(String name, Object value) {
     values.put(name, value.toString());
     return this;
@@ -76,7 +76,9 @@ final class MoveDraft {
     return this;
   }
 
-  /** Adds files of a folder of resources. One whose name is taken goes behind that file's text. */
+  /**
+   * Adds files of a folder of resources. If the name exists already, appends the text to that file.
+   */
   MoveDraft files(String resources, String names) {
     for (String name : names.split("\\s+", -1)) {
       files.merge(name, text(resources + "/" + name), String::concat);

@@ -200,7 +200,9 @@ record PostgresqlMoves(Route route) {
         .shell(Route.HERE, "cd %s && . ./shell.sh".formatted(route.folder()));
   }
 
-  /** The old server does not know the design's authority; the password proves who answers. */
+  /**
+   * The old server lacks the design's certificate authority, so channel binding verifies the peer.
+   */
   private MoveDraft onMachines(MoveDraft draft, ServerAddress designed) {
     String secure = " sslmode=require channel_binding=require";
     return draft

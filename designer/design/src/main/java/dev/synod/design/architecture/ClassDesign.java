@@ -317,7 +317,7 @@ public record ClassDesign(
     ORDERED
   }
 
-  /** The shortest and longest of a time that is drawn by chance. */
+  /** The shortest and longest of a random time. */
   public record Span(double min, double max) {
     public Span {
       if (min > max) {
@@ -352,7 +352,8 @@ public record ClassDesign(
   }
 
   /**
-   * That any so many may fail at once without loss of data, and the pause after the loss of one.
+   * How many domains of a kind may fail at once without loss of data, and the pause after the loss
+   * of one.
    */
   public record Survival(
       FailureDomain domain, int count, Basis basis, @Nullable Double pauseSeconds) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The world that a design was computed for.
+ * The regions, delays and disks that a design was computed for.
  *
  * @param regions the regions and their zones
  * @param links the one-way delay from each region to each other

@@ -95,7 +95,7 @@ record CassandraChecks(Cluster cluster, String keyspace) {
         LARGE.judged(() -> ofAllNodes(this::large)));
   }
 
-  /** What the nodes that answer do not have, another one may have. */
+  /** A node that did not answer may have the problem that the others do not have. */
   private Judgement ofAllNodes(Supplier<Judgement> judge) {
     int before = cluster.missedAnswers();
     Judgement judgement = judge.get();

@@ -87,7 +87,7 @@ public final class EtcdInspection implements Inspection {
     return HttpRequest.newBuilder(URI.create(base + path));
   }
 
-  /** The client's own time limit would end with the answer's head. */
+  /** The HTTP client's own timeout covers only the headers of the response. */
   private HttpResponse<String> send(HttpRequest.Builder request, long millis) {
     var answer = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
     try {

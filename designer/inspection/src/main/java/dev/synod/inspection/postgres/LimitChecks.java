@@ -8,7 +8,7 @@ import dev.synod.inspection.sql.Row;
 import java.time.Duration;
 import java.util.List;
 
-/** What runs out. */
+/** Checks of resources that can run out. */
 final class LimitChecks {
 
   private static final long GIGABYTE = 1L << 30;

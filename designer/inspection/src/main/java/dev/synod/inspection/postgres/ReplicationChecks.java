@@ -119,7 +119,7 @@ final class ReplicationChecks {
     return standbys == 0 ? "no standby" : standbys == 1 ? "1 standby" : standbys + " standbys";
   }
 
-  /** Only the primary of a system knows its standbys, and a service keeps them to itself. */
+  /** Only the primary of a system knows its standbys, and a managed service does not show them. */
   private static Function<List<Row>, Judgement> ofPrimary(Function<Row, Judgement> judge) {
     return rows -> {
       Row row = rows.getFirst();

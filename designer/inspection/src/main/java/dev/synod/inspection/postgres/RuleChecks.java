@@ -5,7 +5,7 @@ import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Names;
 import java.util.List;
 
-/** Rules that are written down, and may not hold. */
+/** Checks of constraints that are declared but may not hold. */
 final class RuleChecks {
 
   private static final int FIRST_WITH_VERSIONS_OF_DATABASES = 15;

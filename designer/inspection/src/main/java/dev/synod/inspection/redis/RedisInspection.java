@@ -37,7 +37,7 @@ public final class RedisInspection implements Inspection {
   private static final Pattern CALLS = Pattern.compile("calls=(\\d+).*");
   private static final Pattern KEYS = Pattern.compile("keys=(\\d+),expires=(\\d+).*");
 
-  /** What Synod itself asks, and what is about no key. */
+  /** Synod's own commands, and commands without a key. */
   private static final Set<String> OWN = Set.of("scan", "info", "dbsize");
 
   private final RedisConnection connection;

@@ -33,7 +33,7 @@ public record Finding(
   public enum Outcome {
     FOUND,
     NONE,
-    /** It could not be read. This is not good news. */
+    /** The inspection could not read it, so the danger may exist. */
     UNKNOWN
   }
 }

@@ -3,7 +3,7 @@ package dev.synod.inspection.sql;
 import dev.synod.inspection.server.InspectionException;
 import java.util.List;
 
-/** What became of a query. */
+/** The outcome of a query. */
 public sealed interface Answer {
 
   /** It was answered. */
@@ -13,7 +13,7 @@ public sealed interface Answer {
     }
   }
 
-  /** It was not, for a reason of one line. */
+  /** The query failed; the reason has one line. */
   record Unknown(String reason) implements Answer {}
 
   /**

@@ -95,7 +95,7 @@ public final class ReadingSession implements AutoCloseable {
     try {
       connection.rollback();
     } catch (SQLException lost) {
-      // The next query says so.
+      // The next query reports the error.
     }
   }
 

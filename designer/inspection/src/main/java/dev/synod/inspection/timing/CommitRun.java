@@ -107,7 +107,7 @@ public final class CommitRun {
   private void create(Connection connection) throws SQLException {
     for (String statement : plan.create()) {
       boolean before = made;
-      // Without an answer, it may have been made.
+      // Without an answer, the server may still have created the schema.
       made |= statement.startsWith("create");
       try {
         execute(connection, List.of(statement));

@@ -113,8 +113,8 @@ final class Invariants {
   }
 
   /**
-   * The operations that could break a rule of a table. If none was seen, those of the same kind on
-   * other tables stand for them, or any that writes.
+   * The operations that could break a rule of a table. If none was observed, uses those of the same
+   * kind on other tables, or else any write.
    */
   private String changing(String table, List<Kind> breaking) {
     List<Predicate<Operation>> choices =

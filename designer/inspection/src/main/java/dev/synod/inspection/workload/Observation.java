@@ -132,7 +132,7 @@ public record Observation(
         .format(at.atZone(ZoneOffset.UTC));
   }
 
-  /** Whether its writes replace a value without a look at it, so that none is an insert. */
+  /** Whether its writes are blind upserts, so that none is an insert. */
   boolean isOverwriting() {
     return engine.equals(CASSANDRA) || engine.equals("etcd");
   }

@@ -43,7 +43,7 @@ public final class RequirementsText {
   }
 
   /**
-   * What no counter tells.
+   * The requirements that no counter shows.
    *
    * @param regions where the system runs; empty if unknown
    * @param peak how many times the observed load the highest is; 0 if unknown

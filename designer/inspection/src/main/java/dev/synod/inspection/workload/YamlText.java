@@ -23,7 +23,7 @@ final class YamlText {
     return plain ? id : quoted(id);
   }
 
-  /** A text that ends no line. */
+  /** A text without line breaks. */
   static String comment(String text) {
     return text.codePoints()
         .map(point -> isPlain(point) ? point : '?')
@@ -51,7 +51,7 @@ final class YamlText {
     return plain.isEmpty() ? "data" : plain.substring(0, Math.min(LONGEST_ID, plain.length()));
   }
 
-  /** A number with three digits that count. */
+  /** A number with three significant digits. */
   static String number(double value) {
     if (value >= 100 || value == Math.rint(value)) {
       return String.format(Locale.ROOT, "%.0f", value);

@@ -87,7 +87,7 @@ public final class EtcdClient implements EngineClient {
 
   private Answer write(EtcdTransaction transaction, Statement statement, Map<String, String> values)
       throws CallException {
-    // What the caller knows is compared once; what is read here is read again if it was too old.
+    // Compares the caller's values once, and retries if values that this client read were stale.
     List<Condition> own =
         transaction.conditions().stream()
             .filter(condition -> condition.revision().startsWith(":"))
@@ -171,7 +171,7 @@ public final class EtcdClient implements EngineClient {
         Base64.getDecoder().decode(EtcdGateway.text(of, field)), StandardCharsets.UTF_8);
   }
 
-  /** Whether all that it should have done was to delete a key that was not there. */
+  /** Whether the transaction only deletes a key that did not exist. */
   private static boolean deletedNothing(YamlNode.Mapping answer) {
     List<YamlNode.Mapping> responses = mappings(answer.get("responses"));
     return !responses.isEmpty()

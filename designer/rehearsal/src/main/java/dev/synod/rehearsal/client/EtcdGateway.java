@@ -47,7 +47,7 @@ final class EtcdGateway implements AutoCloseable {
             .build();
   }
 
-  /** A call had no answer that says what has come of it. */
+  /** A call ended without a result. */
   static final class CallException extends Exception {
 
     private static final long serialVersionUID = 1;

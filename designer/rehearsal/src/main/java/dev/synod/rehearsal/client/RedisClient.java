@@ -135,7 +135,7 @@ public final class RedisClient implements EngineClient {
     return address.servers().get(Math.floorMod(tries, address.servers().size()));
   }
 
-  /** The primary that the first Sentinel names that answers, if it calls itself one too. */
+  /** The primary according to the first Sentinel that answers, if that server confirms its role. */
   private String primary(RedisAddress address) throws IOException, ErrorReplyException {
     String server = named(address);
     if (connected(server, false).ask(List.of("ROLE")) instanceof List<?> role

@@ -124,7 +124,7 @@ final class RedisConnection implements AutoCloseable {
     return line.toString(StandardCharsets.UTF_8).stripTrailing();
   }
 
-  /** What is missing, of length -1, is empty. */
+  /** A null string, of length -1, becomes the empty one. */
   private String text(int length) throws IOException {
     if (length < 0) {
       return "";
@@ -141,7 +141,7 @@ final class RedisConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException lost) {
-      // It is closed all the same.
+      // The socket is closed despite the error.
     }
   }
 }

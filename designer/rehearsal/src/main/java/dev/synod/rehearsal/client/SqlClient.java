@@ -205,7 +205,7 @@ public final class SqlClient implements EngineClient {
         connection.close();
       }
     } catch (SQLException lost) {
-      // It is closed all the same.
+      // The connection is closed despite the error.
     }
     connection = null;
   }

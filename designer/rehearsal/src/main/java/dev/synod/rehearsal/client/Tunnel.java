@@ -83,13 +83,13 @@ final class Tunnel implements AutoCloseable {
         open.remove(server);
       }
     } catch (IOException lost) {
-      // The client learns it by the end of its connection.
+      // The client sees its connection close.
     } finally {
       open.remove(client);
     }
   }
 
-  /** Copies until one of them ends, and ends the other. */
+  /** Copies until one socket closes, and then closes the other. */
   private static void copy(Socket from, Socket to) {
     try (from;
         to) {
@@ -107,7 +107,7 @@ final class Tunnel implements AutoCloseable {
         socket.close();
       }
     } catch (IOException lost) {
-      // It is closed all the same.
+      // The socket is closed despite the error.
     }
   }
 }

@@ -169,7 +169,7 @@ public final class ZooKeeperClient implements EngineClient {
           | KeeperException.NodeExistsException
           | KeeperException.BadVersionException refused) {
         ZnodeChange failed = now.get(failed(refused));
-        // What was read here is too old, or the value has come or gone since.
+        // The read was stale, or another client has created or deleted the node since.
         if (!failed.needsVersion(values) && !(overwrites && failed.value().equals(":value"))) {
           return new Answer.Done(false);
         }

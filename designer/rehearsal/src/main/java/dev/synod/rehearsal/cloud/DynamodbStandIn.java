@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 public record DynamodbStandIn(Process process, Path folder, int port) implements AutoCloseable {
 
-  /** The only service of a provider that something stands in for. */
+  /** The only managed service that has an emulator here. */
   public static final String ENGINE = "Amazon DynamoDB";
 
   /** So that no program looks for an account of its user, or for another service. */

@@ -28,7 +28,7 @@ record CassandraArchive(String version) {
         .collect(Collectors.joining());
   }
 
-  /** A file beside it with the scripts, by which one with others is noticed. */
+  /** A file beside the archive that records its scripts, to detect an outdated archive. */
   private static Path copy(Path archive) {
     return archive.resolveSibling(archive.getFileName() + ".scripts");
   }

@@ -30,9 +30,9 @@ public record Downloads(Path folder) {
   }
 
   /**
-   * Sees to it that a file is in the folder.
+   * Makes sure that a file is in the folder.
    *
-   * @return nothing if it is the very file
+   * @return empty if it is the original, not a substitute
    */
   public List<Substitute> prepare(String address) {
     String name = address.substring(address.lastIndexOf('/') + 1);

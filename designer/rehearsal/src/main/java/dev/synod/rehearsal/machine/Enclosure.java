@@ -47,7 +47,7 @@ public final class Enclosure {
     }
   }
 
-  /** What a rehearsal leaves behind that was killed, or lost its computer. */
+  /** Removes what a killed or crashed rehearsal left behind. */
   private static void removeRemains() {
     try (DirectoryStream<Path> folders = Files.newDirectoryStream(FOLDERS, NAME + "*-*")) {
       for (Path folder : folders) {
@@ -166,7 +166,7 @@ public final class Enclosure {
     throw new MachineException("found no MemAvailable in /proc/meminfo");
   }
 
-  /** Whether this process is one. */
+  /** Whether this process runs in an enclosure. */
   public static boolean isEntered() {
     return System.getenv(OUTER) != null && ProcessHandle.current().pid() == 1;
   }
@@ -187,7 +187,7 @@ public final class Enclosure {
               // Nobody writes; the end of the stream is the end of the other process.
             }
           } catch (IOException ended) {
-            // So it has.
+            // An error also means that the other process has ended.
           }
           Runtime.getRuntime().halt(130);
         });

@@ -143,7 +143,7 @@ public record Image(List<Path> layers) {
         Files.deleteIfExists(units.resolve(unit));
         Files.createSymbolicLink(units.resolve(unit), Path.of("/dev/null"));
       }
-      // Keeps what engines say over the loss of their machine.
+      // Keeps the engines' logs after the loss of their machine.
       Files.createDirectories(next.resolve("var/log/journal"));
       Files.move(next, base, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException broken) {
@@ -175,7 +175,7 @@ public record Image(List<Path> layers) {
     }
   }
 
-  /** An empty place for what is about to be made; what was begun there before is removed. */
+  /** An empty folder for a new layer; removes an incomplete one. */
   private static Path fresh(Path store, Path result) {
     Path next = store.resolve(result.getFileName() + ".part");
     ShellCommand.of("rm", "-rf", next.toString()).require(LIMIT);

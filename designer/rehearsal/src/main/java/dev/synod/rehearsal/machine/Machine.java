@@ -20,7 +20,7 @@ public final class Machine {
 
   private static final Duration BOOT = Duration.ofSeconds(60);
 
-  /** What root of a machine may not do, since it would do it to the computer. */
+  /** The capabilities that a machine's root lacks, since they would affect the host. */
   private static final String BOUNDS = "-sys_time,-sys_module,-sys_rawio,-sys_boot,-syslog";
 
   private final String name;
@@ -127,7 +127,7 @@ public final class Machine {
         .start();
   }
 
-  /** Reads what nobody needs, so that the machine never waits for a reader. */
+  /** Discards the output, so that the machine never blocks on a full pipe. */
   private static void readToEnd(BufferedReader console) {
     try {
       console.transferTo(Writer.nullWriter());

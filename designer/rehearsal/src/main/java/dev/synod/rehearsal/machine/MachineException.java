@@ -1,6 +1,6 @@
 package dev.synod.rehearsal.machine;
 
-/** This computer cannot run the machines, or one of them did not do what it had to. */
+/** This computer cannot run the machines, or a command on one of them failed. */
 public final class MachineException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

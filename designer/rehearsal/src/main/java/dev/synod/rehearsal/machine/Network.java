@@ -95,8 +95,8 @@ final class Network {
   }
 
   /**
-   * Gives this process an address in a zone. What is sent from it takes the zone's ways, so it
-   * arrives nowhere while the zone is cut off, but in the zone itself.
+   * Gives this process an address in a zone. Its packets use the zone's links, so they reach only
+   * that zone while it is cut off.
    */
   String visit(Place place) {
     String own = zone(place);

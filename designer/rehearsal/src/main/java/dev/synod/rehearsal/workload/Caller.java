@@ -38,7 +38,7 @@ final class Caller {
   /** A call that has no answer yet. */
   record Waiting(Place place, String dataClass, long sinceNanos) {}
 
-  /** An engine did not do what it was asked to, or did not say so. */
+  /** An operation failed, or its outcome is unknown. */
   private static final class NoAnswerException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -92,7 +92,7 @@ final class Caller {
     return "%d-%d".formatted(process, texts++);
   }
 
-  /** Creates the rows that clients use most, as far as they are not there; says what hinders it. */
+  /** Creates the rows that clients use most, unless they exist; returns the error if that fails. */
   Optional<String> fill(DataSet data) {
     Statement creation = data.creation();
     for (String key : data.keys()) {
@@ -177,7 +177,7 @@ final class Caller {
     }
   }
 
-  /** Changes a row as services do: by what it has just been. */
+  /** Changes a row as services do: reads it, and writes on the condition that it is unchanged. */
   private void change(DataSet data, Statement statement, String key) {
     if (read(data, data.reading(), key) instanceof Answer.Rows(var rows) && !rows.isEmpty()) {
       Optional<Columns.BoundChange> change =

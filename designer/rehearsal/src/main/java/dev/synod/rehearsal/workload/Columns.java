@@ -47,7 +47,7 @@ record Columns(Table table) {
     return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
   }
 
-  /** The columns that a new row has without being told. */
+  /** The columns that get a default in a new row. */
   Map<String, String> initial() {
     return hasState() ? Map.of(TableConstraint.Transition.COLUMN, firstState()) : Map.of();
   }

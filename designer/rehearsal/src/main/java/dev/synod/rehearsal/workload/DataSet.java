@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** A class of data, the statements for it, and the keys that clients have used. Thread-safe. */
 public final class DataSet {
 
-  /** Few keys, so that clients meet at them, but enough to be in several partitions. */
+  /** Few keys, so that clients contend for them, but enough to be in several partitions. */
   private static final List<String> HOT = List.of("hot-1", "hot-2", "hot-3", "hot-4");
 
   private final String id;

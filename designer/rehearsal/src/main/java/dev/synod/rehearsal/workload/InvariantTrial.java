@@ -30,10 +30,10 @@ public record InvariantTrial(DataSet data, EngineClient client) {
   /** The engine refused all that would have broken it. */
   private record Kept() implements Result {}
 
-  /** Something was possible that should not have been. */
+  /** The engine accepted an operation that breaks the invariant. */
   private record Broken(String how) implements Result {}
 
-  /** Nobody tried. */
+  /** The rehearsal did not test the invariant. */
   private record Untried(String why) implements Result {}
 
   /** A statement ended with an error, so that nobody knows what the engine would refuse. */
@@ -46,7 +46,7 @@ public record InvariantTrial(DataSet data, EngineClient client) {
     }
   }
 
-  /** What came of each invariant. */
+  /** The result for each invariant. */
   public List<Finding> run() {
     List<Finding> findings = new ArrayList<>();
     for (TableConstraint constraint : data.columns().table().constraints()) {
@@ -130,7 +130,7 @@ public record InvariantTrial(DataSet data, EngineClient client) {
     return afterDeletion(unique, taken);
   }
 
-  /** What a deleted row had is free again. */
+  /** Deleting a row must release its unique values. */
   private Result afterDeletion(Unique unique, Map<String, String> taken) {
     for (Statement delete : data.statements()) {
       if (delete.does().equals("delete")) {

@@ -49,7 +49,7 @@ public final class Service implements AutoCloseable {
   }
 
   /**
-   * Creates the rows that clients meet at.
+   * Creates the rows for which clients contend.
    *
    * @return what the engine answered if it does not take them; empty if it does
    */

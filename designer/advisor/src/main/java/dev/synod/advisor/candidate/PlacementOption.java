@@ -37,7 +37,7 @@ public record PlacementOption(
         placement, readPolicy, margin, nanos, distanceMs, dollars, load, writesPerSecond);
   }
 
-  /** The way of reading that keeps all requirements with the freshest reads; null if none. */
+  /** The first read policy, in order of preference, that keeps all requirements; null if none. */
   public static @Nullable PlacementOption of(
       ClassNeeds needs,
       List<Constraint> constraints,

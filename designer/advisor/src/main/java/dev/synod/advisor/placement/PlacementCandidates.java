@@ -132,7 +132,7 @@ public final class PlacementCandidates {
         voters(near, voters, together, Kind.CONSENSUS, voters / 2 + 1);
       }
     }
-    // PBFT tolerates as many crashed nodes as Byzantine ones.
+    // A crashed node counts as a Byzantine one.
     int most = mostByzantineNodes == 0 ? 0 : Math.max(mostByzantineNodes, mostNodeFailures);
     for (int byzantineNodes = 1;
         byzantineNodes <= Math.min(most, (MOST_VOTERS - 1) / 3);
@@ -237,7 +237,7 @@ public final class PlacementCandidates {
         all.addAll(zones.subList(0, Math.min(copies, zones.size())));
       }
       // Two copies either lose writes or refuse them when one fails, so they are only for regions
-      // with two zones.
+      // with fewer than three zones.
       boolean needless =
           copies == 2 && regions.stream().allMatch(each -> environment.places(each).size() > 2);
       if (all.size() == copies * regions.size() && !needless) {

@@ -3,7 +3,8 @@
  *
  * <p>A {@link dev.synod.advisor.replication.Scheme} says which replicas an operation waits for; a
  * {@link dev.synod.advisor.replication.ReplicaGroup} adds where the replicas are. Latency,
- * staleness and availability are predicted from a configuration. N is the number of replicas.
+ * staleness and availability are predicted from such a group, which the models call its
+ * configuration. N is the number of replicas.
  *
  * <h2>Availability</h2>
  *

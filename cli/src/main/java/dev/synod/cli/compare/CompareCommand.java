@@ -7,6 +7,7 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
@@ -20,6 +21,7 @@ import dev.synod.proof.comparison.Variant;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Settings;
 import dev.synod.prover.scenario.SwarmScenario;
+import dev.synod.report.html.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,14 +131,15 @@ public final class CompareCommand implements Callable<Integer> {
     if (done == 0) {
       return ExitStatus.INTERRUPTED;
     }
-    CompareText text = new CompareText(comparison);
+    Page page = ComparisonPage.of(comparison);
     if (!json) {
-      text.print(terminal);
+      PageText.print(page, "", terminal);
       terminal.flush();
     }
-    OutputFiles.write(folder, "report.html", ComparisonPage.html(comparison), terminal);
+    OutputFiles.write(folder, "report.html", page.html(), terminal);
     if (json) {
-      terminal.line(Json.text(text.json().put("report", folder.resolve("report.html").toString())));
+      String report = folder.resolve("report.html").toString();
+      terminal.line(Json.text(CompareJson.of(comparison).put("report", report)));
     }
     return ExitStatus.DONE;
   }

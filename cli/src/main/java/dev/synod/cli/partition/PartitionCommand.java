@@ -4,6 +4,7 @@ import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
@@ -12,6 +13,7 @@ import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.quality.Locations;
 import dev.synod.partitioning.quality.Survey;
 import dev.synod.partitioning.workload.Workload;
+import dev.synod.report.html.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,14 +101,13 @@ public final class PartitionCommand implements Callable<Integer> {
     } finally {
       progress.clear();
     }
-    PartitionText text = new PartitionText(scheme, survey, !partial);
+    Page page = PartitioningPage.of(scheme, keys, survey);
     if (!json) {
-      text.print(terminal);
+      PageText.print(page, "  ", terminal);
     }
-    terminal.finish(json, text::json);
+    terminal.finish(json, () -> PartitionJson.of(scheme, survey, !partial));
     if (folder != null) {
-      OutputFiles.write(
-          folder, "report.html", PartitioningPage.html(scheme, keys, survey), terminal);
+      OutputFiles.write(folder, "report.html", page.html(), terminal);
     }
     if (partial) {
       terminal.error("synod: interrupted; the results are incomplete");

@@ -36,12 +36,16 @@ record QuorumAnalysis(
   QuorumSummary summary(OptimalStrategy optimum, QuorumSummary.Search search) {
     Strategy strategy = optimum.strategy();
     return new QuorumSummary(
-        system.reads().text(),
-        system.writes().text(),
-        system.readQuorums().count(),
-        system.writeQuorums().count(),
-        system.readResilience(),
-        system.writeResilience(),
+        new QuorumSummary.Side(
+            system.reads().text(),
+            system.readQuorums().count(),
+            system.readResilience(),
+            uses(strategy.reads())),
+        new QuorumSummary.Side(
+            system.writes().text(),
+            system.writeQuorums().count(),
+            system.writeResilience(),
+            uses(strategy.writes())),
         TerminalText.lower(goal.metric()),
         optimum.lowerBound(),
         new QuorumSummary.Measures(
@@ -49,8 +53,6 @@ record QuorumAnalysis(
             strategy.capacity(workload),
             strategy.network(workload),
             1000 * strategy.latencySeconds(workload)),
-        uses(strategy.reads()),
-        uses(strategy.writes()),
         system.nodes().stream()
             .map(name ->
                 new QuorumSummary.Node(
@@ -110,14 +112,5 @@ record QuorumAnalysis(
               FailureProbability.of(system.writes(), down)));
     }
     return failures;
-  }
-
-  /** The failures for a table: at 0.1 %, 1 % and 10 %. */
-  static List<QuorumSummary.Failure> shown(List<QuorumSummary.Failure> failures) {
-    List<QuorumSummary.Failure> shown = new ArrayList<>();
-    for (int at = 0; at < failures.size(); at += FAILURE_STEPS / 3) {
-      shown.add(failures.get(at));
-    }
-    return shown.subList(0, Math.min(3, shown.size()));
   }
 }

@@ -11,10 +11,12 @@ import dev.synod.advisor.quorum.SearchResult;
 import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
 import dev.synod.pages.QuorumPage;
 import dev.synod.pages.QuorumSummary;
+import dev.synod.report.html.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,13 +119,13 @@ public final class QuorumCommand implements Callable<Integer> {
       throw new BadInput(
           "quorum: found no strategy for %s, expected weaker limits".formatted(kept()));
     }
-    QuorumText text = new QuorumText(summary);
+    Page page = QuorumPage.of(summary);
     if (!json) {
-      text.print(terminal);
+      PageText.print(page, "  ", terminal);
     }
-    terminal.finish(json, text::json);
+    terminal.finish(json, () -> QuorumJson.of(summary));
     if (folder != null) {
-      OutputFiles.write(folder, "report.html", QuorumPage.html(summary), terminal);
+      OutputFiles.write(folder, "report.html", page.html(), terminal);
     }
     return ExitStatus.DONE;
   }

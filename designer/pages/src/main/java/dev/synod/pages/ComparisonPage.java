@@ -13,6 +13,7 @@ import dev.synod.core.evidence.Evidence.Latency;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.report.evidence.ClaimsSection;
+import dev.synod.report.html.Block;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.FactList;
 import dev.synod.report.html.Html;
@@ -38,6 +39,10 @@ import java.util.stream.Collectors;
 /** The page that compares protocols. */
 public final class ComparisonPage {
 
+  private static final Column WRITE_MESSAGES = Column.numbers("Messages a write");
+  private static final Column READ_MESSAGES = Column.numbers("Messages a read");
+  private static final Column SYNCS = Column.numbers("Disk syncs a write");
+
   private final Conditions conditions;
   private final List<Profile> profiles;
 
@@ -46,33 +51,27 @@ public final class ComparisonPage {
     profiles = comparison.profiles();
   }
 
-  /** Writes the page of a comparison of at least one protocol. */
-  public static String html(Comparison comparison) {
-    return new ComparisonPage(comparison).write();
+  /** The page of a comparison of at least one protocol. */
+  public static Page of(Comparison comparison) {
+    return new ComparisonPage(comparison).page();
   }
 
-  private String write() {
-    List<Markup> top =
+  private Page page() {
+    String names = profiles.stream().map(Profile::protocol).collect(Collectors.joining(", "));
+    String load =
+        "%s; %d\u00a0%% of operations read"
+            .formatted(ComparisonWords.nodes(conditions), conditions.readPercent());
+    return new Page(
+        names,
         List.of(
-            Element.of("p", "Synod, comparison").as("kicker"),
-            Element.of("h1", names()),
-            Element.of("p", sentence()).as("lead"));
-    return Page.write(
-        names() + " – Synod",
-        top,
+            Page.title("comparison", names, Markup.text(load + ".")),
+            Block.onlyPrinted(load + "; seeds " + seeds())),
         List.of(overview(), latency(), crash(), load(), conditions()),
         "Written by Synod. The figures apply to this network, these machines and this load.");
   }
 
-  /** The protocols, with commas between them. */
-  private String names() {
-    return profiles.stream().map(Profile::protocol).collect(Collectors.joining(", "));
-  }
-
-  /** The sentence below the title. */
-  private String sentence() {
-    return "%s; %d\u00a0%% of operations read."
-        .formatted(ComparisonWords.nodes(conditions), conditions.readPercent());
+  private String seeds() {
+    return conditions.firstSeed() + " to " + (conditions.firstSeed() + conditions.seeds() - 1);
   }
 
   private Page.Section overview() {
@@ -80,30 +79,31 @@ public final class ComparisonPage {
         Table.stacking(
             "Guarantees and costs of each protocol",
             Column.names("Protocol"),
-            Column.phrases("Client guarantees"),
+            Column.phrases("Promises clients"),
             Column.words("Survives the loss of"),
-            Column.numbers("Failover"),
-            Column.numbers("Operations a second"),
-            Column.numbers("Messages a write"),
-            Column.numbers("Messages a read"),
-            Column.numbers("Disk syncs a write"));
+            Column.numbers("Pause after a crash").onlyDrawn(),
+            Column.numbers("Ops/s at most"),
+            WRITE_MESSAGES.onlyDrawn(),
+            READ_MESSAGES.onlyDrawn(),
+            SYNCS.onlyDrawn());
     for (Profile profile : profiles) {
       table.row(
-          Markup.text(profile.protocol()),
-          Markup.text(ComparisonWords.promise(profile)),
-          Markup.text(ComparisonWords.survives(profile, conditions)),
-          Markup.text(seconds(profile.outage().medianMillis())),
-          Markup.text(rate(profile.capacity().perSecond())),
-          Markup.text(count(profile.write().messages())),
-          Markup.text(count(profile.read().messages())),
-          Markup.text(count(profile.write().syncs())));
+          profile.protocol(),
+          ComparisonWords.promise(profile),
+          ComparisonWords.survives(profile, conditions),
+          seconds(profile.outage().medianMillis()),
+          rate(profile.capacity().perSecond()),
+          count(profile.write().messages()),
+          count(profile.read().messages()),
+          count(profile.write().syncs()));
     }
     return new Page.Section(
         "overview",
         "Overview",
         List.of(),
         List.of(
-            table.drawn(),
+            table.block(),
+            Markup.all(limits().stream().map(Block::onlyPrinted).toList()),
             Element.of(
                 "p",
                 "Compare protocols with equal guarantees and resilience: waiting for fewer or"
@@ -126,9 +126,8 @@ public final class ComparisonPage {
             Column.phrases("Promise"),
             Column.phrases("Of"),
             Column.words("Statement"));
-    promisedBy.forEach((guarantee, by) ->
-        table.row(
-            Markup.text(guarantee.id()), Markup.text(by), ClaimsSection.statement(guarantee)));
+    promisedBy.forEach(
+        (guarantee, by) -> table.row(guarantee.id(), by, ClaimsSection.statement(guarantee)));
     return table.drawn();
   }
 
@@ -156,13 +155,14 @@ public final class ComparisonPage {
         }
       }
       if (!rows.isEmpty()) {
+        String name = operation.equals("write") ? "Writes" : "Reads";
         content.add(
             Element.of(
                 "div",
-                Element.of("h3", operation.equals("write") ? "Writes" : "Reads"),
+                Element.of("h3", name),
                 LatencyPlot.byRegion(rows),
                 LatencyPlot.legend(rows),
-                figures(operation)));
+                figures(name, operation)));
       }
     }
     return new Page.Section("latency", "Latency", List.of(Element.of("div", content).as("pair")));
@@ -174,25 +174,24 @@ public final class ComparisonPage {
         .findFirst();
   }
 
-  private Element figures(String operation) {
-    List<Column> columns = new ArrayList<>(List.of(Column.names("Protocol")));
+  private Block figures(String name, String operation) {
+    List<Column> columns = new ArrayList<>(List.of(Column.names(name + ", p50 / p99 ms")));
     conditions.regions().forEach(site -> columns.add(Column.numbers(site.region())));
     Table table =
         Table.narrow(
-            "Latency of a %s by client region, in milliseconds: p50 / p99".formatted(operation),
+            "Latency of a %s by client region".formatted(operation),
             columns.toArray(new Column[0]));
     for (Profile profile : profiles) {
-      List<Markup> cells = new ArrayList<>(List.of(Markup.text(profile.protocol())));
+      List<String> cells = new ArrayList<>(List.of(profile.protocol()));
       for (Site site : conditions.regions()) {
         cells.add(
-            Markup.text(
-                latency(profile, site.region(), operation)
-                    .map(latency -> unbroken(ComparisonWords.percentiles(latency.simulated())))
-                    .orElse("–")));
+            latency(profile, site.region(), operation)
+                .map(latency -> unbroken(ComparisonWords.percentiles(latency.simulated())))
+                .orElse("–"));
       }
-      table.row(cells.toArray(new Markup[0]));
+      table.row(cells.toArray());
     }
-    return table.drawn();
+    return table.block();
   }
 
   // ---- failover
@@ -206,17 +205,17 @@ public final class ComparisonPage {
             .orElse(1);
     Table table =
         Table.narrow(
-            "Time without an acknowledged write for some clients; the mark is the worst of %s"
+            "Median time without an acknowledged write for some clients; the mark is the worst of %s"
                 .formatted(Numbers.count(conditions.seeds(), "seed", "seeds")),
-            Column.names("Protocol"),
-            Column.numbers("Median"),
-            Column.numbers("Worst"),
-            Column.bars(""));
+            Column.names("After a crash"),
+            Column.numbers("No writes for"),
+            Column.numbers("At worst"),
+            Column.bars());
     for (Profile profile : profiles) {
       table.row(
-          Markup.text(profile.protocol()),
-          Markup.text(seconds(profile.outage().medianMillis())),
-          Markup.text(seconds(profile.outage().worstMillis())),
+          profile.protocol(),
+          seconds(profile.outage().medianMillis()),
+          seconds(profile.outage().worstMillis()),
           Bars.share(
               profile.outage().medianMillis(), profile.outage().worstMillis(), 1.02 * longest));
     }
@@ -228,7 +227,7 @@ public final class ComparisonPage {
                  + " and clients try another node after %s.")
                 .formatted(
                     seconds(conditions.electionMillis()), seconds(conditions.clientMillis())));
-    return new Page.Section("crash", "A crash", List.of(words, table.drawn()));
+    return new Page.Section("crash", "A crash", List.of(words, table.block()));
   }
 
   // ---- load
@@ -242,18 +241,17 @@ public final class ComparisonPage {
             Column.names("Protocol"),
             Column.numbers("A second"),
             Column.numbers("Busy"),
-            Column.bars(""));
+            Column.bars());
     for (Profile profile : profiles) {
       double perSecond = profile.capacity().perSecond();
       table.row(
-          Markup.text(profile.protocol()),
-          Markup.text(rate(perSecond)),
-          Markup.text(unbroken(ComparisonWords.percent(profile.capacity().busy()))),
+          profile.protocol(),
+          rate(perSecond),
+          unbroken(ComparisonWords.percent(profile.capacity().busy())),
           Bars.share(perSecond, 0, Math.max(1, most)));
     }
     List<Markup> content = new ArrayList<>(List.of(table.drawn()));
-    List<String> limits =
-        profiles.stream().map(ComparisonWords::limit).filter(words -> !words.isEmpty()).toList();
+    List<String> limits = limits();
     if (!limits.isEmpty()) {
       content.add(Html.bullets(limits));
     }
@@ -261,7 +259,25 @@ public final class ComparisonPage {
       int last = Math.min(profiles.size(), first + CurvePlot.MOST_CURVES);
       content.add(curves(profiles.subList(first, last), most));
     }
+    content.add(costs());
     return new Page.Section("load", "Load", content);
+  }
+
+  private List<String> limits() {
+    return profiles.stream().map(ComparisonWords::limit).filter(words -> !words.isEmpty()).toList();
+  }
+
+  /** The last columns of the overview, which is too wide for a terminal. */
+  private Block costs() {
+    Table table = Table.narrow("", Column.names("In total"), WRITE_MESSAGES, READ_MESSAGES, SYNCS);
+    for (Profile profile : profiles) {
+      table.row(
+          profile.protocol(),
+          count(profile.write().messages()),
+          count(profile.read().messages()),
+          count(profile.write().syncs()));
+    }
+    return table.block().onlyPrinted();
   }
 
   private Element curves(List<Profile> some, double most) {
@@ -300,11 +316,7 @@ public final class ComparisonPage {
         .add("Read processing time", micros(conditions.machine().readMicros()))
         .add("Write processing time", micros(conditions.machine().writeMicros()))
         .add("Message processing time", micros(conditions.machine().messageMicros()))
-        .add(
-            "Seeds",
-            "%d to %d"
-                .formatted(
-                    conditions.firstSeed(), conditions.firstSeed() + conditions.seeds() - 1));
+        .add("Seeds", seeds());
     Element words =
         Element.of(
             "p",

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The wording of comparisons, for the terminal and the page. */
-public final class ComparisonWords {
+/** The wording of comparisons. */
+final class ComparisonWords {
 
   private static final List<Consistency> OF_SESSIONS =
       List.of(
@@ -27,7 +27,7 @@ public final class ComparisonWords {
   private ComparisonWords() {}
 
   /** The nodes: 5 nodes in us-east-1 (2), us-west-2 (2), eu-west-1 (1). */
-  public static String nodes(Conditions conditions) {
+  static String nodes(Conditions conditions) {
     List<Site> sites = conditions.regions();
     String nodes = conditions.nodes() + (conditions.nodes() == 1 ? " node" : " nodes");
     return sites.size() == 1
@@ -40,7 +40,7 @@ public final class ComparisonWords {
   }
 
   /** The strongest guarantees that clients get. */
-  public static String promise(Profile profile) {
+  static String promise(Profile profile) {
     List<Consistency> models = new ArrayList<>(profile.strongest());
     if (models.size() > 1) {
       models.remove(Consistency.STRONG_EVENTUAL); // a guarantee of replicas, not of clients
@@ -60,7 +60,7 @@ public final class ComparisonWords {
   }
 
   /** The failures that lose no acknowledged write. */
-  public static String survives(Profile profile, Conditions conditions) {
+  static String survives(Profile profile, Conditions conditions) {
     int nodes = profile.expendable();
     String machines =
         switch (nodes) {
@@ -75,19 +75,19 @@ public final class ComparisonWords {
   }
 
   /** Milliseconds in seconds; "no end" for an infinite duration. */
-  public static String seconds(double millis) {
+  static String seconds(double millis) {
     return Double.isInfinite(millis)
         ? "no end"
         : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
   }
 
   /** The median and the 99th percentile in milliseconds: 63.8 / 67.2. */
-  public static String percentiles(Percentiles latency) {
+  static String percentiles(Percentiles latency) {
     return Numbers.millis(latency.p50Millis()) + " / " + Numbers.millis(latency.p99Millis());
   }
 
   /** A rate with two significant digits: 6,700. */
-  public static String rate(double perSecond) {
+  static String rate(double perSecond) {
     if (!(perSecond >= 1)) {
       return "0";
     }
@@ -96,7 +96,7 @@ public final class ComparisonWords {
   }
 
   /** Why the throughput is limited although no node is busy; empty if a node is busy. */
-  public static String limit(Profile profile) {
+  static String limit(Profile profile) {
     double busy = profile.capacity().busy();
     return busy >= BUSY
         ? ""
@@ -110,7 +110,7 @@ public final class ComparisonWords {
   }
 
   /** An average number of messages or syncs. */
-  public static String count(double number) {
+  static String count(double number) {
     return String.format(Locale.ROOT, "%.1f", number);
   }
 }

@@ -3,6 +3,7 @@ package dev.synod.pages;
 import dev.synod.partitioning.quality.Balance;
 import dev.synod.partitioning.quality.LossProbability;
 import dev.synod.partitioning.quality.Survey;
+import dev.synod.report.html.Block;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.FactList;
 import dev.synod.report.html.Markup;
@@ -18,26 +19,32 @@ import java.util.Locale;
 /** The page of a partitioning scheme. */
 public final class PartitioningPage {
 
-  private static final int LONGEST_KEY = 60;
+  private static final int LONGEST_KEY = 40;
 
   private PartitioningPage() {}
 
   /**
-   * Writes the page.
+   * The page.
    *
    * @param scheme the name of the scheme
    * @param source the origin of the keys
    */
-  public static String html(String scheme, String source, Survey survey) {
-    List<Markup> top =
+  public static Page of(String scheme, String source, Survey survey) {
+    String size =
+        String.format(
+            Locale.ROOT,
+            "%s: %,d nodes, %d replicas, %,d keys",
+            scheme,
+            survey.cluster().size(),
+            survey.replicas(),
+            survey.keys());
+    return new Page(
+        scheme,
         List.of(
-            Element.of("p", "Synod, partitioning").as("kicker"),
-            Element.of("h1", scheme + ", keys of " + source),
-            Element.of("p", sentence(survey)).as("lead"),
-            facts(survey));
-    return Page.write(
-        scheme + " – Synod",
-        top,
+            Page.title(
+                "partitioning", scheme + ", keys of " + source, Markup.text(sentence(survey))),
+            facts(survey),
+            Block.onlyPrinted(size)),
         sections(survey),
         "Written by Synod. The figures apply to these keys and this cluster.");
   }
@@ -76,27 +83,27 @@ public final class PartitioningPage {
         Table.narrow(
             "Relative to each node's share by weight, which is 1",
             Column.words("Load of a node"),
-            Column.numbers("Peak"),
-            Column.numbers("Least"),
+            Column.numbers("Peak/average"),
+            Column.numbers("Least/average"),
             Column.numbers("Deviation"));
-    row(table, "Keys", survey.keyBalance());
-    row(table, "Requests", survey.loadBalance());
-    row(table, "Copies of keys", survey.copyBalance());
+    row(table, "keys", survey.keyBalance());
+    row(table, "requests", survey.loadBalance());
+    row(table, "copies of keys", survey.copyBalance());
     return new Page.Section(
         "balance",
         "Balance",
         List.of(
-            table.drawn(),
+            table.block(),
             plot("Keys by node, in descending order", survey.keyBalance()),
             plot("Requests by node, in descending order", survey.loadBalance())));
   }
 
   private static void row(Table table, String what, Balance balance) {
     table.row(
-        Markup.text(what),
-        Markup.text(decimal(balance.peakToAverage())),
-        Markup.text(decimal(balance.leastToAverage())),
-        Markup.text(decimal(balance.deviation())));
+        what,
+        decimal(balance.peakToAverage()),
+        decimal(balance.leastToAverage()),
+        decimal(balance.deviation()));
   }
 
   private static Element plot(String caption, Balance balance) {
@@ -120,60 +127,62 @@ public final class PartitioningPage {
         Table.narrow(
             "Moved copies of keys; the mark is the minimum",
             Column.words("Change"),
-            Column.numbers("Moved"),
+            Column.numbers("Copies moved"),
             Column.numbers("Minimum"),
             Column.numbers("Ratio"),
-            Column.numbers("Peak to average"),
-            Column.bars(""));
+            Column.numbers("Peak/average"),
+            Column.bars());
     for (Survey.Change change : survey.changes()) {
       table.row(
-          Markup.text(change.name()),
-          Markup.text(percent(change.movement().moved())),
-          Markup.text(percent(change.movement().minimum())),
-          Markup.text(decimal(change.movement().ratio())),
-          Markup.text(decimal(change.peakToAverage())),
+          change.name(),
+          percent(change.movement().moved()),
+          percent(change.movement().minimum()),
+          decimal(change.movement().ratio()),
+          decimal(change.peakToAverage()),
           Bars.share(
               change.movement().moved(),
               change.movement().minimum(),
               Math.max(1.02 * largest, 1e-9)));
     }
-    return new Page.Section("movement", "Movement", List.of(table.drawn()));
+    return new Page.Section("movement", "Movement", List.of(table.block()));
   }
 
   private static Page.Section overlap(Survey survey) {
     Survey.Overlap overlap = survey.overlap();
-    Element facts =
-        new FactList()
-            .add("Different replica sets", Numbers.count(overlap.sets()))
-            .add("Mean scatter width", decimal(overlap.mean()))
-            .add("Least", Numbers.count(overlap.least()))
-            .add("Most", Numbers.count(overlap.most()))
-            .drawn();
+    double possible = overlap.possible();
+    String sets =
+        String.format(
+            Locale.ROOT,
+            "%,d of %s possible; a node shares data with %.1f others (%d to %d)",
+            overlap.sets(),
+            String.format(Locale.ROOT, possible < 1e15 ? "%,.0f" : "%.1e", possible),
+            overlap.mean(),
+            overlap.least(),
+            overlap.most());
     Table table =
         Table.narrow(
-            "Probability that some key loses all replicas, by simultaneous node failures",
-            Column.numbers("Failures"),
-            Column.numbers("Probability"),
+            "Probability that some key loses all replicas; ± is two standard errors",
+            Column.words("Simultaneous failures"),
+            Column.numbers("Probability of loss"),
             Column.words("Basis"));
     for (Survey.Loss loss : survey.losses()) {
       table.row(
-          Markup.text(Numbers.count(loss.failures())),
-          Markup.text(probability(loss.probability().value())),
-          Markup.text(basis(loss.probability())));
+          loss.failures(), probability(loss.probability().value()), basis(loss.probability()));
     }
     Element words =
         Element.of(
             "p",
-            "A failed node is restored from as many others as its scatter width. With few replica"
+            "A failed node is restored from all nodes that it shares data with. With few replica"
                 + " sets, losses are rare but larger.");
-    return new Page.Section("loss", "Failures", List.of(words, facts, table.drawn()));
+    return new Page.Section(
+        "loss", "Failures", List.of(table.block(), Block.labelled("replica sets", sets), words));
   }
 
   private static String basis(LossProbability probability) {
     return switch (probability.basis()) {
       case EXACT -> "exact";
-      case SAMPLED -> "sampled, standard error " + probability(probability.error());
-      case BOUNDED -> "upper bound, nearly exact";
+      case SAMPLED -> String.format(Locale.ROOT, "sampled, ± %.4f", 2 * probability.error());
+      case BOUNDED -> "at most";
     };
   }
 
@@ -184,14 +193,17 @@ public final class PartitioningPage {
         key.codePointCount(0, key.length()) > LONGEST_KEY
             ? key.substring(0, key.offsetByCodePoints(0, LONGEST_KEY)) + "…"
             : key;
-    Element words =
-        Element.of("p", "The key ")
-            .add(Element.of("code", shown))
-            .add(
-                " has %s of all requests, and %s of those to %s. No scheme divides a key."
-                    .formatted(
-                        percent(hottest.share()), percent(hottest.ofHolder()), hottest.holder()));
-    return new Page.Section("hottest", "Hottest key", List.of(words));
+    String words =
+        "%s with %s of all requests, %s of those to %s"
+            .formatted(
+                shown.replaceAll("\\p{Cc}", "?"),
+                percent(hottest.share()),
+                percent(hottest.ofHolder()),
+                hottest.holder());
+    return new Page.Section(
+        "hottest",
+        "Hottest key",
+        List.of(Block.labelled("hottest key", words), Element.of("p", "No scheme divides a key.")));
   }
 
   private static String decimal(double number) {

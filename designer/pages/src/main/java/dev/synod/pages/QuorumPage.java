@@ -2,11 +2,12 @@ package dev.synod.pages;
 
 import dev.synod.pages.QuorumSummary.Capacity;
 import dev.synod.pages.QuorumSummary.Failure;
+import dev.synod.pages.QuorumSummary.Measures;
 import dev.synod.pages.QuorumSummary.Node;
-import dev.synod.pages.QuorumSummary.RunnerUp;
+import dev.synod.pages.QuorumSummary.Side;
 import dev.synod.pages.QuorumSummary.Use;
+import dev.synod.report.html.Block;
 import dev.synod.report.html.Element;
-import dev.synod.report.html.FactList;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Numbers;
 import dev.synod.report.html.Page;
@@ -25,64 +26,58 @@ import java.util.function.ToDoubleFunction;
 /** The page of a quorum system and its strategy. */
 public final class QuorumPage {
 
-  /** The maximum number of quorums in a table. */
-  private static final int MOST_USES = 40;
+  /** The maximum number of quorums in a table on the page. */
+  private static final int MOST_DRAWN = 40;
+
+  /** The maximum number of quorums in a table in the terminal. */
+  private static final int MOST_PRINTED = 12;
+
+  /** The probabilities of a node failure that the table has rows for. */
+  private static final List<Double> TABULATED = List.of(0.001, 0.01, 0.1);
 
   private QuorumPage() {}
 
-  /** Writes the page. */
-  public static String html(QuorumSummary summary) {
-    List<Markup> top =
+  /** The page. */
+  public static Page of(QuorumSummary summary) {
+    Side reads = summary.reads();
+    Side writes = summary.writes();
+    String capacity =
+        "With the best strategy for %s, the capacity is %s operations a second."
+            .formatted(summary.goal(), number(summary.measures().capacity()));
+    return new Page(
+        "Quorums",
         List.of(
-            Element.of("p", "Synod, quorums").as("kicker"),
-            Element.of("h1", summary.reads()),
-            Element.of("p", sentence(summary)).as("lead"),
-            facts(summary));
-    return Page.write(
-        "Quorums – Synod",
-        top,
+            Page.title("quorums", reads.expression(), Markup.text(capacity)),
+            Block.labelled("reads", reads.expression()),
+            Block.labelled("writes", writes.expression()),
+            Block.sentence(
+                count(reads.quorums(), "minimal read quorum")
+                    + ", "
+                    + count(writes.quorums(), "minimal write quorum")),
+            Block.sentence(
+                "reads survive the loss of %s, writes the loss of %s"
+                    .formatted(nodes(reads.resilience()), nodes(writes.resilience())))),
         sections(summary),
         "Written by Synod. The figures assume that nodes fail independently and have no other"
             + " load.");
   }
 
-  /** The sentence below the title. */
-  private static String sentence(QuorumSummary summary) {
-    return ("Reads survive the loss of %s, writes of %s. With the best strategy for %s, the"
-            + " capacity is %s operations a second.")
-        .formatted(
-            nodes(summary.readResilience()),
-            nodes(summary.writeResilience()),
-            summary.goal(),
-            number(summary.measures().capacity()));
+  private static String count(long number, String one) {
+    return Numbers.count(number, one, one + "s");
   }
 
   private static String nodes(int count) {
     return switch (count) {
       case 0 -> "no node";
-      case 1 -> "any one node";
-      default -> "any " + Numbers.count(count, "node", "nodes");
+      case 1 -> "any node";
+      default -> "any " + count + " nodes";
     };
-  }
-
-  /** The numbers at the head of the page. */
-  private static Element facts(QuorumSummary summary) {
-    return new FactList()
-        .addWide("Reads", Element.of("code", summary.reads()))
-        .addWide("Writes", Element.of("code", summary.writes()))
-        .add("Minimal read quorums", Numbers.count(summary.readQuorums()))
-        .add("Minimal write quorums", Numbers.count(summary.writeQuorums()))
-        .add("Load", number(summary.measures().load()))
-        .add("Capacity", number(summary.measures().capacity()) + " per second")
-        .add("Nodes per operation", number(summary.measures().network()))
-        .add("Latency", Numbers.millis(summary.measures().latencyMillis()) + "\u00a0ms")
-        .drawn();
   }
 
   private static List<Page.Section> sections(QuorumSummary summary) {
     List<Page.Section> sections = new ArrayList<>();
     sections.add(strategy(summary));
-    sections.add(bearing(summary));
+    sections.add(loads(summary));
     if (!summary.capacities().isEmpty()) {
       sections.add(capacity(summary.capacities()));
     }
@@ -96,52 +91,69 @@ public final class QuorumPage {
   }
 
   private static Page.Section strategy(QuorumSummary summary) {
-    Element words =
-        Element.of(
-            "p",
-            "The best strategy for %s, by linear programming. The lower bound is %s."
-                .formatted(summary.goal(), number(summary.bound())));
+    Measures measures = summary.measures();
+    Table table =
+        Table.narrow(
+                "The best strategy for %s, by linear programming. The lower bound is %s."
+                    .formatted(summary.goal(), number(summary.bound())),
+                Column.names("Best for " + summary.goal()),
+                Column.numbers("Value"),
+                Column.words("Unit"))
+            .row("load", number(measures.load()), "of the busiest node, for an operation a second")
+            .row("capacity", number(measures.capacity()), "operations a second")
+            .row("network", number(measures.network()), "nodes for an operation")
+            .row("latency", number(measures.latencyMillis()), "ms");
     return new Page.Section(
         "strategy",
         "Strategy",
         List.of(
-            words,
-            uses("Read quorums", summary.readStrategy()),
-            uses("Write quorums", summary.writeStrategy())));
+            table.block(),
+            uses("Read quorum", summary.reads().strategy()),
+            uses("Write quorum", summary.writes().strategy())));
   }
 
-  private static Markup uses(String caption, List<Use> uses) {
+  private static Markup uses(String name, List<Use> uses) {
+    int undrawn = uses.size() - MOST_DRAWN;
+    int unprinted = uses.size() - MOST_PRINTED;
+    return Markup.all(
+        uses(name, uses, MOST_DRAWN).drawn(),
+        undrawn > 0 ? Element.of("p", more(undrawn) + ".").as("quiet") : Markup.none(),
+        uses(name, uses, MOST_PRINTED).block().onlyPrinted(),
+        unprinted > 0 ? Block.onlyPrinted(more(unprinted)) : Markup.none());
+  }
+
+  private static Table uses(String name, List<Use> uses, int most) {
     Table table =
-        Table.narrow(caption, Column.words("Quorum"), Column.numbers("Used by"), Column.bars(""));
-    for (Use use : uses.subList(0, Math.min(MOST_USES, uses.size()))) {
+        Table.narrow(name + "s", Column.words(name), Column.numbers("Used by"), Column.bars());
+    for (Use use : uses.subList(0, Math.min(most, uses.size()))) {
       table.row(
-          Markup.text(String.join(", ", use.quorum())),
-          Markup.text(percent(use.probability())),
+          String.join(" ", use.quorum()),
+          percent(use.probability()),
           Bars.share(use.probability(), 0, 1));
     }
-    return uses.size() <= MOST_USES
-        ? table.drawn()
-        : Markup.all(
-            table.drawn(),
-            Element.of("p", "… and " + (uses.size() - MOST_USES) + " more.").as("quiet"));
+    return table;
   }
 
-  private static Page.Section bearing(QuorumSummary summary) {
+  private static String more(int count) {
+    return "… and " + Numbers.count(count) + " more";
+  }
+
+  private static Page.Section loads(QuorumSummary summary) {
     Table table =
         Table.narrow(
             "Load of each node at capacity",
-            Column.words("Node"),
+            Column.words("Node at capacity"),
             Column.numbers("Busy"),
             Column.numbers("Operations a second"),
-            Column.bars(""));
+            Column.bars());
     for (Node node : summary.nodes()) {
       table.row(
-          Markup.text(node.name()),
-          Markup.text(percent(node.utilisation())),
-          Markup.text(number(node.perSecond())),
+          node.name(),
+          percent(node.utilisation()),
+          number(node.perSecond()),
           Bars.share(node.utilisation(), 1, 1));
     }
-    return new Page.Section("nodes", "Nodes", List.of(table.drawn()));
+    return new Page.Section("nodes", "Nodes", List.of(table.block()));
   }
 
   private static Page.Section capacity(List<Capacity> capacities) {
@@ -193,7 +205,20 @@ public final class QuorumPage {
                 "figcaption",
                 "The probability that no quorum is alive, by that of a node failure. Nodes fail"
                     + " independently (Naor and Wool 1998, section 3)."));
-    return new Page.Section("failure", "Failure probability", List.of(plot));
+    Table table =
+        Table.narrow(
+            "Probabilities",
+            Column.words("Node failure"),
+            Column.numbers("No read quorum"),
+            Column.numbers("No write quorum"));
+    failures.stream()
+        .filter(each -> TABULATED.contains(each.nodeDown()))
+        .forEach(each ->
+            table.row(
+                number(each.nodeDown()),
+                number(each.noReadQuorum()),
+                number(each.noWriteQuorum())));
+    return new Page.Section("failure", "Failure probability", List.of(plot, table.block()));
   }
 
   private static <R> Curve curve(
@@ -206,32 +231,23 @@ public final class QuorumPage {
 
   private static Page.Section search(QuorumSummary summary) {
     Table table =
-        Table.broad("The next best systems", Column.words("Reads"), Column.numbers(summary.goal()));
-    for (RunnerUp each : summary.search().runnersUp()) {
-      table.row(Element.of("code", each.reads()), Markup.text(number(each.value())));
-    }
-    Element words =
-        Element.of(
-            "p",
-            "%s systems were considered%s"
-                .formatted(
-                    Numbers.count(summary.search().considered()),
-                    summary.search().exhaustive()
-                        ? ": all with each node once."
-                        : ", up to the budget; others may be better."));
-    return new Page.Section("search", "Search", List.of(words, table.drawn()));
+        Table.narrow(
+            "The next best systems", Column.words("Next best"), Column.numbers(summary.goal()));
+    summary.search().runnersUp().forEach(each -> table.row(each.reads(), number(each.value())));
+    String considered =
+        "%s considered, %s"
+            .formatted(
+                count(summary.search().considered(), "system"),
+                summary.search().exhaustive()
+                    ? "which are all with each node once"
+                    : "the budget ended there; others may be better");
+    return new Page.Section("search", "Search", List.of(Block.sentence(considered), table.block()));
   }
 
   private static String number(double value) {
     double size = Math.abs(value);
-    if (size != 0 && (size < 1e-3 || size >= 1e9)) {
-      return String.format(Locale.ROOT, "%.3e", value).replaceAll("e([-+])0", "e$1");
-    }
-    if (size >= 1000) {
-      return String.format(Locale.ROOT, "%,.0f", value);
-    }
-    String digits = String.format(Locale.ROOT, "%.4g", value);
-    return digits.replaceAll("(\\.\\d*?)0+$", "$1").replaceAll("\\.$", "");
+    boolean extreme = size != 0 && (size < 1e-3 || size >= 1e9);
+    return String.format(Locale.ROOT, extreme ? "%.3e" : size >= 1000 ? "%,.1f" : "%.4f", value);
   }
 
   private static String percent(double share) {

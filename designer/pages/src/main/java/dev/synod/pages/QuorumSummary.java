@@ -5,45 +5,43 @@ import java.util.List;
 /**
  * A quorum system with its best strategy.
  *
- * @param reads the expression for read quorums
- * @param writes the expression for write quorums
- * @param readQuorums the number of minimal read quorums
- * @param writeQuorums the number of minimal write quorums
- * @param readResilience the number of arbitrary nodes that may fail while reads remain possible
- * @param writeResilience the number of arbitrary nodes that may fail while writes remain possible
  * @param goal the measure that the strategy minimises
  * @param bound the lower bound of that measure for all strategies
  * @param measures the measures of the strategy
- * @param readStrategy the probability of each read quorum
- * @param writeStrategy the probability of each write quorum
  * @param nodes the load of each node
  * @param capacities the capacity by read fraction
  * @param failures the probability that no quorum is alive, by that of a node failure
  * @param search the search that found the system
  */
 public record QuorumSummary(
-    String reads,
-    String writes,
-    long readQuorums,
-    long writeQuorums,
-    int readResilience,
-    int writeResilience,
+    Side reads,
+    Side writes,
     String goal,
     double bound,
     Measures measures,
-    List<Use> readStrategy,
-    List<Use> writeStrategy,
     List<Node> nodes,
     List<Capacity> capacities,
     List<Failure> failures,
     Search search) {
 
   public QuorumSummary {
-    readStrategy = List.copyOf(readStrategy);
-    writeStrategy = List.copyOf(writeStrategy);
     nodes = List.copyOf(nodes);
     capacities = List.copyOf(capacities);
     failures = List.copyOf(failures);
+  }
+
+  /**
+   * The quorums of reads or of writes.
+   *
+   * @param quorums the number of minimal quorums
+   * @param resilience the number of arbitrary nodes that may fail while a quorum remains
+   * @param strategy the probability of each quorum
+   */
+  public record Side(String expression, long quorums, int resilience, List<Use> strategy) {
+
+    public Side {
+      strategy = List.copyOf(strategy);
+    }
   }
 
   /**

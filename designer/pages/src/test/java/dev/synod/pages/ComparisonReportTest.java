@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ComparisonReportTest {
 
-  private static final Dom PAGE = Dom.parse(ComparisonPage.html(SampleComparison.of(8)));
+  private static final Dom PAGE = Dom.parse(ComparisonPage.of(SampleComparison.of(8)).html());
 
   @Test
   void overviewHasGuaranteesAndLatencies() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PartitioningReportTest {
 
   private static final Survey SURVEY = SampleSurvey.of(12);
-  private static final Dom PAGE = Dom.parse(PartitioningPage.html("ring", "keys.txt", SURVEY));
+  private static final Dom PAGE = Dom.parse(PartitioningPage.of("ring", "keys.txt", SURVEY).html());
 
   @Test
   void sectionsHaveTheMeasurements() {
@@ -24,7 +24,7 @@ class PartitioningReportTest {
         .containsExactly("Balance", "Movement", "Failures", "Hottest key");
     assertThat(PAGE.texts("//section[@id='balance']//tbody/tr[2]/*"))
         .containsExactly(
-            "Requests",
+            "requests",
             decimal(SURVEY.loadBalance().peakToAverage()),
             decimal(SURVEY.loadBalance().leastToAverage()),
             decimal(SURVEY.loadBalance().deviation()));
@@ -56,15 +56,15 @@ class PartitioningReportTest {
       assertThat(height).isLessThanOrEqualTo(before);
       before = height;
     }
-    Dom large = Dom.parse(PartitioningPage.html("ring", "-", SampleSurvey.of(1_000)));
+    Dom large = Dom.parse(PartitioningPage.of("ring", "-", SampleSurvey.of(1_000)).html());
     assertThat(large.all("(//section[@id='balance']//figure)[1]//*[local-name()='rect']"))
         .hasSize(400);
   }
 
   @Test
   void equalMeasurementsGiveEqualPages() {
-    assertThat(PartitioningPage.html("ring", "x", SampleSurvey.of(5)))
-        .isEqualTo(PartitioningPage.html("ring", "x", SampleSurvey.of(5)));
+    assertThat(PartitioningPage.of("ring", "x", SampleSurvey.of(5)).html())
+        .isEqualTo(PartitioningPage.of("ring", "x", SampleSurvey.of(5)).html());
   }
 
   /** Keys come from anybody's files. */
@@ -74,8 +74,8 @@ class PartitioningReportTest {
     Workload workload = new Workload(List.of(key), new double[] {1});
     Locations locations = Locations.of(Cluster.of(1), 1, 1, index -> new int[] {0});
     String page =
-        PartitioningPage.html(
-            "<b>", "\"'&", Survey.of(workload, locations, List.of(), List.of(1), 1));
+        PartitioningPage.of("<b>", "\"'&", Survey.of(workload, locations, List.of(), List.of(1), 1))
+            .html();
 
     assertThat(page).doesNotContain("<script>").contains("&lt;script&gt;alert(1)");
     assertThat(Dom.parse(page).texts("//h1")).containsExactly("<b>, keys of \"'&");

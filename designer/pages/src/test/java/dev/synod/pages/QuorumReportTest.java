@@ -8,6 +8,7 @@ import dev.synod.pages.QuorumSummary.Measures;
 import dev.synod.pages.QuorumSummary.Node;
 import dev.synod.pages.QuorumSummary.RunnerUp;
 import dev.synod.pages.QuorumSummary.Search;
+import dev.synod.pages.QuorumSummary.Side;
 import dev.synod.pages.QuorumSummary.Use;
 import dev.synod.report.Dom;
 import java.util.List;
@@ -15,21 +16,15 @@ import org.junit.jupiter.api.Test;
 
 class QuorumReportTest {
 
-  private static final Dom PAGE = Dom.parse(QuorumPage.html(summary()));
+  private static final Dom PAGE = Dom.parse(QuorumPage.of(summary()).html());
 
   private static QuorumSummary summary() {
     return new QuorumSummary(
-        "a + b",
-        "a*b",
-        2,
-        1,
-        1,
-        0,
+        new Side("a + b", 2, 1, List.of(new Use(List.of("a"), 0.5), new Use(List.of("b"), 0.5))),
+        new Side("a*b", 1, 0, List.of(new Use(List.of("a", "b"), 1))),
         "load",
         0.0001833,
         new Measures(0.0001833, 5455, 2.5, 3.1),
-        List.of(new Use(List.of("a"), 0.5), new Use(List.of("b"), 0.5)),
-        List.of(new Use(List.of("a", "b"), 1)),
         List.of(new Node("a", 1, 999.96), new Node("b", 0.5, 12.34)),
         List.of(new Capacity(0, 2000, 2000), new Capacity(1, 6000, 6000)),
         List.of(new Failure(0.001, 1e-6, 2e-3), new Failure(1, 1, 1)),
@@ -38,19 +33,25 @@ class QuorumReportTest {
 
   @Test
   void summaryHasTheCapacity() {
-    assertThat(PAGE.texts("//header/p[@class='lead']"))
+    assertThat(PAGE.texts("//header/p"))
         .containsExactly(
-            "Reads survive the loss of any one node, writes of no node. With the best strategy"
-                + " for load, the capacity is 5,455 operations a second.");
-    assertThat(PAGE.texts("//header/dl/div")).contains("Load 1.833e-4", "Nodes per operation 2.5");
+            "Synod, quorums",
+            "With the best strategy for load, the capacity is 5,455.0 operations a second.",
+            "Reads: a + b",
+            "Writes: a*b",
+            "2 minimal read quorums, 1 minimal write quorum.",
+            "Reads survive the loss of any node, writes the loss of no node.");
+    assertThat(PAGE.texts("(//section[@id='strategy']//tbody)[1]/tr/td[1]"))
+        .containsExactly("1.833e-04", "5,455.0", "2.5000", "3.1000");
   }
 
   @Test
-  void numbersHaveNoTrailingZeros() {
+  void numbersHaveTheDigitsOfTheTerminal() {
     assertThat(PAGE.texts("//section[@id='nodes']//tbody/tr/td[2]"))
-        .containsExactly("1000", "12.34");
-    assertThat(PAGE.texts("//section[@id='search']//thead//th")).containsExactly("Reads", "load");
-    assertThat(PAGE.texts("//section[@id='search']//td")).containsExactly("2.000e-4");
+        .containsExactly("999.9600", "12.3400");
+    assertThat(PAGE.texts("//section[@id='search']//thead//th"))
+        .containsExactly("Next best", "load");
+    assertThat(PAGE.texts("//section[@id='search']//td")).containsExactly("2.000e-04");
   }
 
   @Test

@@ -63,8 +63,8 @@ class ReportBrowserTest {
     write("long-run", Report.html(List.of(longRun())));
     write("check", Report.html(SampleEvidence.checked()));
     write("cycle", cycle());
-    write("partitioning", PartitioningPage.html("ring", "k".repeat(300), SampleSurvey.of(60)));
-    write("comparison", ComparisonPage.html(SampleComparison.of(8)));
+    write("partitioning", PartitioningPage.of("ring", "k".repeat(300), SampleSurvey.of(60)).html());
+    write("comparison", ComparisonPage.of(SampleComparison.of(8)).html());
     browser = new Browser();
   }
 

@@ -31,9 +31,8 @@ final class HistoryPage {
     String extent = "over " + calls(checked.history().size());
     List<Markup> top =
         List.of(
-            Element.of("p", "Synod, checked history").as("kicker"),
-            Element.of("h1", checked.source()),
-            Element.of("p", Verdicts.sentence(checked.findings(), extent)).as("lead"),
+            Page.title(
+                "checked history", checked.source(), Verdicts.sentence(checked.findings(), extent)),
             facts(checked.history()));
     List<Page.Section> sections = new ArrayList<>();
     sections.add(findings(checked.findings()));
@@ -45,11 +44,12 @@ final class HistoryPage {
     if (sections.size() == 1 && checked.history().size() > 0) {
       sections.add(history(checked.history()));
     }
-    return Page.write(
-        checked.source() + " – Synod",
-        top,
-        sections,
-        "Written by Synod. The verdicts apply to this history only.");
+    return new Page(
+            checked.source(),
+            top,
+            sections,
+            "Written by Synod. The verdicts apply to this history only.")
+        .html();
   }
 
   private static String calls(long count) {
@@ -88,13 +88,13 @@ final class HistoryPage {
             Column.numbers("States visited"));
     for (Finding finding : findings) {
       table.row(
-          Markup.text(finding.guarantee().id()),
+          finding.guarantee().id(),
           Markup.all(
               Markup.text(finding.guarantee().statement()),
               Element.of("br"),
               Element.of("span", finding.guarantee().source()).as("source")),
           Verdicts.mark(finding.verdict()),
-          Markup.text(effort(finding.verdict())));
+          effort(finding.verdict()));
     }
     return new Page.Section("findings", "Verdict", List.of(table.drawn()));
   }

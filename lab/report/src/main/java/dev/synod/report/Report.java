@@ -31,11 +31,7 @@ public final class Report {
   /** The page of simulation results, such as those of protocols. */
   public static String html(List<Evidence> evidence) {
     String name = String.join(", ", evidence.stream().map(Evidence::subject).toList());
-    List<Markup> top =
-        List.of(
-            Element.of("p", "Synod, proof").as("kicker"),
-            Element.of("h1", name),
-            Element.of("p", Verdicts.sentence(evidence)).as("lead"));
+    List<Markup> top = List.of(Page.title("proof", name, Verdicts.sentence(evidence)));
     List<Page.Section> sections = new ArrayList<>();
     sections.add(ClaimsSection.of(evidence));
     List<Markup> latencies = new ArrayList<>();
@@ -50,7 +46,7 @@ public final class Report {
     }
     sections.add(FaultsSection.of(evidence));
     sections.addAll(CounterexampleSection.all(evidence));
-    return Page.write(name + " – Synod", top, sections, Verdicts.CAVEAT);
+    return new Page(name, top, sections, Verdicts.CAVEAT).html();
   }
 
   /** The page of a checked history. */

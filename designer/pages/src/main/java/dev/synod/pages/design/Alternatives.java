@@ -111,11 +111,11 @@ final class Alternatives {
             Column.phrases("Why"));
     for (Rejected each : rejected) {
       table.row(
-          Markup.text(each.candidate()),
-          Markup.text(each.constraint()),
-          Markup.text(amount(each.value())),
-          Markup.text(amount(each.bound())),
-          Markup.text(each.margin().unit().equals(MET) ? "–" : amount(each.margin())),
+          each.candidate(),
+          each.constraint(),
+          amount(each.value()),
+          amount(each.bound()),
+          each.margin().unit().equals(MET) ? "–" : amount(each.margin()),
           Markup.all(Markup.text(each.why()), QuantityWords.basis(each.value().basis())));
     }
     return table.drawn();

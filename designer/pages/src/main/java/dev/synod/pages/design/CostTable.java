@@ -29,12 +29,11 @@ final class CostTable {
     Table table =
         Table.narrow("By kind", Column.names("For"), Column.numbers("US dollars a month"));
     for (Totals.Cost part : totals.costs()) {
-      table.row(Markup.text(QuantityWords.of(part.item())), number(part.dollars()));
+      table.row(QuantityWords.of(part.item()), number(part.dollars()));
     }
     for (Totals.Commitment committed : totals.committed()) {
       table.row(
-          Markup.text(
-              "all, with machines rented for " + DesignWords.count(committed.years(), "year")),
+          "all, with machines rented for " + DesignWords.count(committed.years(), "year"),
           number(committed.dollars()));
     }
     return table.drawn();
@@ -49,9 +48,9 @@ final class CostTable {
             Column.names("Step"));
     for (Totals.Growth step : totals.growth()) {
       table.row(
-          Markup.text(Integer.toString(step.months())),
+          Integer.toString(step.months()),
           number(step.times()),
-          Markup.text(step.step() + " for " + NextSteps.classes(design, step)));
+          step.step() + " for " + NextSteps.classes(design, step));
     }
     return table.drawn();
   }
@@ -70,8 +69,8 @@ final class CostTable {
             Column.numbers("GB a month between zones"));
     for (Totals.Region each : totals.regions()) {
       table.row(
-          Markup.text(each.region()),
-          Markup.text(Integer.toString(each.machines())),
+          each.region(),
+          Integer.toString(each.machines()),
           number(each.costPerMonth()),
           number(each.trafficGbMonth()));
     }

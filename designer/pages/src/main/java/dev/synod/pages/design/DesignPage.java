@@ -49,7 +49,7 @@ public final class DesignPage {
     sections.addAll(CounterexampleSection.all(evidence));
     sections.addAll(details());
     sections.add(reference());
-    return Page.write(name + " – Synod", top, sections, Verdicts.CAVEAT);
+    return new Page(name, top, sections, Verdicts.CAVEAT).html();
   }
 
   /** The data classes, transactions, open points and assumptions. */

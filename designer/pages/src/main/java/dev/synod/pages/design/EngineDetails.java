@@ -48,12 +48,9 @@ final class EngineDetails {
     return table.drawn();
   }
 
-  private static Markup[] cells(Promise promise, String kind) {
-    return new Markup[] {
-      Markup.text(promise.statement()),
-      Markup.text(kind),
-      Markup.text(promise.version()),
-      Element.link(promise.source())
+  private static Object[] cells(Promise promise, String kind) {
+    return new Object[] {
+      promise.statement(), kind, promise.version(), Element.link(promise.source())
     };
   }
 
@@ -68,8 +65,7 @@ final class EngineDetails {
             Column.phrases("Configuration"),
             Column.phrases("Why not"));
     for (RunnerUp each : deployment.runnersUp()) {
-      table.row(
-          Markup.text(each.engine()), Markup.text(each.configuration()), Markup.text(each.lacks()));
+      table.row(each.engine(), each.configuration(), each.lacks());
     }
     return table.drawn();
   }

@@ -66,7 +66,7 @@ final class EnvironmentDetails {
         cells.add(
             Markup.text(from.equals(to) ? "–" : Numbers.millis(routes.roundTripMillis(from, to))));
       }
-      table.row(cells.toArray(new Markup[0]));
+      table.row(cells.toArray());
     }
     return table.drawn();
   }
@@ -75,7 +75,7 @@ final class EnvironmentDetails {
     Table table =
         Table.stacking("Computed from these files", Column.words("File"), Column.words("SHA-256"));
     for (Design.Input input : inputs) {
-      table.row(Markup.text(input.file()), Element.of("code", input.sha256()));
+      table.row(input.file(), Element.of("code", input.sha256()));
     }
     return table.drawn();
   }

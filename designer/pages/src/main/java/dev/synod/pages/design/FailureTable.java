@@ -33,10 +33,9 @@ final class FailureTable {
     }
     effects.forEach((effect, domains) ->
         table.row(
-            Markup.text(
-                QuantityWords.capital(QuantityWords.list(domains).replace(" and ", " or "))),
-            Markup.text(effect.operations()),
-            Markup.text(effect.writes())));
+            QuantityWords.capital(QuantityWords.list(domains).replace(" and ", " or ")),
+            effect.operations(),
+            effect.writes()));
     String cutOff = DesignWords.cutOff(dataClass);
     return Element.of(
         "div",

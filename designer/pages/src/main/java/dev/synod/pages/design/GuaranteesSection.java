@@ -79,7 +79,7 @@ final class GuaranteesSection {
             .filter(finding -> !(finding.verdict() instanceof Verdict.Holds))
             .forEach(finding ->
                 table.row(
-                    Markup.text(finding.guarantee().statement()),
+                    finding.guarantee().statement(),
                     verdict(finding.guarantee().id(), found),
                     Markup.none())));
     return table.drawn();
@@ -111,9 +111,9 @@ final class GuaranteesSection {
             Column.names("Simulated"));
     inner.forEach(each ->
         table.row(
-            Markup.text(each.guarantee().id()),
-            Markup.text(each.guarantee().statement()),
-            Markup.text(each.guarantee().source()),
+            each.guarantee().id(),
+            each.guarantee().statement(),
+            each.guarantee().source(),
             Verdicts.mark(each.verdict())));
     return Html.fold(
         DesignWords.count(inner.size(), "inner guarantee")

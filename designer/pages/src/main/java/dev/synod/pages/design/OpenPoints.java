@@ -31,10 +31,7 @@ final class OpenPoints {
             Column.words("Kind"),
             Column.words("Reason"));
     for (Undecided each : undecided) {
-      table.row(
-          Markup.text(each.id()),
-          Markup.text(QuantityWords.of(each.subject())),
-          Markup.text(each.reason()));
+      table.row(each.id(), QuantityWords.of(each.subject()), each.reason());
     }
     return new Page.Section("undecided", "Not decided", List.of(table.drawn()));
   }
@@ -68,9 +65,8 @@ final class OpenPoints {
                   Element.of("span", String.join(", ", some.stream().map(Assumption::id).toList()))
                       .as("source")),
               value(first),
-              Markup.text(
-                  String.join("; ", some.stream().map(OpenPoints::decision).distinct().toList())),
-              Markup.text(first.source()));
+              String.join("; ", some.stream().map(OpenPoints::decision).distinct().toList()),
+              first.source());
         });
     return new Page.Section("assumptions", "Assumptions", List.of(table.drawn()));
   }

@@ -56,10 +56,10 @@ final class OperationDetails {
             Column.phrases("Why"));
     for (OperationDesign each : dataClass.operations()) {
       table.row(
-          Markup.text(each.operation()),
-          Markup.text(DesignWords.answers(each, dataClass)),
-          Markup.text(QuantityWords.of(each.consistency())),
-          Markup.text(each.reason()));
+          each.operation(),
+          DesignWords.answers(each, dataClass),
+          QuantityWords.of(each.consistency()),
+          each.reason());
     }
     return table.drawn();
   }
@@ -92,20 +92,19 @@ final class OperationDetails {
     return table.drawn();
   }
 
-  private static Markup[] cells(CallPolicy call) {
+  private static Object[] cells(CallPolicy call) {
     Double hedge = call.hedgeAfterMs();
-    return new Markup[] {
-      Markup.text(call.operation()),
-      Markup.text(call.region()),
-      Markup.text(millis(call.timeoutMs())),
-      Markup.text(millis(call.deadlineMs())),
-      Markup.text(Integer.toString(call.attempts())),
-      Markup.text(millis(call.backoffBaseMs()) + " to " + millis(call.backoffCapMs())),
-      Markup.text(
-          Numbers.share(call.retryBudget()) + (call.idempotencyKey() ? ", with a key" : "")),
-      Markup.text(hedge == null ? "–" : millis(hedge)),
-      Markup.text(Numbers.count(call.concurrency())),
-      Markup.text(Numbers.count(call.queue()))
+    return new Object[] {
+      call.operation(),
+      call.region(),
+      millis(call.timeoutMs()),
+      millis(call.deadlineMs()),
+      Integer.toString(call.attempts()),
+      millis(call.backoffBaseMs()) + " to " + millis(call.backoffCapMs()),
+      Numbers.share(call.retryBudget()) + (call.idempotencyKey() ? ", with a key" : ""),
+      hedge == null ? "–" : millis(hedge),
+      Numbers.count(call.concurrency()),
+      Numbers.count(call.queue())
     };
   }
 

@@ -112,7 +112,7 @@ final class Overview {
     for (Conflict each : design.conflicts()) {
       table.row(
           Element.of("strong", each.id()),
-          Markup.text(String.join(", ", each.requirements())),
+          String.join(", ", each.requirements()),
           Element.of(
                   "ul",
                   items(
@@ -158,10 +158,10 @@ final class Overview {
     return table.drawn();
   }
 
-  private Markup[] row(ClassSummary row, ClassDesign dataClass, int number) {
+  private Object[] row(ClassSummary row, ClassDesign dataClass, int number) {
     Objectives asked = dataClass.objectives();
     Availability worst = ClassSummary.worst(dataClass).orElse(null);
-    return new Markup[] {
+    return new Object[] {
       Element.of("a", row.id()).with("href", "#class-" + number),
       two(
           row.engine(),

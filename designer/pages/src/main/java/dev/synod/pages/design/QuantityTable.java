@@ -8,7 +8,6 @@ import dev.synod.design.architecture.ClassDesign.Load;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.architecture.Quantity;
 import dev.synod.report.html.Element;
-import dev.synod.report.html.Markup;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Table.Column;
 import java.util.Map;
@@ -95,11 +94,7 @@ final class QuantityTable {
     for (Predicted.Availability each : predicted.availability()) {
       String name =
           QuantityWords.of(each.access()) + " from " + each.region() + " fails, in a year";
-      table.row(
-          Markup.text(name),
-          Markup.text(AvailabilityWords.downtime(each)),
-          Markup.text(""),
-          Markup.text(QuantityWords.of(each.basis())));
+      table.row(name, AvailabilityWords.downtime(each), "", QuantityWords.of(each.basis()));
     }
     Predicted.Capacity capacity = predicted.capacity();
     if (capacity != null) {
@@ -131,10 +126,6 @@ final class QuantityTable {
   }
 
   private void row(String name, double value, String unit, Basis basis) {
-    table.row(
-        Markup.text(name),
-        Markup.text(QuantityWords.number(value, unit)),
-        Markup.text(unit),
-        Markup.text(QuantityWords.of(basis)));
+    table.row(name, QuantityWords.number(value, unit), unit, QuantityWords.of(basis));
   }
 }

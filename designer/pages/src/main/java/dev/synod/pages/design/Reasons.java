@@ -63,8 +63,8 @@ final class Reasons {
               Markup.text(invariant.expr()),
               Element.of("br"),
               Element.of("span", invariant.id()).as("source")),
-          Markup.text(confluent(invariant.confluence())),
-          Markup.text(invariant.finding()));
+          confluent(invariant.confluence()),
+          invariant.finding());
     }
     return table.drawn();
   }

@@ -82,7 +82,7 @@ final class RegionTable {
     List<Markup> row = new ArrayList<>();
     row.add(Markup.text(name));
     cells.forEach(cell -> row.add(Markup.text(cell)));
-    table.row(row.toArray(new Markup[0]));
+    table.row(row.toArray());
   }
 
   private void column(String name, String bound, Function<String, String> cell) {

@@ -136,11 +136,11 @@ public final class RehearsalParts {
     for (Failure failure : failures) {
       for (Pause pause : failure.pauses()) {
         table.row(
-            Markup.text(failure.name()),
-            Markup.text(pause.dataClass()),
-            Markup.text(pause.seconds() == null ? "for good" : seconds(pause.seconds())),
-            Markup.text(seconds(pause.predictedSeconds())),
-            Markup.text(seconds(pause.allowedSeconds())),
+            failure.name(),
+            pause.dataClass(),
+            pause.seconds() == null ? "for good" : seconds(pause.seconds()),
+            seconds(pause.predictedSeconds()),
+            seconds(pause.allowedSeconds()),
             mark(pause.verdict()));
       }
     }
@@ -159,7 +159,7 @@ public final class RehearsalParts {
           each.explanation() == null
               ? mark(each.verdict())
               : Markup.all(mark(each.verdict()), Element.of("pre", each.explanation()));
-      table.row(Markup.text(each.engine()), Markup.text(each.section()), result);
+      table.row(each.engine(), each.section(), result);
     }
     return table.drawn();
   }

@@ -62,9 +62,9 @@ final class TransactionsSection {
     for (Step each : transaction.steps()) {
       String compensate = each.compensate();
       table.row(
-          Markup.text(name(each)),
-          Markup.text(compensate == null ? NOTHING : compensate),
-          Markup.text(each.role() == null ? NOTHING : QuantityWords.of(each.role())));
+          name(each),
+          compensate == null ? NOTHING : compensate,
+          each.role() == null ? NOTHING : QuantityWords.of(each.role()));
     }
     return table.drawn();
   }
@@ -86,10 +86,10 @@ final class TransactionsSection {
             Column.words("Basis"));
     for (Latency each : transaction.latency()) {
       table.row(
-          Markup.text(each.region()),
-          Markup.text(Numbers.millis(each.p50Ms())),
-          Markup.text(Numbers.millis(each.p99Ms())),
-          Markup.text(QuantityWords.of(each.basis())));
+          each.region(),
+          Numbers.millis(each.p50Ms()),
+          Numbers.millis(each.p99Ms()),
+          QuantityWords.of(each.basis()));
     }
     return table.drawn();
   }

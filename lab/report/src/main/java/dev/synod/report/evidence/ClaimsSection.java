@@ -41,7 +41,7 @@ public final class ClaimsSection {
       cells.add(Markup.text(guarantee.id()));
       evidence.forEach(one -> cells.add(found(guarantee, one)));
       cells.add(statement(guarantee));
-      table.row(cells.toArray(new Markup[0]));
+      table.row(cells.toArray());
     }
     return table.drawn();
   }
@@ -95,13 +95,13 @@ public final class ClaimsSection {
             Column.words("Scenario"));
     for (Evidence one : evidence) {
       table.row(
-          Markup.text(one.subject()),
-          Markup.text(Numbers.count(one.seeds())),
-          Markup.text(Long.toString(one.firstSeed())),
-          Markup.text(Numbers.count(one.events())),
-          Markup.text(Numbers.count(one.operations())),
-          Markup.text(Numbers.share(one.availability())),
-          Markup.text(one.scenario()));
+          one.subject(),
+          Numbers.count(one.seeds()),
+          Long.toString(one.firstSeed()),
+          Numbers.count(one.events()),
+          Numbers.count(one.operations()),
+          Numbers.share(one.availability()),
+          one.scenario());
     }
     return table.drawn();
   }

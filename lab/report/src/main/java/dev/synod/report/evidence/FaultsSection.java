@@ -47,11 +47,11 @@ public final class FaultsSection {
             "Faults in the runs of " + evidence.subject() + ", by kind",
             Column.words("Kind"),
             Column.numbers("Times"),
-            Column.bars(""));
+            Column.bars());
     for (Map.Entry<String, Long> fault : evidence.faults().entrySet()) {
       table.row(
-          Markup.text(fault.getKey()),
-          Markup.text(Numbers.count(fault.getValue())),
+          fault.getKey(),
+          Numbers.count(fault.getValue()),
           effect(evidence, fault.getKey(), fault.getValue(), largest));
     }
     return table.drawn();

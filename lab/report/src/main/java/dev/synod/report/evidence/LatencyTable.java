@@ -52,7 +52,7 @@ public final class LatencyTable {
             ? Table.broad("Latency" + of, columns)
             : Table.narrow("Predicted latency" + of, columns);
     for (Row row : rows) {
-      table.row(cells.stream().map(cell -> cell.apply(row)).toArray(Markup[]::new));
+      table.row(cells.stream().map(cell -> cell.apply(row)).toArray());
     }
     return table.drawn();
   }

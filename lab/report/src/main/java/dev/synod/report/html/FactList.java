@@ -19,12 +19,6 @@ public final class FactList {
     return add(name, Markup.text(fact));
   }
 
-  /** Adds a fact of more than a few words. */
-  public FactList addWide(String name, Markup fact) {
-    facts.add(Element.of("div", Element.of("dt", name), Element.of("dd", fact)).as("wide"));
-    return this;
-  }
-
   /** The list as an element. */
   public Element drawn() {
     return Element.of("dl", facts).as("facts");

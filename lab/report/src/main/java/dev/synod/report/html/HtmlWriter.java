@@ -39,6 +39,7 @@ public final class HtmlWriter {
       case Text(String characters) -> Text.escape(characters, out);
       case Markup.Fragment(List<Markup> parts) -> parts.forEach(this::write);
       case Element element -> element(element);
+      case Block block -> write(block.drawn());
     }
   }
 

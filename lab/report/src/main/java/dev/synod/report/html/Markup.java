@@ -3,7 +3,7 @@ package dev.synod.report.html;
 import java.util.List;
 
 /** A part of a page. */
-public sealed interface Markup permits Element, Text, Markup.Fragment {
+public sealed interface Markup permits Block, Element, Text, Markup.Fragment {
 
   /** A sequence of parts. */
   record Fragment(List<Markup> parts) implements Markup {

@@ -3,10 +3,15 @@ package dev.synod.report.html;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a page with head, table of contents and sections. */
-public final class Page {
-
-  private Page() {}
+/**
+ * A page with head, table of contents and sections.
+ *
+ * @param name what the page is about, for the title in the browser
+ * @param top the content above the table of contents
+ * @param sections the sections, in order
+ * @param closing the footer
+ */
+public record Page(String name, List<Markup> top, List<Section> sections, String closing) {
 
   /**
    * A section.
@@ -24,16 +29,16 @@ public final class Page {
     }
   }
 
-  /**
-   * Writes a page.
-   *
-   * @param title the title in the browser
-   * @param top the content above the table of contents
-   * @param sections the sections, in order
-   * @param closing the footer
-   */
-  public static String write(
-      String title, List<Markup> top, List<Section> sections, String closing) {
+  /** The beginning of a page: the kind of result, the heading, and a sentence that sums it up. */
+  public static Markup title(String kind, String heading, Markup summary) {
+    return Markup.all(
+        Element.of("p", "Synod, " + kind).as("kicker"),
+        Element.of("h1", heading),
+        Element.of("p", summary).as("lead"));
+  }
+
+  /** The page as HTML. */
+  public String html() {
     List<Markup> header = new ArrayList<>(top);
     if (sections.size() > 2) {
       header.add(contents(sections));
@@ -48,7 +53,7 @@ public final class Page {
                 .with("tabindex", "-1"),
             Element.of("footer", Element.of("p", closing)));
     return HtmlWriter.page(
-        Element.of("html", head(title), body)
+        Element.of("html", head(name + " – Synod"), body)
             .with("xmlns", "http://www.w3.org/1999/xhtml")
             .with("lang", "en"));
   }

@@ -2,6 +2,7 @@ package dev.synod.report.html;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A table. The first cell of a row is its header. A table that is wider than the page scrolls. */
 public final class Table {
@@ -12,34 +13,49 @@ public final class Table {
   private final String caption;
   private final String form;
   private final List<Column> columns;
-  private final List<Markup> rows = new ArrayList<>();
+  private final List<List<Object>> rows = new ArrayList<>();
 
-  /** A column. */
-  public record Column(String name, String form) {
+  /**
+   * A column.
+   *
+   * @param form its class in the style sheet; may be empty
+   * @param printed whether a terminal prints it
+   */
+  public record Column(String name, String form, boolean printed) {
 
     /** A column of text. */
     public static Column words(String name) {
-      return new Column(name, "");
+      return new Column(name, "", true);
     }
 
     /** A column of short phrases, with few line breaks. */
     public static Column phrases(String name) {
-      return new Column(name, "phrase");
+      return new Column(name, "phrase", true);
     }
 
     /** A column of names, without line breaks at hyphens. */
     public static Column names(String name) {
-      return new Column(name, "name");
+      return new Column(name, "name", true);
     }
 
     /** A column of numbers, aligned to the right. */
     public static Column numbers(String name) {
-      return new Column(name, "number");
+      return new Column(name, "number", true);
     }
 
-    /** A column of bars. */
-    public static Column bars(String name) {
-      return new Column(name, "bar");
+    /** A column of bars, without a name. */
+    public static Column bars() {
+      return new Column("", "bar", false);
+    }
+
+    /** The same column, which a terminal leaves out. */
+    public Column onlyDrawn() {
+      return new Column(name, form, false);
+    }
+
+    /** Whether the column is aligned to the right. */
+    public boolean isNumeric() {
+      return form.equals("number");
     }
   }
 
@@ -72,27 +88,29 @@ public final class Table {
     return new Table(caption, STACKING, List.of(columns));
   }
 
-  /** Adds a row, with a cell for each column. */
-  public Table row(Markup... cells) {
+  /** Adds a row, with a cell for each column: {@link Markup}, a string or a number. */
+  public Table row(Object... cells) {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(
           cells.length + " cells in a table of " + columns.size() + " columns");
     }
-    List<Markup> row = new ArrayList<>();
-    for (int i = 0; i < cells.length; i++) {
-      Element cell =
-          i == 0
-              ? Element.of("th", cells[i]).with("scope", "row")
-              : form.equals(STACKING)
-                  ? Element.of("td", cells[i]).with("data-column", columns.get(i).name)
-                  : Element.of("td", cells[i]);
-      row.add(formed(cell, columns.get(i)));
-    }
-    rows.add(Element.of("tr", row));
+    rows.add(List.of(cells));
     return this;
   }
 
-  /** The table as an element. */
+  /** The table for the page and the terminal. Its printed columns must not contain markup. */
+  public Block.Rows block() {
+    List<Integer> printed =
+        IntStream.range(0, columns.size()).filter(i -> columns.get(i).printed).boxed().toList();
+    return new Block.Rows(
+        printed.stream().map(columns::get).toList(),
+        rows.stream()
+            .map(row -> printed.stream().map(i -> row.get(i).toString()).toList())
+            .toList(),
+        drawn());
+  }
+
+  /** The table for the page alone. */
   public Element drawn() {
     List<Markup> heads = new ArrayList<>();
     for (Column column : columns) {
@@ -103,9 +121,25 @@ public final class Table {
                 "table",
                 Element.of("caption", caption),
                 Element.of("thead", Element.of("tr", heads)),
-                Element.of("tbody", rows))
+                Element.of("tbody", rows.stream().map(this::drawn).toList()))
             .as(form);
     return form.equals(STACKING) || form.equals(SMALL) ? table : Html.scroll(caption, table);
+  }
+
+  private Element drawn(List<Object> cells) {
+    List<Markup> row = new ArrayList<>();
+    for (int i = 0; i < cells.size(); i++) {
+      Markup content =
+          cells.get(i) instanceof Markup markup ? markup : Markup.text(cells.get(i).toString());
+      Element cell =
+          i == 0
+              ? Element.of("th", content).with("scope", "row")
+              : form.equals(STACKING)
+                  ? Element.of("td", content).with("data-column", columns.get(i).name)
+                  : Element.of("td", content);
+      row.add(formed(cell, columns.get(i)));
+    }
+    return Element.of("tr", row);
   }
 
   private static Element formed(Element cell, Column column) {

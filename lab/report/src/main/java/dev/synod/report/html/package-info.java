@@ -6,6 +6,9 @@
  * escapes all text, so a name from a file cannot become an element, an attribute, a script or a
  * link. The result is HTML and well-formed XML.
  *
+ * <p>The {@link dev.synod.report.html.Block}s of a page are the sentences and tables that a command
+ * also prints as text.
+ *
  * <p>A page is one file without scripts, and it loads nothing. Its Content-Security-Policy allows
  * only its own style sheet, by hash.
  */

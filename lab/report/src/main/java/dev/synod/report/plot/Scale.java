@@ -14,9 +14,9 @@ record Scale(double end, double step) {
 
   private static final int MOST_TICKS = 7;
 
-  /** The scale for values up to this one. */
+  /** The scale for values up to this one; it ends between 0.001 and about 10^300. */
   static Scale upTo(double largest) {
-    double most = Double.isFinite(largest) && largest > 0 ? largest : 1;
+    double most = Double.isFinite(largest) && largest > 0 ? Math.clamp(largest, 1e-3, 1e300) : 1;
     double step = 1e-3;
     while (true) {
       for (double factor : new double[] {1, 2, 2.5, 5}) {

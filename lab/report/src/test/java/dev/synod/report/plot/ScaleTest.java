@@ -27,4 +27,10 @@ class ScaleTest {
       assertThat(scale.ticks()).as("seed %d", seed).hasSizeBetween(3, 8);
     }
   }
+
+  @Test
+  void extremeValuesHaveAScale() {
+    assertThat(Scale.upTo(1e-300).ticks()).containsExactly(0.0, 0.001);
+    assertThat(Scale.upTo(Double.MAX_VALUE).ticks()).hasSizeBetween(2, 8);
+  }
 }

@@ -1,0 +1,79 @@
+package dev.synod.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.report.html.Block;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Page;
+import dev.synod.report.html.Table;
+import dev.synod.report.html.Table.Column;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PageTextTest {
+
+  private static final Table LOADS =
+      Table.narrow(
+              "Caption",
+              Column.words("Node"),
+              Column.numbers("Busy"),
+              Column.numbers("Keys").onlyDrawn())
+          .row("a", "5\u00a0%", 17)
+          .row("b", "100\u00a0%", 4);
+
+  private static final Page PAGE =
+      new Page(
+          "sample",
+          List.of(
+              Page.title("sample", "Heading", Markup.text("Summary")),
+              Block.labelled("reads", "a + b"),
+              Block.labelled("writes", "a*b"),
+              Block.onlyPrinted("two nodes")),
+          List.of(
+              new Page.Section(
+                  "loads",
+                  "Loads",
+                  List.of(
+                      Element.of("p", "A picture"),
+                      Element.of("div", LOADS.block()),
+                      Block.sentence("node b limits the capacity of the whole system")))),
+          "Footer");
+
+  @Test
+  void terminalPrintsTheBlocksAlone() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(out);
+    Terminal terminal = new Terminal(stream, stream, Map.of("SYNOD_COLUMNS", "40"));
+
+    PageText.print(PAGE, "  ", terminal);
+    terminal.flush();
+
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .isEqualTo(
+            """
+            reads:  a + b
+            writes: a*b
+            two nodes
+
+              node   busy
+              a       5 %
+              b     100 %
+
+              node b limits the capacity of the
+              whole system
+            """);
+  }
+
+  @Test
+  void pageShowsAllButWhatIsOnlyPrinted() {
+    assertThat(PAGE.html())
+        .contains("<strong>Reads: </strong>a + b", "A picture", ">17<")
+        .contains("<p>Node b limits the capacity of the whole system.</p>")
+        .doesNotContain("two nodes");
+  }
+}

@@ -24,7 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Explains the design of a data class, with its predicted behaviour. */
 record ClassExplanation(Design design, ClassDesign dataClass, Terminal terminal) {
@@ -76,22 +75,8 @@ record ClassExplanation(Design design, ClassDesign dataClass, Terminal terminal)
         .formatted(
             DesignWords.replication(dataClass),
             replicas.size(),
-            places(replicas),
+            DesignWords.places(replication),
             written.formatted(disks + " " + on + (disks == 1 ? "" : "s")));
-  }
-
-  /** The regions with the zones of the copies. */
-  private String places(List<Replica> replicas) {
-    Map<String, List<String>> zones = new LinkedHashMap<>();
-    for (Replica each : replicas) {
-      String role = DesignWords.role(each, dataClass.replication());
-      zones
-          .computeIfAbsent(each.region(), region -> new ArrayList<>())
-          .add(each.zone() + (role.isEmpty() ? "" : " (" + role + ")"));
-    }
-    return zones.entrySet().stream()
-        .map(each -> each.getKey() + "/" + String.join(", ", each.getValue()))
-        .collect(Collectors.joining("; "));
   }
 
   /** Which copies answer each operation, if that differs between operations. */

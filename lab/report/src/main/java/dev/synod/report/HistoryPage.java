@@ -7,6 +7,7 @@ import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
+import dev.synod.report.evidence.ClaimsSection;
 import dev.synod.report.evidence.CounterexampleSection;
 import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.evidence.WitnessFigure;
@@ -89,10 +90,7 @@ final class HistoryPage {
     for (Finding finding : findings) {
       table.row(
           finding.guarantee().id(),
-          Markup.all(
-              Markup.text(finding.guarantee().statement()),
-              Element.of("br"),
-              Element.of("span", finding.guarantee().source()).as("source")),
+          ClaimsSection.statement(finding.guarantee()),
           Verdicts.mark(finding.verdict()),
           effort(finding.verdict()));
     }

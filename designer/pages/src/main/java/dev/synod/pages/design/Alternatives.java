@@ -65,7 +65,7 @@ final class Alternatives {
                 .toList()));
   }
 
-  /** The engines that could hold it too, or nearly, beside the first class of a deployment. */
+  /** The runners-up of an engine; only for the first class of its deployment. */
   static Markup engines(ClassDesign dataClass, List<Deployment> deployments) {
     for (Deployment each : deployments) {
       if (each.classes().getFirst().equals(dataClass.id()) && !each.runnersUp().isEmpty()) {

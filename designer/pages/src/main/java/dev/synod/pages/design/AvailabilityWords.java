@@ -3,8 +3,8 @@ package dev.synod.pages.design;
 import dev.synod.design.architecture.Predicted.Availability;
 
 /**
- * Formats predicted availability. It counts only some of the causes of outages, and nothing else
- * fails so rarely that more nines would be true: above a limit, the exact value is not shown.
+ * Formats predicted availability. The prediction counts only some causes of outages, and the other
+ * causes outweigh them above 99.999 %, so higher values are not shown.
  */
 final class AvailabilityWords {
 
@@ -20,7 +20,7 @@ final class AvailabilityWords {
         : QuantityWords.percent(availability.share());
   }
 
-  /** The time without, in a year: 4 hours, less than 5 minutes. */
+  /** The downtime in a year: 4 hours, less than 5 minutes. */
   static String downtime(Availability availability) {
     return isBeyond(availability)
         ? "less than 5 minutes"

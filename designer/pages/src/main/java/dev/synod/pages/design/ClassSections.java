@@ -2,7 +2,6 @@ package dev.synod.pages.design;
 
 import dev.synod.core.evidence.Evidence;
 import dev.synod.design.architecture.ClassDesign;
-import dev.synod.design.architecture.ClassDesign.Replica;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Partitioning;
 import dev.synod.report.html.Element;
@@ -14,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A section for each data class: what clients see, what failures do, simulation results and
@@ -85,21 +83,12 @@ final class ClassSections {
   /** CockroachDB 26.2, Raft. Copies in us-east-1/a (leader), b; eu-west-1/a. */
   private String decision(ClassDesign dataClass) {
     ClassSummary summary = ClassSummary.of(design, dataClass);
-    Map<String, List<String>> regions = new LinkedHashMap<>();
-    for (Replica each : dataClass.replication().replicas()) {
-      String role = DesignWords.role(each, dataClass.replication());
-      regions
-          .computeIfAbsent(each.region(), region -> new ArrayList<>())
-          .add(each.zone() + (role.isEmpty() ? "" : " (" + role + ")"));
-    }
     Partitioning partitioning = dataClass.partitioning();
     return "%s, %s. Copies in %s.%s"
         .formatted(
             summary.engine(),
             DesignWords.replication(dataClass),
-            regions.entrySet().stream()
-                .map(region -> region.getKey() + "/" + String.join(", ", region.getValue()))
-                .collect(Collectors.joining("; ")),
+            DesignWords.places(dataClass.replication()),
             partitioning == null
                 ? ""
                 : " Divided by "

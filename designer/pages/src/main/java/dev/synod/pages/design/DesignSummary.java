@@ -5,7 +5,6 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Quantity;
 import dev.synod.design.architecture.Totals;
-import dev.synod.report.html.Numbers;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,7 +35,7 @@ public record DesignSummary(String answer, List<ClassSummary> classes, List<Stri
       case FEASIBLE -> "Feasible" + system(design);
       case PARTIAL ->
           "Feasible so far, with "
-              + Numbers.count(design.undecided().size(), "item", "items").replace('\u00a0', ' ')
+              + DesignWords.count(design.undecided().size(), "item")
               + " open"
               + system(design);
       case INFEASIBLE ->

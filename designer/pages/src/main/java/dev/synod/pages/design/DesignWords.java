@@ -24,11 +24,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The wording of designs, for the terminal and the page. */
 public final class DesignWords {
 
-  /** What predictions of availability are about. */
+  /** The causes of outages that predictions of availability count. */
   public static final String COUNTED_OUTAGES =
       "Outages are those of machines, zones and regions, not of deployments, people or bugs.";
 
@@ -138,8 +139,22 @@ public final class DesignWords {
     };
   }
 
+  /** The places of the copies, with their roles: us-east-1/a (leader), b; eu-west-1/a. */
+  public static String places(Replication replication) {
+    Map<String, List<String>> zones = new LinkedHashMap<>();
+    for (Replica each : replication.replicas()) {
+      String role = role(each, replication);
+      zones
+          .computeIfAbsent(each.region(), region -> new ArrayList<>())
+          .add(each.zone() + (role.isEmpty() ? "" : " (" + role + ")"));
+    }
+    return zones.entrySet().stream()
+        .map(each -> each.getKey() + "/" + String.join(", ", each.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+
   /** The role of a copy: the leader, a standby; empty for an ordinary copy. */
-  public static String role(Replica replica, Replication replication) {
+  static String role(Replica replica, Replication replication) {
     if (replication.leading().filter(replica::equals).isPresent()) {
       return FailureWords.leader(replication.scheme());
     }

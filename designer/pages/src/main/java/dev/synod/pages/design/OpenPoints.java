@@ -59,11 +59,9 @@ final class OpenPoints {
         .forEach(some -> {
           Assumption first = some.getFirst();
           table.row(
-              Markup.all(
-                  Markup.text(QuantityWords.capital(first.statement())),
-                  Element.of("br"),
-                  Element.of("span", String.join(", ", some.stream().map(Assumption::id).toList()))
-                      .as("source")),
+              Html.noted(
+                  QuantityWords.capital(first.statement()),
+                  String.join(", ", some.stream().map(Assumption::id).toList())),
               value(first),
               String.join("; ", some.stream().map(OpenPoints::decision).distinct().toList()),
               first.source());

@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Objectives;
 import dev.synod.design.architecture.Predicted.Availability;
 import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Page;
 import dev.synod.report.html.Table;
@@ -125,14 +126,12 @@ final class Overview {
               .as("bare"),
           Markup.all(
               each.missed().isEmpty() ? Markup.none() : missed(each),
-              Markup.text(each.explanation()),
-              Element.of("br"),
-              Element.of("span", each.theorem()).as("source")));
+              Html.noted(each.explanation(), each.theorem())));
     }
     return table.drawn();
   }
 
-  /** What the design has instead, which the page shows. */
+  /** The values of the nearest design, which miss the requirements. */
   private static Markup missed(Conflict conflict) {
     return Markup.all(
         Element.of("strong", "The nearest design: " + conflict.missedSentence() + ". "),
@@ -195,9 +194,7 @@ final class Overview {
 
   /** A text with a second one in small print. */
   private static Markup two(String first, String second) {
-    return second.isEmpty()
-        ? Markup.text(first)
-        : Markup.all(Markup.text(first), Element.of("br"), Element.of("span", second).as("source"));
+    return second.isEmpty() ? Markup.text(first) : Html.noted(first, second);
   }
 
   private Element transactions() {

@@ -5,7 +5,6 @@ import dev.synod.design.architecture.ClassDesign.Confluence;
 import dev.synod.design.architecture.ClassDesign.Invariant;
 import dev.synod.design.architecture.ClassDesign.Pacelc;
 import dev.synod.design.architecture.Quantity;
-import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Table;
@@ -59,10 +58,7 @@ final class Reasons {
             Column.words("Finding"));
     for (Invariant invariant : dataClass.invariants()) {
       table.row(
-          Markup.all(
-              Markup.text(invariant.expr()),
-              Element.of("br"),
-              Element.of("span", invariant.id()).as("source")),
+          Html.noted(invariant.expr(), invariant.id()),
           confluent(invariant.confluence()),
           invariant.finding());
     }

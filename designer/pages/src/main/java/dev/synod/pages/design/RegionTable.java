@@ -169,9 +169,7 @@ final class RegionTable {
         .orElse(NOTHING);
   }
 
-  /**
-   * The writes that a region's loss, or the loss of one of its zones, loses; the larger of both.
-   */
+  /** The writes that are lost with a region or with one of its zones, whichever are more. */
   private void losses() {
     if (dataClass.predicted().losses().isEmpty()) {
       return;

@@ -44,7 +44,7 @@ public final class RehearsalParts {
     return Element.of("span", "not yet").as("quiet").with("id", id);
   }
 
-  /** An id that no other pair has: all but letters and digits are written as numbers. */
+  /** A unique id: characters other than letters and digits are written in hexadecimal. */
   private static String id(String dataClass, String guarantee) {
     return "rehearsed-"
         + Pattern.compile("[^A-Za-z0-9]")

@@ -7,6 +7,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Design;
 import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Numbers;
 import java.util.List;
@@ -64,11 +65,7 @@ record SimulationResults(List<Evidence> evidence) {
     return findings.stream()
         .map(Finding::verdict)
         .reduce((one, other) -> rank(other) > rank(one) ? other : one)
-        .map(worst ->
-            Markup.all(
-                Verdicts.mark(worst),
-                Element.of("br"),
-                Element.of("span", "in " + runs).as("source")))
+        .map(worst -> Html.noted(Verdicts.mark(worst), "in " + runs))
         .orElseGet(() -> Element.of("span", "not judged").as("quiet"));
   }
 
@@ -82,9 +79,8 @@ record SimulationResults(List<Evidence> evidence) {
 
   private Markup missing(ClassDesign dataClass) {
     boolean simulable = dataClass.replication().scheme().isSimulated();
-    return Markup.all(
+    return Html.noted(
         Element.of("span", "not simulated").as("quiet"),
-        Element.of("br"),
-        Element.of("span", simulable || evidence.isEmpty() ? "" : "no protocol yet").as("source"));
+        simulable || evidence.isEmpty() ? "" : "no protocol yet");
   }
 }

@@ -5,6 +5,7 @@ import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.report.html.Element;
+import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Numbers;
 import dev.synod.report.html.Page;
@@ -48,10 +49,7 @@ public final class ClaimsSection {
 
   /** The statement of a guarantee with its source. */
   public static Markup statement(Guarantee guarantee) {
-    return Markup.all(
-        Markup.text(guarantee.statement()),
-        Element.of("br"),
-        Element.of("span", guarantee.source()).as("source"));
+    return Html.noted(guarantee.statement(), guarantee.source());
   }
 
   private static Markup found(Guarantee guarantee, Evidence evidence) {
@@ -63,10 +61,7 @@ public final class ClaimsSection {
   }
 
   private static Markup verdict(Finding finding, Evidence evidence) {
-    return Markup.all(
-        Verdicts.mark(finding.verdict()),
-        Element.of("br"),
-        Element.of("span", detail(finding.verdict(), evidence)).as("source"));
+    return Html.noted(Verdicts.mark(finding.verdict()), detail(finding.verdict(), evidence));
   }
 
   private static String detail(Verdict verdict, Evidence evidence) {

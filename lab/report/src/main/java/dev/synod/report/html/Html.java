@@ -13,6 +13,16 @@ public final class Html {
         .as("plain");
   }
 
+  /** Content with a note below it in small print, such as its source. */
+  public static Markup noted(Markup content, String note) {
+    return Markup.all(content, Element.of("br"), Element.of("span", note).as("source"));
+  }
+
+  /** A text with a note below it in small print. */
+  public static Markup noted(String text, String note) {
+    return noted(Markup.text(text), note);
+  }
+
   /** Content that a click on its summary opens. */
   public static Element fold(String summary, Markup... content) {
     return Element.of("details", Element.of("summary", summary), Markup.all(content));

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The {@code synod} command: parses the arguments and runs a subcommand. */
 @Command(
@@ -101,7 +102,9 @@ public final class Main {
     Map<String, Supplier<Object>> all = subcommands(terminal, interrupt);
     all.forEach((name, command) -> {
       if (name.equals(first) || !all.containsKey(first)) {
-        line.addSubcommand(name, command.get());
+        CommandSpec spec = CommandSpec.forAnnotatedObject(command.get());
+        line.addSubcommand(
+            name, spec.mixinStandardHelpOptions(true).versionProvider(new Version()));
       }
     });
     line.setOut(terminal.out());

@@ -10,7 +10,6 @@ import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.core.evidence.Comparison;
 import dev.synod.core.protocol.Family;
 import dev.synod.design.clouds.CloudRegion;
@@ -38,8 +37,6 @@ import picocli.CommandLine.Parameters;
     description =
         "Simulates protocols under the same load and compares latency, failover, throughput,"
             + " messages and guarantees.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "Example:",

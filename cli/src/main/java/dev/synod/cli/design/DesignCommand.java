@@ -41,9 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "design",
     description =
-        "Designs an architecture from requirements and, with --prove, simulates it under faults.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+        "Designs an architecture from requirements and, with --prove, simulates it under faults.")
 public final class DesignCommand implements Callable<Integer> {
 
   private final Terminal terminal;

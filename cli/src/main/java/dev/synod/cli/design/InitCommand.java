@@ -8,7 +8,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.clouds.Cloud;
 import dev.synod.design.clouds.CloudRegion;
@@ -36,8 +35,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description = "Writes a commented requirements file as a starting point.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "With --from, the file describes what a running database holds and does. On a terminal, the",

@@ -25,9 +25,7 @@ import picocli.CommandLine.Option;
           + " assistants over the Model Context Protocol, on standard input and output or over"
           + " HTTP.",
       "Clients can read and write files below the current folder only."
-    },
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+    })
 public final class McpCommand implements Callable<Integer> {
 
   private static final int LAST_PORT = 65_535;

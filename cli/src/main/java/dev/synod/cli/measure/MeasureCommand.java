@@ -8,7 +8,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.inspection.server.Inspection;
@@ -36,8 +35,6 @@ import picocli.CommandLine.Parameters;
     description =
         "Times the disks of today's databases and the round trips between machines, and writes the"
             + " figures into the requirements.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "It reads the servers' own timers first. Before it commits to a table of its own, it shows"

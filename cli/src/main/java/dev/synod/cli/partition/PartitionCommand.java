@@ -7,7 +7,6 @@ import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.pages.PartitioningPage;
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.quality.Locations;
@@ -30,9 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Partitions keys among nodes and measures balance, data movement when a node is added or"
           + " removed, and the probability of data loss."
-    },
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+    })
 public final class PartitionCommand implements Callable<Integer> {
 
   private static final int KEYS_BETWEEN_UPDATES = 1024;

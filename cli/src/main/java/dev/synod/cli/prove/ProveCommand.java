@@ -5,7 +5,6 @@ import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.core.protocol.Family;
 import dev.synod.design.architecture.ClassDesign;
@@ -34,9 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "prove",
     description =
-        "Simulates a protocol, a pattern or a design under faults and checks its guarantees.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+        "Simulates a protocol, a pattern or a design under faults and checks its guarantees.")
 public final class ProveCommand implements Callable<Integer> {
 
   private static final long BUDGET_SECONDS = 300;

@@ -13,7 +13,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.pages.QuorumPage;
 import dev.synod.pages.QuorumSummary;
 import dev.synod.report.html.Page;
@@ -43,9 +42,7 @@ import picocli.CommandLine.Parameters;
       "  synod quorum 'majority(a, b, c)'",
       "  synod quorum --reads 'a*b + c*d' --read-fraction 0.9 --node a:reads=4000,writes=2000,ms=5",
       "  synod quorum --search --resilience 1 --node a --node b --node c --node d"
-    },
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+    })
 public final class QuorumCommand implements Callable<Integer> {
 
   private static final int RUNNERS_UP = 5;

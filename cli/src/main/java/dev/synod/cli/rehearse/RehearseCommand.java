@@ -5,7 +5,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.rehearsal.RehearsalResult;
@@ -33,9 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "rehearse",
     description =
         "Starts a designed system on this computer by its README, breaks what it claims to"
-            + " survive, and judges what clients saw.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+            + " survive, and judges what clients saw.")
 public final class RehearseCommand implements Callable<Integer> {
 
   /** Keeps what machines start from. */

@@ -9,7 +9,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.cli.terminal.Version;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
@@ -34,8 +33,6 @@ import picocli.CommandLine.Parameters;
     description =
         "Finds what a failure of today's databases would lose, which requirements their settings do"
             + " not keep, and what runs out next.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "Exit status: 0 if all requirements are met, 1 if one is not, 3 if that is unknown.",

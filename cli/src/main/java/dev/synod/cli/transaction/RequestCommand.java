@@ -4,7 +4,6 @@ import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.cli.terminal.Version;
 import dev.synod.patterns.idempotency.IdempotencyOptions;
 import dev.synod.patterns.idempotency.Reconciliation;
 import dev.synod.patterns.idempotency.Reconciliation.Case;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "request",
     description = "Lists idempotent requests whose outcome is unknown, and frees their keys.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "free records that a request had no effect and will have none: its next repetition runs.",

@@ -4,7 +4,6 @@ import dev.synod.cli.terminal.BadInput;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.cli.terminal.Version;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.saga.SagaOperator.Page;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "saga",
     description = "Lists sagas that have not ended, and decides about those that have failed.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "retry runs the failed step again; skip treats it as done and continues; force ends the saga",

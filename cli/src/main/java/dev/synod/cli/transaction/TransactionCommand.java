@@ -5,7 +5,6 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TerminalText;
 import dev.synod.cli.terminal.TextTable;
-import dev.synod.cli.terminal.Version;
 import dev.synod.patterns.commit.Decision;
 import dev.synod.patterns.commit.InDoubt;
 import dev.synod.patterns.commit.JdbcParticipant;
@@ -30,8 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transaction",
     description = "Lists two-phase commits that are in doubt, and resolves them.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     footer = {
       "",
       "commit is correct only if every database has prepared its part; rollback is always safe.",

@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Requirements from the databases that a system has. */
@@ -27,7 +26,6 @@ final class PresentSystem {
   /** However long an observation is, it costs the server little. */
   private static final long MOST_LOOKS = 300;
 
-  private static final long POLL_NANOS = 100_000_000;
   private static final String NONE = "none";
   private static final String UNKNOWN = "unknown";
 
@@ -68,11 +66,7 @@ final class PresentSystem {
   /** Waits until the next look at open transactions; false after an interrupt. */
   private boolean pause(int seconds) {
     long looks = Math.min(MOST_LOOKS, seconds * LOOKS_A_SECOND);
-    long until = System.nanoTime() + seconds * 1_000_000_000L / looks;
-    while (System.nanoTime() < until && !interrupt.requested()) {
-      LockSupport.parkNanos(Math.min(POLL_NANOS, until - System.nanoTime()));
-    }
-    return !interrupt.requested();
+    return interrupt.waitUntil(System.nanoTime() + seconds * 1_000_000_000L / looks);
   }
 
   /** Asks what no counter tells, if somebody is there. */

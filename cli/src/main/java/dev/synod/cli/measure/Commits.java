@@ -142,7 +142,7 @@ final class Commits {
           @Override
           public boolean waitUntil(long nanos) {
             progress.show("commits", done++, commits);
-            return Watch.waitUntil(nanos, interrupt);
+            return interrupt.waitUntil(nanos);
           }
         };
     CommitTimes times = CommitRun.of(database, plan, commits, pace);

@@ -7,25 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a measurement that writes nothing: timers, requests and pings, at the same time. */
 record Watch(List<Server> servers, List<Machine> machines, int seconds, @Nullable Path sshConfig) {
 
-  private static final long POLL_NANOS = 50_000_000;
   private static final long STEP_NANOS = 1_000_000_000 / Pings.A_SECOND;
 
   /** {@code ssh} may take 5 s to connect, and {@code ping} waits 10 s for its last answer. */
   private static final int GRACE_SECONDS = 20;
-
-  /** Waits until a time of {@link System#nanoTime}; false after an interrupt. */
-  static boolean waitUntil(long nanos, Interrupt interrupt) {
-    while (nanos - System.nanoTime() > 0 && !interrupt.requested()) {
-      LockSupport.parkNanos(Math.min(POLL_NANOS, nanos - System.nanoTime()));
-    }
-    return !interrupt.requested();
-  }
 
   /** Watches the servers, and returns the round trips; none after an interrupt. */
   List<Trip> run(Terminal terminal, Interrupt interrupt) {
@@ -50,7 +40,7 @@ record Watch(List<Server> servers, List<Machine> machines, int seconds, @Nullabl
         if (step < steps) {
           asked.forEach(machine -> server(machine).timeARequest());
         }
-        if (!waitUntil(next, interrupt)) {
+        if (!interrupt.waitUntil(next)) {
           return List.of();
         }
       }

@@ -74,27 +74,19 @@ final class PartitionLayout {
 
   /** With large weights, a ring may need more virtual nodes than allowed. */
   private Ring ring(Cluster changed) {
-    try {
-      return new Ring(changed, options.virtualNodes(), options.seed());
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput("--virtual-nodes: " + bad.getMessage());
-    }
+    return BadInput.unlessInvalid(
+        "--virtual-nodes: ", () -> new Ring(changed, options.virtualNodes(), options.seed()));
   }
 
   private Maglev maglev(Cluster changed) {
-    try {
-      return new Maglev(changed, options.table(), options.seed());
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput("--table: " + bad.getMessage());
-    }
+    return BadInput.unlessInvalid(
+        "--table: ", () -> new Maglev(changed, options.table(), options.seed()));
   }
 
   private BoundedRing boundedRing() {
-    try {
-      return new BoundedRing(cluster, options.virtualNodes(), options.epsilon(), options.seed());
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput("--virtual-nodes: " + bad.getMessage());
-    }
+    return BadInput.unlessInvalid(
+        "--virtual-nodes: ",
+        () -> new BoundedRing(cluster, options.virtualNodes(), options.epsilon(), options.seed()));
   }
 
   private IntFunction<int[]> placed(Placement placement) {

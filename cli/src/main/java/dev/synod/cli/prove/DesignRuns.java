@@ -47,12 +47,8 @@ public record DesignRuns(DesignProof proof, Terminal terminal, Interrupt interru
   /** Checks that each class describes a cluster that can run. */
   void requireRunnable() {
     for (ClassDesign each : proof.simulated()) {
-      try {
-        proof.calm(each);
-      } catch (IllegalArgumentException bad) {
-        throw new BadInput(
-            "%s: class %s: %s".formatted(proof.document(), each.id(), bad.getMessage()));
-      }
+      String where = "%s: class %s: ".formatted(proof.document(), each.id());
+      BadInput.unlessInvalid(where, () -> proof.calm(each));
     }
   }
 

@@ -17,7 +17,6 @@ import dev.synod.prover.scenario.Scenario;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,26 +28,18 @@ record MutantRuns(Terminal terminal, Interrupt interrupt, int workers, boolean j
 
   /** The scenario of a protocol with a known bug. */
   static Scenario scenario(Family protocol, String bug, Function<Family, Scenario> scenario) {
-    Family mutant = compiler(protocol).load(mutants(protocol.name(), bug).getFirst());
+    Family mutant = compiler(protocol).load(mutant(protocol.name(), bug));
     return ChangedScenario.mutated(scenario.apply(mutant), bug);
   }
 
-  private static List<Mutant> mutants(String protocol, @Nullable String bug) {
-    List<Mutant> mutants =
-        MutantLibrary.mutants(protocol).stream()
-            .filter(mutant -> bug == null || mutant.id().equals(bug))
-            .toList();
-    if (mutants.isEmpty()) {
-      throw new BadInput(
-          "--mutant: found %s, expected one of %s"
-              .formatted(bug, ids(MutantLibrary.mutants(protocol))));
-    }
-    return mutants;
-  }
-
-  /** The mutants' ids, for errors. */
-  static String ids(List<Mutant> mutants) {
-    return mutants.stream().map(Mutant::id).collect(Collectors.joining(", "));
+  /** The known bug of a protocol or pattern with this id. */
+  static Mutant mutant(String subject, String bug) {
+    List<Mutant> all = MutantLibrary.mutants(subject);
+    return all.stream()
+        .filter(mutant -> mutant.id().equals(bug))
+        .findFirst()
+        .orElseThrow(
+            () -> BadInput.notOneOf("--mutant", bug, all.stream().map(Mutant::id).toList()));
   }
 
   private static MutantCompiler compiler(Family protocol) {
@@ -64,7 +55,10 @@ record MutantRuns(Terminal terminal, Interrupt interrupt, int workers, boolean j
     TextTable table =
         new TextTable("mutant", "caught by", " first seed", " seeds", " CPU s", "bug");
     Progress progress = new Progress(terminal, System::nanoTime);
-    List<Mutant> mutants = mutants(protocol.name(), bug);
+    List<Mutant> mutants =
+        bug == null
+            ? MutantLibrary.mutants(protocol.name())
+            : List.of(mutant(protocol.name(), bug));
     int[] judged = {0};
     MutationScore score =
         MutationScore.of(

@@ -77,9 +77,7 @@ record PatternRuns(
   private PatternScenario scenario(String pattern, ProveOptions options) {
     String store = options.store == null ? Mutant.USUAL_STORE : options.store;
     if (!ALL.stores().contains(store)) {
-      throw new BadInput(
-          "--store: found %s, expected one of %s"
-              .formatted(store, String.join(", ", ALL.stores())));
+      throw BadInput.notOneOf("--store", store, ALL.stores());
     }
     String bug = options.mutant;
     return bug == null
@@ -88,15 +86,9 @@ record PatternRuns(
   }
 
   private static PatternScenarios mutated(String pattern, String bug) {
-    List<Mutant> mutants = MutantLibrary.mutants(pattern);
-    for (Mutant mutant : mutants) {
-      if (mutant.id().equals(bug)) {
-        return MutantLibrary.patterns(System.getProperty("java.class.path", ""))
-            .load(mutant, PatternScenarios.class);
-      }
-    }
-    throw new BadInput(
-        "--mutant: found %s, expected one of %s".formatted(bug, MutantRuns.ids(mutants)));
+    Mutant mutant = MutantRuns.mutant(pattern, bug);
+    return MutantLibrary.patterns(System.getProperty("java.class.path", ""))
+        .load(mutant, PatternScenarios.class);
   }
 
   /** Runs one seed and prints its trace. */

@@ -172,11 +172,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
             ? scenario
             : ChangedScenario.running(
                 scenario, variation.words(), each -> variation.of(scenario.spec(each)));
-    try {
-      chosen.spec(seed);
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput(String.valueOf(bad.getMessage()));
-    }
+    BadInput.unlessInvalid("", () -> chosen.spec(seed));
     requireDeterministic(chosen, seed);
     Totals none = Totals.none(chosen.description(), seed, 1, Shard.WHOLE);
     Totals totals = Campaign.run(chosen, none, 1, (result, soFar) -> {}, stop);

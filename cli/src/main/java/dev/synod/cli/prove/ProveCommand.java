@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -211,13 +210,8 @@ public final class ProveCommand implements Callable<Integer> {
     List<ClassDesign> classes =
         design.classes().stream().filter(each -> each.id().equals(dataClass)).toList();
     if (classes.isEmpty()) {
-      throw new BadInput(
-          "--class: found %s, expected one of %s"
-              .formatted(
-                  dataClass,
-                  design.classes().stream()
-                      .map(ClassDesign::id)
-                      .collect(Collectors.joining(", "))));
+      throw BadInput.notOneOf(
+          "--class", dataClass, design.classes().stream().map(ClassDesign::id).toList());
     }
     return design.withClasses(classes);
   }

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -321,11 +320,7 @@ public final class ProveOptions {
 
   /** The variation of the seed's run. */
   ReplayOptions variation() {
-    try {
-      return new ReplayOptions(keep, chance == null ? 0 : chance);
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput(String.valueOf(bad.getMessage()));
-    }
+    return BadInput.unlessInvalid("", () -> new ReplayOptions(keep, chance == null ? 0 : chance));
   }
 
   private void requireSettings(Family protocol) {
@@ -346,17 +341,11 @@ public final class ProveOptions {
     if (level == null) {
       return null;
     }
-    return SwarmScenario.levels().stream()
-        .filter(guarantee -> guarantee.id().equals(level))
-        .findFirst()
-        .orElseThrow(() ->
-            new BadInput(
-                "--level: found %s, expected one of %s"
-                    .formatted(
-                        level,
-                        SwarmScenario.levels().stream()
-                            .map(Guarantee::id)
-                            .collect(Collectors.joining(", ")))));
+    List<String> ids = SwarmScenario.levels().stream().map(Guarantee::id).toList();
+    if (!ids.contains(level)) {
+      throw BadInput.notOneOf("--level", level, ids);
+    }
+    return SwarmScenario.levels().get(ids.indexOf(level));
   }
 
   /** The runs of a protocol. */
@@ -375,18 +364,12 @@ public final class ProveOptions {
   }
 
   FaultMix mix() {
-    try {
-      return faults == null ? FaultMix.all() : FaultMix.parse(faults);
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput("--" + bad.getMessage());
-    }
+    String mix = faults;
+    return mix == null ? FaultMix.all() : BadInput.unlessInvalid("--", () -> FaultMix.parse(mix));
   }
 
   Shard shardOrWhole() {
-    try {
-      return shard == null ? Shard.WHOLE : Shard.parse(shard);
-    } catch (IllegalArgumentException bad) {
-      throw new BadInput("--" + bad.getMessage());
-    }
+    String part = shard;
+    return part == null ? Shard.WHOLE : BadInput.unlessInvalid("--", () -> Shard.parse(part));
   }
 }

@@ -113,8 +113,7 @@ final class QuorumOptions {
     Map<String, NodeProfile> described = described();
     for (String name : described.keySet()) {
       if (!names.contains(name)) {
-        throw new BadInput(
-            "--node: found %s, expected one of %s".formatted(name, String.join(", ", names)));
+        throw BadInput.notOneOf("--node", name, names);
       }
     }
     return names.stream()

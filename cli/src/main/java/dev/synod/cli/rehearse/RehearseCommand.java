@@ -127,11 +127,8 @@ public final class RehearseCommand implements Callable<Integer> {
   }
 
   private static Design smaller(Design design) {
-    try {
-      return SmallerDesign.of(design, Enclosure.availableMemory());
-    } catch (IllegalArgumentException tooLarge) {
-      throw new BadInput("rehearse: " + tooLarge.getMessage());
-    }
+    return BadInput.unlessInvalid(
+        "rehearse: ", () -> SmallerDesign.of(design, Enclosure.availableMemory()));
   }
 
   private static boolean hasEnded(Process process) {
@@ -178,8 +175,7 @@ public final class RehearseCommand implements Callable<Integer> {
     known.addAll(plan.breakable());
     for (String word : only) {
       if (!known.contains(word)) {
-        throw new BadInput(
-            "--only: found %s, expected one of %s".formatted(word, String.join(", ", known)));
+        throw BadInput.notOneOf("--only", word, known);
       }
     }
   }

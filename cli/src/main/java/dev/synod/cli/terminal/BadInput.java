@@ -1,5 +1,8 @@
 package dev.synod.cli.terminal;
 
+import java.util.List;
+import java.util.function.Supplier;
+
 /**
  * The user's input cannot be used. The message is one line: where, what was found, what was
  * expected.
@@ -18,6 +21,26 @@ public final class BadInput extends RuntimeException {
       throw new BadInput(
           "%s: found %d, expected %s"
               .formatted(option, found, least == most ? least : least + " to " + most));
+    }
+  }
+
+  /** The error for a name that is not among the known ones. */
+  public static BadInput notOneOf(String option, String found, List<String> known) {
+    return new BadInput(
+        "%s: found %s, expected one of %s".formatted(option, found, String.join(", ", known)));
+  }
+
+  /**
+   * Computes a value from the user's input, and reports an {@link IllegalArgumentException} as bad
+   * input.
+   *
+   * @param prefix what stands before the exception's message, such as "--table: "
+   */
+  public static <V> V unlessInvalid(String prefix, Supplier<V> value) {
+    try {
+      return value.get();
+    } catch (IllegalArgumentException invalid) {
+      throw new BadInput(prefix + invalid.getMessage());
     }
   }
 }

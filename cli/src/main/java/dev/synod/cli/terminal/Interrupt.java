@@ -2,12 +2,14 @@ package dev.synod.cli.terminal;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** An interrupt, such as Ctrl-C. Commands poll it, stop, and print what they have found. */
 public final class Interrupt implements BooleanSupplier {
 
   private static final long PATIENCE_SECONDS = 10;
+  private static final long POLL_NANOS = 50_000_000;
 
   private final CountDownLatch finished = new CountDownLatch(1);
   private final CountDownLatch asked = new CountDownLatch(1);
@@ -63,6 +65,14 @@ public final class Interrupt implements BooleanSupplier {
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Waits until a time of {@link System#nanoTime}; false after an interrupt. */
+  public boolean waitUntil(long nanos) {
+    while (nanos - System.nanoTime() > 0 && !requested()) {
+      LockSupport.parkNanos(Math.min(POLL_NANOS, nanos - System.nanoTime()));
+    }
+    return !requested();
   }
 
   /** Signals that the command has ended and its output is flushed. */

@@ -104,12 +104,11 @@ public final class TransactionCommand implements Callable<Integer> {
 
   /** Opens a database that takes part in transactions. */
   public static Participant<?> database(String name, String url) {
-    try {
-      return new JdbcParticipant(
-          name, StoreUrl.server("--database", url, " or jdbc:mysql:")::getConnection);
-    } catch (IllegalArgumentException badName) {
-      throw new BadInput("--database: " + badName.getMessage());
-    }
+    return BadInput.unlessInvalid(
+        "--database: ",
+        () ->
+            new JdbcParticipant(
+                name, StoreUrl.server("--database", url, " or jdbc:mysql:")::getConnection));
   }
 
   @Override

@@ -90,8 +90,8 @@ public final class DesignCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
-  /** Null unless the databases of today are known. */
-  private @Nullable WayThere way;
+  /** Null unless {@code init --from} has described the existing databases. */
+  private @Nullable MigrationText migrationText;
 
   public DesignCommand(Terminal terminal, Interrupt interrupt) {
     this.terminal = terminal;
@@ -105,7 +105,7 @@ public final class DesignCommand implements Callable<Integer> {
     Requirements requirements = RequirementsReader.read(file);
     requireEngines(requirements);
     Explanations.requireSubjects(explain, requirements);
-    Optional<PresentFile> present = WayThere.present(file);
+    Optional<PresentFile> present = MigrationText.present(file);
     results().prepare();
     Design design =
         new DesignSearch(Progress.afterOneSecond(terminal, System::nanoTime), interrupt)
@@ -115,7 +115,7 @@ public final class DesignCommand implements Callable<Integer> {
     }
     boolean known = results().holds(design);
     Optional<Migration> migration = present.flatMap(it -> Migration.of(it, design, requirements));
-    way = migration.map(it -> new WayThere(it, results().migration())).orElse(null);
+    migrationText = migration.map(it -> new MigrationText(it, results().migration())).orElse(null);
     List<BuildFile> plan = migration.map(Migration::files).orElse(List.of());
     Changes changes = results().replace(design, requirements, file, plan);
     List<Evidence> evidence = json ? printJson(design, changes) : printText(design, changes, known);
@@ -147,8 +147,8 @@ public final class DesignCommand implements Callable<Integer> {
     text.print(changes);
     if (explain.isEmpty()) {
       text.printDecisions();
-      if (way != null) {
-        way.print(terminal);
+      if (migrationText != null) {
+        migrationText.print(terminal);
       }
     } else {
       new Explanations(design, terminal).print(explain);
@@ -199,8 +199,8 @@ public final class DesignCommand implements Callable<Integer> {
       node.set("totals", Json.of(totals));
     }
     node.set("changes", Json.of(changes));
-    if (way != null) {
-      node.set("migration", way.json());
+    if (migrationText != null) {
+      node.set("migration", migrationText.json());
     }
     if (!explain.isEmpty()) {
       node.set("explanations", new Explanations(design, terminal).json(explain));

@@ -42,7 +42,7 @@ record DesignFolder(Path folder, Terminal terminal) {
     return build().resolve("README.md");
   }
 
-  /** The plan for the way from the databases of today. */
+  /** The plan of the migration from the existing databases. */
   Path migration() {
     return build().resolve(Migration.PAGE);
   }

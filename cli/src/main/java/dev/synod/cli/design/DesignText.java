@@ -162,7 +162,7 @@ final class DesignText {
     }
   }
 
-  /** Whether a rehearsal of such a configuration has come to its end. */
+  /** Whether such a configuration has passed a rehearsal. */
   private static boolean isRehearsed(Deployment deployment) {
     FileCheck files = deployment.files();
     return files != null && files.checkedBy() == CheckedBy.REHEARSAL;

@@ -123,7 +123,7 @@ public final class InitCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** Describes the databases of today. */
+  /** Describes the existing databases. */
   private int present(String file) throws IOException {
     BadInput.requireRange("--seconds", seconds, 1, MOST_SECONDS);
     DatabaseList.requireNone(folder);

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code init} has seen at one address, and what of it a plan for a migration needs.
+ * The database that {@code init} has observed at one address, for the plan of a migration.
  *
  * @param address without parameters
  * @param findings those of a review, which count standbys

@@ -23,7 +23,7 @@ final class PresentSystem {
 
   private static final long LOOKS_A_SECOND = 10;
 
-  /** However long an observation is, it costs the server little. */
+  /** Limits the load that a long observation puts on the server. */
   private static final long MOST_LOOKS = 300;
 
   private static final String NONE = "none";
@@ -69,7 +69,7 @@ final class PresentSystem {
     return interrupt.waitUntil(System.nanoTime() + seconds * 1_000_000_000L / looks);
   }
 
-  /** Asks what no counter tells, if somebody is there. */
+  /** Asks the user for requirements that counters do not show, if the terminal is interactive. */
   Promises promises(List<Observation> observations, List<String> regions) throws IOException {
     if (!terminal.interactive()) {
       return new Promises(regions, 0, Set.of());

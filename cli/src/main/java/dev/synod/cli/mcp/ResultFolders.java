@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Gives each call a folder for its results: {@code out}, or a folder in it if {@code out} has the
- * results of something else. Otherwise an assistant that asks two questions finds one report.
+ * results of something else. Otherwise the report of a second question would replace the first.
  */
 final class ResultFolders {
 

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 /** Measures disks by commits: shows the plan, asks, and carries it out. */
 final class Commits {
 
-  /** The 99th percentile of fewer is the slowest one. */
+  /** With fewer commits, the 99th percentile is the slowest commit. */
   private static final int FEWEST_FOR_A_P99 = 100;
 
   private final Terminal terminal;

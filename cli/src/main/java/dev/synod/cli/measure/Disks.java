@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** From the times of disks to the one figure that requirements have for all of them. */
+/** Derives the one fsync time of the requirements from the times of all disks. */
 final class Disks {
 
   /** How many times the median a design assumes the 99th percentile to be. */

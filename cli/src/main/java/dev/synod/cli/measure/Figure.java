@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A measured value of the requirements. */
 sealed interface Figure {
 
-  /** What people call it. */
+  /** The name in messages. */
   String name();
 
   /** Where and how it was measured. */

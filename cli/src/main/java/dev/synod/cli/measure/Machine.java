@@ -11,7 +11,7 @@ sealed interface Machine {
 
   Place place();
 
-  /** What people call it. */
+  /** The name in messages. */
   String name();
 
   /** The computer that the command runs on. It has no address, so round trips only start there. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The round trips between all given machines. */
 final class RoundTrips implements AutoCloseable {
 
-  /** Each pings all others at once, and more would disturb each other. */
+  /** Each machine pings all others at once; more machines would distort the times. */
   static final int MOST_MACHINES = 16;
 
   private final List<Pings> running = new ArrayList<>();

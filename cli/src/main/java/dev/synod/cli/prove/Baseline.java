@@ -20,7 +20,7 @@ record Baseline(
 
   private static final long MOST_BYTES = 16 << 20;
 
-  /** Adds the finding on waste to evidence, if the options ask for it. Checks them at once. */
+  /** Checks the options, and returns what adds the comparison with the baseline to evidence. */
   static UnaryOperator<Evidence> judge(ProveOptions options, String subject, String description) {
     Path file = options.baseline;
     if (file == null) {

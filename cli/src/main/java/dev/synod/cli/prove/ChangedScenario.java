@@ -20,7 +20,7 @@ record ChangedScenario(
     LongFunction<RunSpec> runs)
     implements Scenario {
 
-  /** With a known bug, which its name and its replay command mention. */
+  /** A scenario with a known bug, which its name and its replay command mention. */
   static Scenario mutated(Scenario scenario, String bug) {
     return new ChangedScenario(
         scenario,
@@ -30,13 +30,13 @@ record ChangedScenario(
         scenario::spec);
   }
 
-  /** With more words in its description, and more options in its replay command. */
+  /** A scenario with more words in its description, and more options in its replay command. */
   static Scenario described(Scenario scenario, String words, String options) {
     return new ChangedScenario(
         scenario, scenario.subject(), scenario.description() + words, options, scenario::spec);
   }
 
-  /** With other runs, which these words describe. */
+  /** A scenario with other runs, which these words describe. */
   static Scenario running(Scenario scenario, String words, LongFunction<RunSpec> runs) {
     return new ChangedScenario(
         scenario, scenario.subject(), scenario.description() + words, "", runs);

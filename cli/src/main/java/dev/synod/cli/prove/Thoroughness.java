@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How much a campaign without a violation is worth.
+ * The coverage of a campaign that has found no violation.
  *
  * @param reach the parts of the protocol that its runs reached; null if that is not measured
  * @param bugs the known bugs that as many seeds find; null if there are none
  */
 record Thoroughness(@Nullable Reach reach, @Nullable KnownBugs bugs) {
 
-  /** Nothing to say. */
+  /** No figures. */
   static final Thoroughness NONE = new Thoroughness(null, null);
 
-  /** Of a campaign; nothing if it has found a violation, or has no verdict. */
+  /** The coverage; none if it has found a violation, or has no verdict. */
   static Thoroughness of(Evidence evidence, String target, @Nullable Reach reach) {
     return evidence.holds()
         ? new Thoroughness(reach, KnownBugs.foundBy(evidence.seeds(), target).orElse(null))

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             + " survive, and judges what clients saw.")
 public final class RehearseCommand implements Callable<Integer> {
 
-  /** Keeps what machines start from. */
+  /** The cache of the system images that machines boot. */
   private static final Path IMAGES = Path.of("/var/cache/synod");
 
   private final Terminal terminal;
@@ -113,7 +113,7 @@ public final class RehearseCommand implements Callable<Integer> {
     Process process = start(source, work);
     Path file = folder.resolve(RehearsalProcess.RESULT);
     while (!hasEnded(process) && !(stay && Files.exists(file))) {
-      // It tells its progress itself.
+      // The process prints its own progress.
     }
     if (!Files.exists(file)) {
       int status = process.exitValue();
@@ -121,7 +121,7 @@ public final class RehearseCommand implements Callable<Integer> {
     }
     int status = show(RehearsalResult.read(file));
     while (!hasEnded(process)) {
-      // The machines run on, for people to look at.
+      // With --stay, the machines keep running for inspection.
     }
     return status;
   }

@@ -24,7 +24,7 @@ record Review(int classes, List<Entry> entries) {
   /**
    * A finding.
    *
-   * @param classes the classes of data that need it not to be so; empty if none asks for it
+   * @param classes the classes of data whose requirements forbid its danger; may be empty
    */
   record Entry(Finding finding, List<String> classes) {
     Entry {

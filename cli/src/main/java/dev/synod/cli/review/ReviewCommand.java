@@ -61,7 +61,7 @@ public final class ReviewCommand implements Callable<Integer> {
     Requirements requirements = RequirementsReader.read(folder.resolve("requirements.yaml"));
     DatabaseConnection connection = new DatabaseConnection(terminal, interrupt, environment);
     List<String> failures = new ArrayList<>();
-    List<Reviewed> servers = new ArrayList<>();
+    List<ReviewedServer> servers = new ArrayList<>();
     for (DatabaseAddress address : addresses) {
       try (Inspection inspection = connection.open(address)) {
         if (inspection == null || interrupt.requested()) {
@@ -71,12 +71,12 @@ public final class ReviewCommand implements Callable<Integer> {
       } catch (InspectionException failure) {
         failures.add("%s: %s".formatted(address, failure.getMessage()));
       } catch (BadInput unreadable) {
-        // The others matter most on the night when one is down.
+        // A server that is down must not prevent the review of the others.
         failures.add(String.valueOf(unreadable.getMessage()));
       }
     }
     int worst = ExitStatus.DONE;
-    for (Reviewed server : servers) {
+    for (ReviewedServer server : servers) {
       Review review = server.review(servers, requirements.dataClasses());
       terminal.line(server.title());
       print(review);
@@ -88,12 +88,13 @@ public final class ReviewCommand implements Callable<Integer> {
     return worst;
   }
 
-  private static Reviewed read(DatabaseAddress address, Inspection inspection, boolean several) {
+  private static ReviewedServer read(
+      DatabaseAddress address, Inspection inspection, boolean several) {
     String title = "%s: %s %s".formatted(address, inspection.engine(), inspection.version());
     List<Finding> findings = inspection.findings();
     return several
-        ? new Reviewed(title, inspection.system(), tables(inspection), findings)
-        : new Reviewed(title, "", Set.of(), findings);
+        ? new ReviewedServer(title, inspection.system(), tables(inspection), findings)
+        : new ReviewedServer(title, "", Set.of(), findings);
   }
 
   /** Without its tables, a server is judged by the requirements of all data. */
@@ -105,7 +106,7 @@ public final class ReviewCommand implements Callable<Integer> {
     }
   }
 
-  /** A requirement that is not met outweighs one of which that is unknown. */
+  /** A violated requirement outweighs an unknown verdict. */
   private static int worse(int one, int other) {
     return one == ExitStatus.VIOLATED || other == ExitStatus.VIOLATED
         ? ExitStatus.VIOLATED
@@ -137,7 +138,7 @@ public final class ReviewCommand implements Callable<Integer> {
     for (Entry entry : entries) {
       Finding finding = entry.finding();
       String cause = finding.cause();
-      // A rule is of its own tables, which the finding names.
+      // A finding about a rule names its tables itself.
       if (entry.isViolation() && finding.danger() != Finding.Danger.RULE) {
         boolean all = entry.classes().size() > 1 && entry.classes().size() == review.classes();
         cause += all ? " (all data)" : " (" + String.join(", ", entry.classes()) + ")";

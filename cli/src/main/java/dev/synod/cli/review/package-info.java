@@ -1,4 +1,4 @@
-/** The {@code review} command: judges the databases of today by the requirements. */
+/** The {@code review} command: judges the existing databases by the requirements. */
 @NullMarked
 package dev.synod.cli.review;
 

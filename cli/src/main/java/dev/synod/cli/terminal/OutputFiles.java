@@ -50,7 +50,7 @@ public final class OutputFiles {
   public static void write(Path folder, String name, byte[] bytes) {
     Path file = folder.resolve(name);
     OwnFiles.requireReplaceable(file);
-    // Of this call alone: another may write the same file at the same time.
+    // The temporary name is unique, because another call may write the same file now.
     String own = ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId();
     Path aside = folder.resolve(name + "." + own + ".part");
     try {

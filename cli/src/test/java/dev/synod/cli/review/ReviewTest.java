@@ -40,9 +40,9 @@ class ReviewTest {
   @Test
   void aServerIsJudgedByItsOwnDataAndByThoseOfNoServer() throws Exception {
     List<Finding> loses = List.of(new Finding("", Danger.ALL_WRITES, Outcome.FOUND, "", "", ""));
-    Reviewed database = new Reviewed("", "a", Set.of("orders"), loses);
-    Reviewed cache = new Reviewed("", "b", Set.of("carts"), loses);
-    List<Reviewed> all = List.of(database, cache);
+    ReviewedServer database = new ReviewedServer("", "a", Set.of("orders"), loses);
+    ReviewedServer cache = new ReviewedServer("", "b", Set.of("carts"), loses);
+    List<ReviewedServer> all = List.of(database, cache);
 
     assertThat(database.review(all, dataClasses()).entries().getFirst().classes())
         .containsExactly("orders", "visits");

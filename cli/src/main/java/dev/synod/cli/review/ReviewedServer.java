@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * @param system the same for a server and its replicas; empty if unknown
  * @param tables empty if unknown
  */
-record Reviewed(String title, String system, Set<String> tables, List<Finding> findings) {
+record ReviewedServer(String title, String system, Set<String> tables, List<Finding> findings) {
 
   /** Its review, beside all servers of the system. */
-  Review review(List<Reviewed> all, List<DataClass> classes) {
+  Review review(List<ReviewedServer> all, List<DataClass> classes) {
     Review own =
         Review.of(
             findings.stream().filter(finding -> !isAnsweredByAnother(finding, all)).toList(),
@@ -31,7 +31,7 @@ record Reviewed(String title, String system, Set<String> tables, List<Finding> f
   }
 
   /** A standby does not know what its primary does. */
-  private boolean isAnsweredByAnother(Finding finding, List<Reviewed> all) {
+  private boolean isAnsweredByAnother(Finding finding, List<ReviewedServer> all) {
     return finding.outcome() == Outcome.UNKNOWN
         && finding.measured().equals(Finding.OF_THE_PRIMARY)
         && !system.isEmpty()

@@ -16,11 +16,11 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What {@code design} says about the way from the databases of today to the design.
+ * The summary of the migration from the existing databases to the design.
  *
- * @param page where the plan is
+ * @param page the file with the plan
  */
-record WayThere(Migration migration, Path page) {
+record MigrationText(Migration migration, Path page) {
 
   /** The description beside the requirements; empty if {@code init --from} has not made them. */
   static Optional<PresentFile> present(Path requirements) throws DocumentException {

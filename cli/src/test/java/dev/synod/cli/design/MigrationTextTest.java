@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From {@code init --from} to the plan that {@code design} writes. */
-class WayThereTest {
+class MigrationTextTest {
 
   @TempDir private Path folder;
 

@@ -4,7 +4,7 @@ import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.Judgement;
 import dev.synod.checker.format.ReadOptions;
 import dev.synod.cli.evidence.EvidenceJson;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Json;
@@ -93,10 +93,10 @@ public final class CheckCommand implements Callable<Integer> {
   private int check(HistoryFile source) {
     CheckableHistory history = source.read(options, terminal, interrupt);
     if (history.size() == 0) {
-      throw new BadInput(name + ": found no operations, expected at least one");
+      throw new BadInputException(name + ": found no operations, expected at least one");
     }
     if (!history.anySucceeded() && options.reading().nilRead() == ReadOptions.NilRead.ABSENT) {
-      throw new BadInput(
+      throw new BadInputException(
           name + ": found no operation that is known to have succeeded, expected at least one");
     }
     if (folder != null) {
@@ -114,7 +114,7 @@ public final class CheckCommand implements Callable<Integer> {
     try {
       judgement = judge(claimed, history);
     } catch (IllegalArgumentException unfit) {
-      throw new BadInput(name + ": " + unfit.getMessage());
+      throw new BadInputException(name + ": " + unfit.getMessage());
     }
     Finding finding = new Finding(claimed, judgement.verdict());
     if (json) {

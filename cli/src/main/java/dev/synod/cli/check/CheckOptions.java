@@ -5,7 +5,7 @@ import dev.synod.checker.format.ReadOptions;
 import dev.synod.checker.specification.Bank;
 import dev.synod.checker.specification.Specification;
 import dev.synod.checker.specification.Specifications;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.TerminalText;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Isolation;
@@ -81,7 +81,7 @@ final class CheckOptions {
 
   /** Validates the options that do not depend on the history. */
   void validate() {
-    BadInput.requireRange("--seconds", seconds, 0, MAX_SECONDS);
+    BadInputException.requireRange("--seconds", seconds, 0, MAX_SECONDS);
     if (guarantee != null && !isStrongest()) {
       named(guarantee, all());
     }
@@ -141,7 +141,7 @@ final class CheckOptions {
         .filter(each -> each.id().equals(name))
         .findFirst()
         .orElseThrow(() ->
-            new BadInput(
+            new BadInputException(
                 "--guarantee: found %s, expected %s or %s"
                     .formatted(
                         name,
@@ -157,10 +157,11 @@ final class CheckOptions {
   /** The data type of this name, with the initial value. */
   Specification<?> type(String name) {
     if (AS_READ.equals(initial)) {
-      throw new BadInput("--initial: found as-read, expected a value for what is no transaction");
+      throw new BadInputException(
+          "--initial: found as-read, expected a value for what is no transaction");
     }
     if (!Specifications.names().contains(name)) {
-      throw new BadInput(
+      throw new BadInputException(
           "--model: found %s, expected one of %s"
               .formatted(name, String.join(", ", Specifications.names())));
     }
@@ -168,7 +169,7 @@ final class CheckOptions {
       Specification<?> type = Specifications.named(name, initialValue());
       return type instanceof Bank ? new Bank(negativeBalances) : type;
     } catch (IllegalArgumentException unfit) {
-      throw new BadInput("--initial: found " + unfit.getMessage());
+      throw new BadInputException("--initial: found " + unfit.getMessage());
     }
   }
 
@@ -184,7 +185,7 @@ final class CheckOptions {
     }
     Value value = initialValue();
     if (value instanceof Value.Sequence) {
-      throw new BadInput(
+      throw new BadInputException(
           "--initial: found %s, expected one value for transactions".formatted(initial));
     }
     return value;
@@ -202,7 +203,7 @@ final class CheckOptions {
           Arrays.stream(initial.split(",", -1)).map(Long::parseLong).map(Value::of).toList();
       return numbers.size() == 1 ? numbers.getFirst() : new Value.Sequence(numbers);
     } catch (NumberFormatException notANumber) {
-      throw new BadInput(
+      throw new BadInputException(
           "--initial: found "
               + initial
               + ", expected nil, an integer, a text in quotation marks, or integers separated by"
@@ -232,7 +233,7 @@ final class CheckOptions {
         return choice;
       }
     }
-    throw new BadInput(
+    throw new BadInputException(
         "%s: found %s, expected %s"
             .formatted(
                 option,

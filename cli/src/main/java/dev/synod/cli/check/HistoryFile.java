@@ -3,7 +3,7 @@ package dev.synod.cli.check;
 import dev.synod.checker.format.HistoryFormatException;
 import dev.synod.checker.format.HistorySource;
 import dev.synod.checker.specification.Specification;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
@@ -59,12 +59,12 @@ record HistoryFile(String name, List<Path> parts, @Nullable JepsenRun run) {
       return history;
     } catch (IOException broken) {
       throw parts.getFirst().equals(STANDARD_INPUT)
-          ? new BadInput(
+          ? new BadInputException(
               "%s: found %s, expected a history".formatted(name, ErrorMessage.reason(broken)))
           : OutputFiles.unreadable(parts.getFirst(), broken);
     } catch (HistoryFormatException cutOff) {
       if (interrupt.requested()) {
-        throw new BadInput(name + ": interrupted while it was read");
+        throw new BadInputException(name + ": interrupted while it was read");
       }
       throw cutOff;
     } finally {

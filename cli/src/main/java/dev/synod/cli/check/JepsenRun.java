@@ -1,6 +1,6 @@
 package dev.synod.cli.check;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,7 @@ record JepsenRun(Path history, @Nullable String workload) {
         return at(folder.resolve(link));
       }
     }
-    throw new BadInput(
+    throw new BadInputException(
         "%s: found %s without a history, expected %s in the folder"
             .formatted(
                 path, binary ? "Jepsen's binary" : "a folder", String.join(" or ", HISTORIES)));

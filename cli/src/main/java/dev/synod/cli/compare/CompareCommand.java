@@ -2,7 +2,7 @@ package dev.synod.cli.compare;
 
 import dev.synod.cli.design.RegionNames;
 import dev.synod.cli.prove.ProveOptions;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Json;
@@ -144,10 +144,10 @@ public final class CompareCommand implements Callable<Integer> {
   private ProtocolComparison measuring() {
     List<Variant> variants = variants();
     List<CloudRegion> places = RegionNames.named(regions, null);
-    BadInput.requireRange("--regions", places.size(), 1, MAX_REGIONS);
-    BadInput.requireRange("--nodes", nodes, 1, SwarmScenario.MAXIMUM_NODES);
-    BadInput.requireRange("--reads", reads, 0, 100);
-    BadInput.requireRange("--seeds", seeds, 1, MAX_SEEDS);
+    BadInputException.requireRange("--regions", places.size(), 1, MAX_REGIONS);
+    BadInputException.requireRange("--nodes", nodes, 1, SwarmScenario.MAXIMUM_NODES);
+    BadInputException.requireRange("--reads", reads, 0, 100);
+    BadInputException.requireRange("--seeds", seeds, 1, MAX_SEEDS);
     ProveOptions.requireWorkers(workers);
     ProtocolComparison measuring =
         new ProtocolComparison(
@@ -155,7 +155,7 @@ public final class CompareCommand implements Callable<Integer> {
     try {
       measuring.require();
     } catch (IllegalArgumentException bad) {
-      throw new BadInput("compare: " + bad.getMessage());
+      throw new BadInputException("compare: " + bad.getMessage());
     }
     return measuring;
   }
@@ -164,7 +164,7 @@ public final class CompareCommand implements Callable<Integer> {
     List<Variant> variants = new ArrayList<>();
     for (String name : protocols) {
       if (variants.stream().anyMatch(other -> other.name().equals(name))) {
-        throw new BadInput("compare: found %s twice, expected each once".formatted(name));
+        throw new BadInputException("compare: found %s twice, expected each once".formatted(name));
       }
       variants.add(variant(name));
     }
@@ -178,14 +178,14 @@ public final class CompareCommand implements Callable<Integer> {
     Family family =
         Families.named(name)
             .orElseThrow(() ->
-                new BadInput(
+                new BadInputException(
                     "compare: found %s, expected some of %s".formatted(name, Families.names())));
     SortedMap<String, String> values = new TreeMap<>();
     if (colon >= 0) {
       for (String option : text.substring(colon + 1).split(",", -1)) {
         String[] parts = option.split("=", 2);
         if (parts.length < 2 || values.put(parts[0], parts[1]) != null) {
-          throw new BadInput(
+          throw new BadInputException(
               "compare: found %s, expected %s:OPTION=VALUE,… with each option once"
                   .formatted(text, name));
         }

@@ -1,6 +1,6 @@
 package dev.synod.cli.database;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.clouds.Clouds;
 import java.util.Arrays;
@@ -35,13 +35,13 @@ public record DatabaseAddress(String url) {
    */
   public static DatabaseAddress of(String where, String url) {
     if (PASSWORD.matcher(url).find()) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found a password, expected none, since others can read it there; use %s, or type it"
                   .formatted(where, Engine.of(url).orElse(Engine.POSTGRESQL).variable)
               + " when asked");
     }
     if (Engine.of(url).isEmpty()) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found \"%s\", expected an address such as jdbc:postgresql://server/shop?user=synod,"
                   .formatted(where, url)
               + " or one of jdbc:mariadb, jdbc:mysql, redis, mongodb, etcd or cassandra");

@@ -1,6 +1,6 @@
 package dev.synod.cli.database;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.inspection.cassandra.CassandraInspection;
@@ -49,7 +49,7 @@ public final class DatabaseConnection {
         return password == null ? null : open(address, user, password);
       }
     } catch (InspectionException failure) {
-      throw new BadInput("%s: %s".formatted(address, failure.getMessage()));
+      throw new BadInputException("%s: %s".formatted(address, failure.getMessage()));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.cli.database;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import java.io.IOException;
@@ -19,7 +19,7 @@ public final class DatabaseList {
   /** Refuses to replace a list. */
   public static void requireNone(Path folder) {
     if (Files.exists(folder.resolve(FILE))) {
-      throw new BadInput(
+      throw new BadInputException(
           folder.resolve(FILE) + ": found an existing file, expected none; it was not changed");
     }
   }
@@ -47,7 +47,7 @@ public final class DatabaseList {
               .map(line -> DatabaseAddress.of(file.toString(), line))
               .toList();
       if (addresses.isEmpty()) {
-        throw new BadInput(file + ": found no address, expected one in each line");
+        throw new BadInputException(file + ": found no address, expected one in each line");
       }
       return addresses;
     } catch (IOException broken) {

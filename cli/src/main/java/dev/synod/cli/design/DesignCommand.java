@@ -5,7 +5,7 @@ import dev.synod.cli.change.Changes;
 import dev.synod.cli.evidence.EvidenceJson;
 import dev.synod.cli.prove.DesignRuns;
 import dev.synod.cli.prove.ProveOptions;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Json;
@@ -127,7 +127,7 @@ public final class DesignCommand implements Callable<Integer> {
   private void requireEngines(Requirements requirements) {
     String unknown = Advisor.unknownName(requirements);
     if (unknown != null) {
-      throw new BadInput(file + ": " + unknown);
+      throw new BadInputException(file + ": " + unknown);
     }
   }
 

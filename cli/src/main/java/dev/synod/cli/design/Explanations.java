@@ -1,6 +1,6 @@
 package dev.synod.cli.design;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.architecture.ClassDesign;
@@ -33,7 +33,7 @@ record Explanations(Design design, Terminal terminal) {
             .toList();
     for (String name : names) {
       if (!known.contains(name)) {
-        throw new BadInput(
+        throw new BadInputException(
             "--explain: found %s, expected %s".formatted(name, Suggestions.suggest(name, known)));
       }
     }

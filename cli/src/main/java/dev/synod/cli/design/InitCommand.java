@@ -3,7 +3,7 @@ package dev.synod.cli.design;
 import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
 import dev.synod.cli.database.DatabaseList;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
@@ -107,7 +107,8 @@ public final class InitCommand implements Callable<Integer> {
 
   private static void requireNone(Path file) {
     if (Files.exists(file)) {
-      throw new BadInput(file + ": found an existing file, expected none; it was not changed");
+      throw new BadInputException(
+          file + ": found an existing file, expected none; it was not changed");
     }
   }
 
@@ -125,7 +126,7 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Describes the existing databases. */
   private int present(String file) throws IOException {
-    BadInput.requireRange("--seconds", seconds, 1, MOST_SECONDS);
+    BadInputException.requireRange("--seconds", seconds, 1, MOST_SECONDS);
     DatabaseList.requireNone(folder);
     requireNone(folder.resolve(PresentFile.NAME));
     List<DatabaseAddress> addresses =
@@ -173,7 +174,7 @@ public final class InitCommand implements Callable<Integer> {
   private String system() {
     if (name != null) {
       if (!name.matches("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}")) {
-        throw new BadInput(
+        throw new BadInputException(
             "--name: found \"%s\", expected letters, digits, hyphens, underscores and dots"
                 .formatted(name));
       }
@@ -204,7 +205,7 @@ public final class InitCommand implements Callable<Integer> {
     return Cloud.named(name)
         .orElseThrow(() -> {
           List<String> ids = Arrays.stream(Cloud.values()).map(Cloud::id).toList();
-          return new BadInput(
+          return new BadInputException(
               "--cloud: found \"%s\", expected %s".formatted(name, Suggestions.suggest(name, ids)));
         });
   }
@@ -218,7 +219,7 @@ public final class InitCommand implements Callable<Integer> {
       if (cloud != null) {
         return usual(cloud(cloud));
       }
-      throw new BadInput(
+      throw new BadInputException(
           "init: found no --regions, expected them without a terminal, such as --regions"
               + " us-east-1,eu-west-1");
     }

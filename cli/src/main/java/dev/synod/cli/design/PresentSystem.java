@@ -2,7 +2,7 @@ package dev.synod.cli.design;
 
 import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.inspection.server.Inspection;
@@ -54,7 +54,7 @@ final class PresentSystem {
               new ObservedDatabase(address.toString(), observation, inspection.findings()));
         }
       } catch (InspectionException failure) {
-        throw new BadInput("%s: %s".formatted(address, failure.getMessage()));
+        throw new BadInputException("%s: %s".formatted(address, failure.getMessage()));
       }
       if (interrupt.requested()) {
         return null;
@@ -104,7 +104,8 @@ final class PresentSystem {
       return 0;
     }
     if (!answer.matches("\\d{1,4}(\\.\\d{1,3})?") || Double.parseDouble(answer) < 1) {
-      throw new BadInput("found %s, expected a number from 1, such as 3".formatted(answer));
+      throw new BadInputException(
+          "found %s, expected a number from 1, such as 3".formatted(answer));
     }
     return Double.parseDouble(answer);
   }
@@ -116,7 +117,7 @@ final class PresentSystem {
     Set<String> chosen = new LinkedHashSet<>(Arrays.asList(answer.split(" *, *| +")));
     for (String each : chosen) {
       if (!classes.contains(each)) {
-        throw new BadInput(
+        throw new BadInputException(
             "found %s, expected some of %s".formatted(each, String.join(", ", classes)));
       }
     }

@@ -1,6 +1,6 @@
 package dev.synod.cli.design;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
 import dev.synod.cli.terminal.Terminal;
@@ -31,7 +31,7 @@ final class Questions {
       String line = answers.readLine();
       try {
         return meaning.apply(line == null || line.isBlank() ? usual : line.strip());
-      } catch (BadInput wrong) {
+      } catch (BadInputException wrong) {
         terminal.error(String.valueOf(wrong.getMessage()).replaceFirst("^--[a-z]+: ", ""));
       }
     }

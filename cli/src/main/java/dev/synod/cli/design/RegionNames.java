@@ -1,6 +1,6 @@
 package dev.synod.cli.design;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.clouds.Cloud;
 import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.clouds.Clouds;
@@ -25,7 +25,7 @@ public final class RegionNames {
       Optional<CloudRegion> region = Clouds.region(each);
       if (region.isEmpty() || (only != null && region.get().cloud() != only)) {
         String near = Clouds.suggest(each);
-        throw new BadInput(
+        throw new BadInputException(
             "--regions: found \"%s\", expected %s"
                 .formatted(
                     each,

@@ -2,7 +2,7 @@ package dev.synod.cli.mcp;
 
 import dev.synod.cli.mcp.ResultFolders.About;
 import dev.synod.cli.mcp.ResultFolders.Reservation;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.Json;
 import java.io.IOException;
@@ -62,7 +62,7 @@ record CallFiles(ServerFolder folder, ResultFolders results) {
       try {
         return Json.object().put("file", writes.toString()).put("text", Files.readString(writes));
       } catch (IOException broken) {
-        throw new BadInput(writes + ": found " + ErrorMessage.reason(broken));
+        throw new BadInputException(writes + ": found " + ErrorMessage.reason(broken));
       }
     }
 
@@ -162,7 +162,7 @@ record CallFiles(ServerFolder folder, ResultFolders results) {
       Files.writeString(file, text);
       return file.toAbsolutePath().toString();
     } catch (IOException broken) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected a folder that can be written into"
               .formatted(into, ErrorMessage.reason(broken)));
     }

@@ -1,7 +1,7 @@
 package dev.synod.cli.mcp;
 
 import dev.synod.cli.mcp.AssistantServer.Listening;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
@@ -56,7 +56,7 @@ public final class McpCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (port != null) {
-      BadInput.requireRange("--http", port, 0, LAST_PORT);
+      BadInputException.requireRange("--http", port, 0, LAST_PORT);
     }
     try {
       AssistantServer server =
@@ -68,7 +68,8 @@ public final class McpCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (IOException broken) {
-      throw new BadInput("mcp: found %s, expected clients".formatted(ErrorMessage.reason(broken)));
+      throw new BadInputException(
+          "mcp: found %s, expected clients".formatted(ErrorMessage.reason(broken)));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.cli.mcp;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.RequirementsReader;
 import java.io.IOException;
@@ -32,7 +32,7 @@ record ServerFolder(Path root) {
    * Resolves a file, relative to the current folder.
    *
    * @param where the argument that names it, for messages
-   * @throws BadInput if the file or a link leads out of the folder
+   * @throws BadInputException if the file or a link leads out of the folder
    */
   String file(String where, String name) {
     Path file = within(where, name);
@@ -58,7 +58,8 @@ record ServerFolder(Path root) {
       List<Path> links = files.filter(Files::isSymbolicLink).toList();
       links.forEach(link -> within(where, root.relativize(link).toString()));
     } catch (IOException | UncheckedIOException broken) {
-      throw new BadInput("%s: found %s, expected a folder that can be read".formatted(where, name));
+      throw new BadInputException(
+          "%s: found %s, expected a folder that can be read".formatted(where, name));
     }
   }
 
@@ -77,9 +78,10 @@ record ServerFolder(Path root) {
         return asked.equals(asked.normalize()) ? asked : real;
       }
     } catch (InvalidPathException | IOException unusable) {
-      throw new BadInput("%s: found %s, expected the path of a file".formatted(where, name));
+      throw new BadInputException(
+          "%s: found %s, expected the path of a file".formatted(where, name));
     }
-    throw new BadInput(
+    throw new BadInputException(
         "%s: found %s, expected a path below the folder of the server".formatted(where, name));
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.cli.mcp;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +64,7 @@ record Tool(
         line.add(checked);
       }
     } else if (checked.startsWith("-")) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected a value without a leading -".formatted(argument, value));
     } else {
       line.add(checked);
@@ -99,7 +99,7 @@ record Tool(
     if (input.get("required") instanceof List<?> required) {
       for (Object argument : required) {
         if (given.get(argument.toString()) == null) {
-          throw new BadInput(
+          throw new BadInputException(
               "%s: found no %s, expected %s"
                   .formatted(name, argument, kind(property(argument.toString()))));
         }
@@ -111,7 +111,7 @@ record Tool(
   List<String> values(String argument, @Nullable Object value) {
     Map<?, ?> schema = property(argument);
     if (schema == null) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected %s"
               .formatted(name, argument, String.join(", ", properties().keySet())));
     }
@@ -124,7 +124,8 @@ record Tool(
           default -> value instanceof String || value instanceof Number;
         };
     if (!fits || value == null) {
-      throw new BadInput("%s: found %s, expected %s".formatted(argument, value, kind(schema)));
+      throw new BadInputException(
+          "%s: found %s, expected %s".formatted(argument, value, kind(schema)));
     }
     return value instanceof List<?> list
         ? list.stream().map(Object::toString).toList()

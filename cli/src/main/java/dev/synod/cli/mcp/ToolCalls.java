@@ -1,7 +1,7 @@
 package dev.synod.cli.mcp;
 
 import dev.synod.cli.mcp.CommandRunner.Outcome;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.CommandName;
 import io.modelcontextprotocol.server.McpAsyncServerExchange;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
@@ -103,7 +103,7 @@ final class ToolCalls {
         .start(() -> {
           try {
             sink.success(result(tool, exchange, request, cancelled));
-          } catch (BadInput refused) {
+          } catch (BadInputException refused) {
             sink.success(error(String.valueOf(refused.getMessage())));
           } catch (RuntimeException | Error broken) {
             sink.success(error("internal error; please report it: " + broken));

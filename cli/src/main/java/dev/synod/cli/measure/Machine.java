@@ -1,7 +1,7 @@
 package dev.synod.cli.measure;
 
 import dev.synod.cli.database.DatabaseAddress;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.document.Suggestions;
 import dev.synod.design.requirements.Requirements.Region;
 import java.util.List;
@@ -64,8 +64,8 @@ sealed interface Machine {
       return new Place(region.id(), parts.length == 2 ? parts[1] : only);
     }
 
-    private static BadInput unknown(String option, String found, List<String> known) {
-      return new BadInput(
+    private static BadInputException unknown(String option, String found, List<String> known) {
+      return new BadInputException(
           "%s: found \"%s\", expected %s"
               .formatted(option, found, Suggestions.suggest(found, known)));
     }
@@ -81,7 +81,7 @@ sealed interface Machine {
     String[] parts = text.split("=", 2);
     if (parts.length < 2 || parts[0].contains(":")) {
       // Not repeated, since it can be an address with a password.
-      throw new BadInput(
+      throw new BadInputException(
           "--machine: found no place before =, expected REGION/ZONE=HOST, such as %s/%s=10.0.1.5"
               .formatted(regions.getFirst().id(), regions.getFirst().zones().getFirst()));
     }
@@ -93,12 +93,12 @@ sealed interface Machine {
           .findFirst()
           .map(address -> new Database(place, address))
           .orElseThrow(() ->
-              new BadInput(
+              new BadInputException(
                   "--machine: found %s, expected an address of databases.txt".formatted(name)));
     }
     // The name becomes a word of a shell, and must not look like an option.
     if (!parts[1].matches("(\\w[\\w.-]*@)?(\\w[\\w.-]*|[\\p{XDigit}]*:[\\p{XDigit}]*:[\\w:.]+)")) {
-      throw new BadInput(
+      throw new BadInputException(
           "--machine: found \"%s\", expected a name or an IP address, such as ann@10.0.1.5"
               .formatted(parts[1].replaceFirst(":.*@", ":…@")));
     }

@@ -3,7 +3,7 @@ package dev.synod.cli.measure;
 import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
 import dev.synod.cli.database.DatabaseList;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
@@ -127,15 +127,16 @@ public final class MeasureCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    BadInput.requireRange("--seconds", seconds, 1, MOST_SECONDS);
+    BadInputException.requireRange("--seconds", seconds, 1, MOST_SECONDS);
     int most = CommitRun.COMMITS_A_SECOND * CommitRun.MOST_SECONDS;
     if (commits != 0 && (commits < CommitRun.COMMITS_A_SECOND || commits > most)) {
-      throw new BadInput(
+      throw new BadInputException(
           "--commits: found %d, expected 0, or %d to %d"
               .formatted(commits, CommitRun.COMMITS_A_SECOND, most));
     }
     if (sshConfig != null && !Files.isRegularFile(sshConfig)) {
-      throw new BadInput("--ssh-config: found no file %s, expected one".formatted(sshConfig));
+      throw new BadInputException(
+          "--ssh-config: found no file %s, expected one".formatted(sshConfig));
     }
   }
 

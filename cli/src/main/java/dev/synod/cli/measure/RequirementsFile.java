@@ -1,6 +1,6 @@
 package dev.synod.cli.measure;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
@@ -95,7 +95,7 @@ record RequirementsFile(Path path) {
     } catch (DocumentException | YamlEngineException | IllegalArgumentException unusual) {
       // The reader forgives more than YAML does, such as the fences of a copied block of code.
     }
-    throw new BadInput(
+    throw new BadInputException(
         "%s: found no safe place for %s, expected plain YAML; it was not changed"
             .formatted(path, figure.name()));
   }

@@ -1,6 +1,6 @@
 package dev.synod.cli.measure;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
 import dev.synod.design.requirements.Network.RoundTrip;
@@ -23,15 +23,16 @@ final class RoundTrips implements AutoCloseable {
 
   /** Refuses machines between which nothing can be measured, or nothing that has a key. */
   static void check(List<Machine> machines) {
-    BadInput.requireRange("number of machines", machines.size(), 0, MOST_MACHINES);
+    BadInputException.requireRange("number of machines", machines.size(), 0, MOST_MACHINES);
     if (machines.size() == 1) {
-      throw new BadInput("--machine: found one machine, expected two or more, or one and --here");
+      throw new BadInputException(
+          "--machine: found one machine, expected two or more, or one and --here");
     }
     boolean here = machines.stream().anyMatch(Machine.Here.class::isInstance);
     for (int index = 0; index < machines.size(); index++) {
       Machine machine = machines.get(index);
       if (machine instanceof Machine.Database && !here) {
-        throw new BadInput(
+        throw new BadInputException(
             "--machine: found a database and no --here, expected the place of this computer");
       }
       for (Machine other : machines.subList(0, index)) {
@@ -42,11 +43,12 @@ final class RoundTrips implements AutoCloseable {
 
   private static void checkPair(Machine one, Machine other) {
     if (one.name().equals(other.name())) {
-      throw new BadInput("--machine: found %s twice, expected it once".formatted(one.name()));
+      throw new BadInputException(
+          "--machine: found %s twice, expected it once".formatted(one.name()));
     }
     if (one.place().region().equals(other.place().region())
         && (one.place().zone().isEmpty() || other.place().zone().isEmpty())) {
-      throw new BadInput(
+      throw new BadInputException(
           "--machine: found two machines in %s, expected the zone of each, as REGION/ZONE"
               .formatted(one.place().region()));
     }

@@ -1,6 +1,6 @@
 package dev.synod.cli.partition;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
@@ -68,7 +68,7 @@ public final class PartitionCommand implements Callable<Integer> {
   private boolean json;
 
   /** An interrupt ended the measurement. */
-  private static final class Stopped extends RuntimeException {
+  private static final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
@@ -92,7 +92,7 @@ public final class PartitionCommand implements Callable<Integer> {
       Workload workload = workload(progress);
       partial = interrupt.requested();
       survey = survey(chosen, workload, withNext, progress);
-    } catch (Stopped stopped) {
+    } catch (StoppedException stopped) {
       terminal.error("synod: interrupted before anything was measured");
       return ExitStatus.INTERRUPTED;
     } finally {
@@ -116,7 +116,7 @@ public final class PartitionCommand implements Callable<Integer> {
   private Workload workload(Progress progress) {
     try {
       return PartitionKeys.read(keys, options.seed(), progress, interrupt);
-    } catch (BadInput refused) {
+    } catch (BadInputException refused) {
       // After an interrupt the keys may be incomplete, and their error is misleading.
       stopIfInterrupted();
       throw refused;
@@ -143,7 +143,7 @@ public final class PartitionCommand implements Callable<Integer> {
         Locations without = locations(layout, cluster.without(last), "removing a node", progress);
         changes.add(Survey.Change.of("remove " + last, now, without));
       }
-    } catch (Stopped stopped) {
+    } catch (StoppedException stopped) {
       partial = true;
     }
     return Survey.of(workload, now, changes, options.failures(chosen), options.seed());
@@ -174,7 +174,7 @@ public final class PartitionCommand implements Callable<Integer> {
 
   private void stopIfInterrupted() {
     if (interrupt.requested()) {
-      throw new Stopped();
+      throw new StoppedException();
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.synod.cli.partition;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
 import dev.synod.cli.terminal.OutputFiles;
@@ -35,7 +35,8 @@ final class PartitionKeys {
     try {
       file = Path.of(source);
     } catch (InvalidPathException broken) {
-      throw new BadInput("--keys: found %s, expected a file, - or zipf:COUNT".formatted(source));
+      throw new BadInputException(
+          "--keys: found %s, expected a file, - or zipf:COUNT".formatted(source));
     }
     try (InputStream input = Files.newInputStream(file)) {
       return lines(input, source, Files.size(file), progress, interrupt);
@@ -52,7 +53,7 @@ final class PartitionKeys {
     } catch (IOException broken) {
       throw OutputFiles.unreadable(Path.of(source), broken);
     } catch (KeyFormatException broken) {
-      throw new BadInput(String.valueOf(broken.getMessage()));
+      throw new BadInputException(String.valueOf(broken.getMessage()));
     }
   }
 
@@ -66,7 +67,7 @@ final class PartitionKeys {
         plausible && parts.length == 2 ? Double.parseDouble(parts[1]) : DEFAULT_EXPONENT;
     int count = plausible ? Integer.parseInt(parts[0]) : 0;
     if (count < 1 || count > Workload.MOST_KEYS || exponent > 10) {
-      throw new BadInput(
+      throw new BadInputException(
           "--keys: found %s, expected zipf:COUNT or zipf:COUNT:EXPONENT with 1 to %d keys and an"
                   .formatted(source, Workload.MOST_KEYS)
               + " exponent from 0 to 10");

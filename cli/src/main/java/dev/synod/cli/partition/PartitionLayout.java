@@ -1,6 +1,6 @@
 package dev.synod.cli.partition;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.partitioning.Partitioning;
 import dev.synod.partitioning.Partitions;
 import dev.synod.partitioning.assignment.Assignment;
@@ -74,17 +74,17 @@ final class PartitionLayout {
 
   /** With large weights, a ring may need more virtual nodes than allowed. */
   private Ring ring(Cluster changed) {
-    return BadInput.unlessInvalid(
+    return BadInputException.unlessInvalid(
         "--virtual-nodes: ", () -> new Ring(changed, options.virtualNodes(), options.seed()));
   }
 
   private Maglev maglev(Cluster changed) {
-    return BadInput.unlessInvalid(
+    return BadInputException.unlessInvalid(
         "--table: ", () -> new Maglev(changed, options.table(), options.seed()));
   }
 
   private BoundedRing boundedRing() {
-    return BadInput.unlessInvalid(
+    return BadInputException.unlessInvalid(
         "--virtual-nodes: ",
         () -> new BoundedRing(cluster, options.virtualNodes(), options.epsilon(), options.seed()));
   }
@@ -159,7 +159,7 @@ final class PartitionLayout {
     try {
       return world.partitionOf(key);
     } catch (NoAllowedRegionException refused) {
-      throw new BadInput("--keys: " + refused.getMessage());
+      throw new BadInputException("--keys: " + refused.getMessage());
     }
   }
 
@@ -168,7 +168,7 @@ final class PartitionLayout {
     List<Member> members =
         all.members().stream().filter(member -> regionOf.apply(member).equals(region)).toList();
     if (members.size() < replicas) {
-      throw new BadInput(
+      throw new BadInputException(
           "--nodes: found %d in region %s, expected at least %d, one for each replica"
               .formatted(members.size(), region, replicas));
     }

@@ -1,6 +1,6 @@
 package dev.synod.cli.partition;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.core.topology.Place;
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.cluster.Member;
@@ -108,11 +108,12 @@ final class PartitionOptions {
 
   /** Checks ranges, and that each option suits the scheme. */
   void require(PartitionScheme scheme) {
-    BadInput.requireRange("--nodes", nodes, 1, MAX_NODES);
-    BadInput.requireRange("--zones", zones, 1, nodes);
-    BadInput.requireRange("--replicas", replicas(scheme), 1, Math.min(nodes, MAX_REPLICAS));
+    BadInputException.requireRange("--nodes", nodes, 1, MAX_NODES);
+    BadInputException.requireRange("--zones", zones, 1, nodes);
+    BadInputException.requireRange(
+        "--replicas", replicas(scheme), 1, Math.min(nodes, MAX_REPLICAS));
     if (scheme == PartitionScheme.BOUNDED) {
-      BadInput.requireRange("--replicas", replicas(scheme), 1, 1);
+      BadInputException.requireRange("--replicas", replicas(scheme), 1, 1);
     }
     boolean ring = scheme == PartitionScheme.RING || scheme == PartitionScheme.BOUNDED;
     onlyFor("--virtual-nodes", virtualNodes, ring, "ring or bounded", scheme);
@@ -130,16 +131,17 @@ final class PartitionOptions {
     onlyFor("--scatter-width", scatterWidth, table, "slots, hash, range or geo", scheme);
     if (scatterWidth != null) {
       int least = Math.max(1, replicas(scheme) - 1);
-      BadInput.requireRange("--scatter-width", scatterWidth, least, Math.max(least, nodes - 1));
+      BadInputException.requireRange(
+          "--scatter-width", scatterWidth, least, Math.max(least, nodes - 1));
     }
-    BadInput.requireRange(
+    BadInputException.requireRange(
         "--virtual-nodes", virtualNodes(), 1, Ring.MOST_VIRTUAL_NODES / (nodes + 1));
-    BadInput.requireRange("--partitions", partitions(), 1, MAX_PARTITIONS);
+    BadInputException.requireRange("--partitions", partitions(), 1, MAX_PARTITIONS);
     if (scheme == PartitionScheme.GEO && residency == null) {
-      throw new BadInput("--residency: found none, expected rules such as de:=eu,us:=us");
+      throw new BadInputException("--residency: found none, expected rules such as de:=eu,us:=us");
     }
     if (!(epsilon() >= 0.001 && epsilon() <= 1000)) {
-      throw new BadInput("--epsilon: found " + epsilon + ", expected 0.001 to 1000");
+      throw new BadInputException("--epsilon: found " + epsilon + ", expected 0.001 to 1000");
     }
     failures(scheme);
   }
@@ -147,7 +149,7 @@ final class PartitionOptions {
   private static void onlyFor(
       String option, @Nullable Object given, boolean fits, String whom, PartitionScheme scheme) {
     if (given != null && !fits) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s cannot be used with %s, only with %s".formatted(option, scheme.label(), whom));
     }
   }
@@ -208,7 +210,7 @@ final class PartitionOptions {
       numbers[index] = weight(cells[index]);
     }
     if (numbers.length > nodes) {
-      throw new BadInput(
+      throw new BadInputException(
           "--weights: found %d of them, expected at most %d, the number of nodes"
               .formatted(numbers.length, nodes));
     }
@@ -223,7 +225,7 @@ final class PartitionOptions {
       number = Double.NaN;
     }
     if (!(number >= 0.001 && number <= 1000)) {
-      throw new BadInput(
+      throw new BadInputException(
           "--weights: found %s, expected numbers from 0.001 to 1000".formatted(quoted(cell)));
     }
     return number;
@@ -241,12 +243,12 @@ final class PartitionOptions {
       List<String> regions =
           equal < 0 ? List.of() : Arrays.asList(rule.substring(equal + 1).split("\\+", -1));
       if (regions.isEmpty() || regions.contains("")) {
-        throw new BadInput(
+        throw new BadInputException(
             "--residency: found %s, expected PREFIX=REGION or PREFIX=REGION+REGION"
                 .formatted(quoted(rule)));
       }
       if (rules.put(rule.substring(0, equal), regions) != null) {
-        throw new BadInput(
+        throw new BadInputException(
             "--residency: found %s twice, expected it once".formatted(rule.substring(0, equal)));
       }
     }
@@ -262,7 +264,7 @@ final class PartitionOptions {
     List<Integer> counts = new ArrayList<>();
     for (String cell : failures.split(",", -1)) {
       if (!cell.matches("[0-9]{1,5}") || Integer.parseInt(cell) > nodes) {
-        throw new BadInput(
+        throw new BadInputException(
             "--failures: found %s, expected numbers from 0 to %d".formatted(quoted(cell), nodes));
       }
       counts.add(Integer.parseInt(cell));

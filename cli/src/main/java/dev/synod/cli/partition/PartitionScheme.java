@@ -1,6 +1,6 @@
 package dev.synod.cli.partition;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ enum PartitionScheme {
         return scheme;
       }
     }
-    throw new BadInput("SCHEME: found %s, expected one of %s".formatted(name, labels()));
+    throw new BadInputException("SCHEME: found %s, expected one of %s".formatted(name, labels()));
   }
 
   static String labels() {

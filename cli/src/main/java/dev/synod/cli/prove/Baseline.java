@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.prover.proof.Waste;
@@ -77,15 +77,16 @@ record Baseline(
     }
   }
 
-  private static BadInput notOurs(Path file, String found) {
-    return new BadInput("%s: found %s, expected the output of prove --json".formatted(file, found));
+  private static BadInputException notOurs(Path file, String found) {
+    return new BadInputException(
+        "%s: found %s, expected the output of prove --json".formatted(file, found));
   }
 
   /** Checks that a campaign has the same runs. It may have a known bug in addition. */
   private void requireSame(String name, String description, long first, long count) {
     boolean same = description.equals(scenario) || description.startsWith(scenario + ", with ");
     if (!name.startsWith(subject) || !same || first != firstSeed || count != seeds) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found «%s: %s», %d seeds from %d; expected «%s: %s», %d seeds from %d"
               .formatted(
                   file, subject, scenario, seeds, firstSeed, name, description, count, first));

@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
@@ -38,7 +38,7 @@ public record DesignRuns(DesignProof proof, Terminal terminal, Interrupt interru
   /** Checks that at least one class can be simulated. */
   void requireSimulated() {
     if (proof.simulated().isEmpty()) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected a class with a single leader: others are not simulated yet"
               .formatted(proof.document(), names(proof.unsimulated())));
     }
@@ -48,7 +48,7 @@ public record DesignRuns(DesignProof proof, Terminal terminal, Interrupt interru
   void requireRunnable() {
     for (ClassDesign each : proof.simulated()) {
       String where = "%s: class %s: ".formatted(proof.document(), each.id());
-      BadInput.unlessInvalid(where, () -> proof.calm(each));
+      BadInputException.unlessInvalid(where, () -> proof.calm(each));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Json;
@@ -38,8 +38,8 @@ record MutantRuns(Terminal terminal, Interrupt interrupt, int workers, boolean j
     return all.stream()
         .filter(mutant -> mutant.id().equals(bug))
         .findFirst()
-        .orElseThrow(
-            () -> BadInput.notOneOf("--mutant", bug, all.stream().map(Mutant::id).toList()));
+        .orElseThrow(() ->
+            BadInputException.notOneOf("--mutant", bug, all.stream().map(Mutant::id).toList()));
   }
 
   private static MutantCompiler compiler(Family protocol) {

@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.core.protocol.Family;
 import dev.synod.prover.scenario.Scenario;
@@ -56,7 +56,7 @@ final class OwnProtocols implements AutoCloseable {
       new ZipFile(jar.toFile()).close();
       return content;
     } catch (ZipException other) {
-      throw new BadInput(jar + ": found another kind of file, expected a jar");
+      throw new BadInputException(jar + ": found another kind of file, expected a jar");
     } catch (IOException broken) {
       throw OutputFiles.unreadable(jar, broken);
     }
@@ -66,7 +66,7 @@ final class OwnProtocols implements AutoCloseable {
   Family named(String name) {
     List<Family> all = families();
     if (all.isEmpty()) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found no protocol, expected the name of a new class in %s"
               .formatted(names(), SERVICES));
     }
@@ -74,7 +74,7 @@ final class OwnProtocols implements AutoCloseable {
         .filter(family -> family.name().equals(name))
         .findFirst()
         .orElseThrow(() ->
-            new BadInput(
+            new BadInputException(
                 "prove: found %s, expected a protocol of %s: %s"
                     .formatted(
                         name,
@@ -90,7 +90,7 @@ final class OwnProtocols implements AutoCloseable {
           .toList();
     } catch (ServiceConfigurationError | LinkageError broken) {
       Throwable cause = broken.getCause();
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found «%s», expected in %s a public class with a constructor without parameters"
               .formatted(names(), cause == null ? broken.getMessage() : cause, SERVICES));
     }
@@ -114,7 +114,7 @@ final class OwnProtocols implements AutoCloseable {
       for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
         for (StackTraceElement frame : cause.getStackTrace()) {
           if (LOADER.equals(frame.getClassLoaderName())) {
-            throw new BadInput(
+            throw new BadInputException(
                 "%s: found %s at %s, expected %s".formatted(names(), cause, frame, wanted(cause)));
           }
         }

@@ -2,7 +2,7 @@ package dev.synod.cli.prove;
 
 import dev.synod.cli.evidence.EvidenceJson;
 import dev.synod.cli.evidence.EvidenceText;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
@@ -77,7 +77,7 @@ record PatternRuns(
   private PatternScenario scenario(String pattern, ProveOptions options) {
     String store = options.store == null ? Mutant.USUAL_STORE : options.store;
     if (!ALL.stores().contains(store)) {
-      throw BadInput.notOneOf("--store", store, ALL.stores());
+      throw BadInputException.notOneOf("--store", store, ALL.stores());
     }
     String bug = options.mutant;
     return bug == null

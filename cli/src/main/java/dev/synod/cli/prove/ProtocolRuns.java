@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
@@ -48,7 +48,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
   void requireDeterministic(Scenario scenario, long seed) {
     Optional<String> difference = Repetition.difference(() -> scenario.spec(seed), stop);
     if (difference.isPresent()) {
-      throw new BadInput(
+      throw new BadInputException(
           ("%s: found two runs of seed %d that differ: %s; expected deterministic nodes, without"
                + " clocks, random numbers, threads, static state or the order of identity hashes")
               .formatted(scenario.subject(), seed, difference.get()));
@@ -90,7 +90,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
         || kept.firstSeed() != none.firstSeed()
         || kept.seeds() != none.seeds()
         || !kept.shard().equals(none.shard())) {
-      throw new BadInput(
+      throw new BadInputException(
           ("%s: found results of «%s», %d seeds from %d, shard %s;"
                   + " expected those of this campaign, or no file")
               .formatted(results, kept.scenario(), kept.seeds(), kept.firstSeed(), kept.shard()));
@@ -101,7 +101,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
   /** Results of another build cannot be continued: the same seed may run differently there. */
   private static void requireThisBuild(Path results, Totals kept) {
     if (!BuildHash.isThis(kept.build())) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found results of build %s, expected those of this one, %s"
               .formatted(results, shortened(kept.build()), shortened(BuildHash.IDENTITY)));
     }
@@ -115,7 +115,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     try {
       return ResultsFile.read(results);
     } catch (IllegalArgumentException bad) {
-      throw new BadInput(String.valueOf(bad.getMessage()));
+      throw new BadInputException(String.valueOf(bad.getMessage()));
     } catch (IOException broken) {
       throw OutputFiles.unreadable(results, broken);
     }
@@ -155,13 +155,13 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     try {
       Totals totals = Campaign.merge(shards);
       if (!totals.scenario().equals(scenario.description())) {
-        throw new BadInput(
+        throw new BadInputException(
             "%s: found results of «%s», expected those of «%s»"
                 .formatted(files.getFirst(), totals.scenario(), scenario.description()));
       }
       return proof(scenario, totals);
     } catch (IllegalArgumentException bad) {
-      throw new BadInput("--merge: " + bad.getMessage());
+      throw new BadInputException("--merge: " + bad.getMessage());
     }
   }
 
@@ -172,7 +172,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
             ? scenario
             : ChangedScenario.running(
                 scenario, variation.words(), each -> variation.of(scenario.spec(each)));
-    BadInput.unlessInvalid("", () -> chosen.spec(seed));
+    BadInputException.unlessInvalid("", () -> chosen.spec(seed));
     requireDeterministic(chosen, seed);
     Totals none = Totals.none(chosen.description(), seed, 1, Shard.WHOLE);
     Totals totals = Campaign.run(chosen, none, 1, (result, soFar) -> {}, stop);
@@ -193,7 +193,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
   }
 
   /** The evidence of a run that does not end. Prints where it is. */
-  Evidence hung(Scenario scenario, Watchdog.Hang hang) {
+  Evidence hung(Scenario scenario, Watchdog.HangException hang) {
     terminal.error("");
     terminal.error("synod: seed %d does not end. It is".formatted(hang.seed()));
     for (StackTraceElement frame : hang.getStackTrace()) {

@@ -1,7 +1,7 @@
 package dev.synod.cli.prove;
 
 import dev.synod.cli.evidence.EvidenceText;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
@@ -88,7 +88,7 @@ public final class ProveCommand implements Callable<Integer> {
       return new PatternRuns(terminal, interrupt, workers, page(null), json).prove(target, options);
     }
     if (!target.endsWith(".yaml") && !target.endsWith(".yml")) {
-      throw new BadInput(
+      throw new BadInputException(
           "prove: found %s, expected %s, %s, or a design.yaml"
               .formatted(target, Families.names(), String.join(", ", PatternRuns.patterns())));
     }
@@ -134,7 +134,7 @@ public final class ProveCommand implements Callable<Integer> {
       String known = options.jars == null ? target : "";
       Evidence evidence = compared.apply(proof.evidence());
       return finish(evidence, Thoroughness.of(evidence, known, reach), page);
-    } catch (Watchdog.Hang hang) {
+    } catch (Watchdog.HangException hang) {
       return finish(runs.hung(scenario, hang), Thoroughness.NONE, page);
     }
   }
@@ -168,7 +168,8 @@ public final class ProveCommand implements Callable<Integer> {
   private int proveDesign(Design design) {
     Design chosen = chosen(design);
     if (chosen.classes().isEmpty()) {
-      throw new BadInput(target + ": found no data class with a design, expected at least one");
+      throw new BadInputException(
+          target + ": found no data class with a design, expected at least one");
     }
     long first = options.firstSeed == null ? design.design().seed() : options.firstSeed;
     long seeds = options.seeds == null ? DesignRuns.SEEDS : options.seeds;
@@ -194,7 +195,7 @@ public final class ProveCommand implements Callable<Integer> {
   private Scenario scenario(DesignProof proof) {
     List<ClassDesign> classes = proof.design().classes();
     if (classes.size() != 1) {
-      throw new BadInput(
+      throw new BadInputException(
           "--seed: found no --class, expected one, because each data class has its own runs");
     }
     return options.faults == null
@@ -210,7 +211,7 @@ public final class ProveCommand implements Callable<Integer> {
     List<ClassDesign> classes =
         design.classes().stream().filter(each -> each.id().equals(dataClass)).toList();
     if (classes.isEmpty()) {
-      throw BadInput.notOneOf(
+      throw BadInputException.notOneOf(
           "--class", dataClass, design.classes().stream().map(ClassDesign::id).toList());
     }
     return design.withClasses(classes);

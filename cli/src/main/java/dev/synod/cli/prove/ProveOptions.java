@@ -1,6 +1,6 @@
 package dev.synod.cli.prove;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Lies;
@@ -187,7 +187,7 @@ public final class ProveOptions {
     refuse("--level", level, design);
     refuse("--baseline", baseline, design);
     if (faults != null && !(seed != null && faults.equals("none"))) {
-      throw new BadInput(
+      throw new BadInputException(
           "--faults: found " + faults + " with a design, expected none, and --seed with it");
     }
     requireForRuns();
@@ -201,7 +201,7 @@ public final class ProveOptions {
       refuse("--mutations", mutations ? true : null, "--jar");
       refuse("--mutant", mutant, "--jar");
     }
-    BadInput.requireRange("--nodes", nodesOrUsual(), 1, SwarmScenario.MAXIMUM_NODES);
+    BadInputException.requireRange("--nodes", nodesOrUsual(), 1, SwarmScenario.MAXIMUM_NODES);
     requireSettings(protocol);
     requireLiars(protocol);
     level();
@@ -209,12 +209,12 @@ public final class ProveOptions {
       refuseRuns("--mutations");
       refuse("--merge", merge, "--mutations");
       if (budgetSeconds != null) {
-        BadInput.requireRange("--budget", budgetSeconds, 1, MAX_SECONDS);
+        BadInputException.requireRange("--budget", budgetSeconds, 1, MAX_SECONDS);
       }
       return;
     }
     if (budgetSeconds != null) {
-      throw new BadInput("--budget needs --mutations");
+      throw new BadInputException("--budget needs --mutations");
     }
     if (merge != null) {
       refuseRuns("--merge");
@@ -231,7 +231,7 @@ public final class ProveOptions {
     }
     Lies lies = protocol.configure(SwarmScenario.any(nodesOrUsual()), Family.Choices.USUAL).lies();
     if (lies == null || lies.tolerated() == 0) {
-      throw new BadInput(
+      throw new BadInputException(
           "--faults: found %s with %d nodes of %s, none of which may lie;"
                   .formatted(faults, nodesOrUsual(), protocol.name())
               + " expected pbft, and 4 or more");
@@ -278,15 +278,15 @@ public final class ProveOptions {
       refuse("--shard", shard, "--seed");
       refuse("--results", results, "--seed");
     } else if (keep != null) {
-      throw new BadInput("--keep needs --seed");
+      throw new BadInputException("--keep needs --seed");
     } else if (chance != null) {
-      throw new BadInput("--chance needs --seed");
+      throw new BadInputException("--chance needs --seed");
     }
     if (baseline != null && (seeds == null || seconds != null || shard != null)) {
-      throw new BadInput("--baseline needs --seeds, without --seconds and --shard");
+      throw new BadInputException("--baseline needs --seeds, without --seconds and --shard");
     }
     requireCount("--seeds", seeds == null ? 1 : seeds);
-    BadInput.requireRange("--seconds", seconds == null ? 1 : seconds, 1, MAX_SECONDS);
+    BadInputException.requireRange("--seconds", seconds == null ? 1 : seconds, 1, MAX_SECONDS);
   }
 
   /** How long a campaign that begins now runs. */
@@ -302,32 +302,33 @@ public final class ProveOptions {
 
   private static void refuse(String option, @Nullable Object given, String with) {
     if (given != null) {
-      throw new BadInput(option + " cannot be used with " + with);
+      throw new BadInputException(option + " cannot be used with " + with);
     }
   }
 
   /** Checks the number of parallel runs. */
   public static void requireWorkers(int workers) {
-    BadInput.requireRange("--workers", workers, 1, MAX_WORKERS);
+    BadInputException.requireRange("--workers", workers, 1, MAX_WORKERS);
   }
 
   /** Checks that a number is positive. */
   public static void requireCount(String option, long count) {
     if (count < 1) {
-      throw new BadInput(option + ": found " + count + ", expected at least 1");
+      throw new BadInputException(option + ": found " + count + ", expected at least 1");
     }
   }
 
   /** The variation of the seed's run. */
   ReplayOptions variation() {
-    return BadInput.unlessInvalid("", () -> new ReplayOptions(keep, chance == null ? 0 : chance));
+    return BadInputException.unlessInvalid(
+        "", () -> new ReplayOptions(keep, chance == null ? 0 : chance));
   }
 
   private void requireSettings(Family protocol) {
     try {
       settings().require(protocol, SwarmScenario.any(nodesOrUsual()));
     } catch (IllegalArgumentException bad) {
-      throw new BadInput("--set: " + bad.getMessage());
+      throw new BadInputException("--set: " + bad.getMessage());
     }
   }
 
@@ -343,7 +344,7 @@ public final class ProveOptions {
     }
     List<String> ids = SwarmScenario.levels().stream().map(Guarantee::id).toList();
     if (!ids.contains(level)) {
-      throw BadInput.notOneOf("--level", level, ids);
+      throw BadInputException.notOneOf("--level", level, ids);
     }
     return SwarmScenario.levels().get(ids.indexOf(level));
   }
@@ -365,11 +366,15 @@ public final class ProveOptions {
 
   FaultMix mix() {
     String mix = faults;
-    return mix == null ? FaultMix.all() : BadInput.unlessInvalid("--", () -> FaultMix.parse(mix));
+    return mix == null
+        ? FaultMix.all()
+        : BadInputException.unlessInvalid("--", () -> FaultMix.parse(mix));
   }
 
   Shard shardOrWhole() {
     String part = shard;
-    return part == null ? Shard.WHOLE : BadInput.unlessInvalid("--", () -> Shard.parse(part));
+    return part == null
+        ? Shard.WHOLE
+        : BadInputException.unlessInvalid("--", () -> Shard.parse(part));
   }
 }

@@ -29,12 +29,12 @@ final class Watchdog implements BooleanSupplier {
   private static final int LOOKS = 40;
 
   /** A run that does not end, and where it is, down to the simulator. */
-  static final class Hang extends RuntimeException {
+  static final class HangException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final long seed;
 
-    private Hang(long seed, List<StackTraceElement> stack) {
+    private HangException(long seed, List<StackTraceElement> stack) {
       this.seed = seed;
       setStackTrace(stack.toArray(StackTraceElement[]::new));
     }
@@ -87,7 +87,7 @@ final class Watchdog implements BooleanSupplier {
   /**
    * Does work that runs watched scenarios.
    *
-   * @throws Hang if a run does not end; all others are then asked to stop
+   * @throws HangException if a run does not end; all others are then asked to stop
    */
   <T> T await(Supplier<T> work) {
     FutureTask<T> task = new FutureTask<>(work::get);
@@ -140,7 +140,7 @@ final class Watchdog implements BooleanSupplier {
     runner.processorNanos = processor;
     if (runner.silentNanos >= patienceNanos) {
       givenUp = true;
-      throw new Hang(runner.seed, upToTheWorld(List.of(info.getStackTrace())));
+      throw new HangException(runner.seed, upToTheWorld(List.of(info.getStackTrace())));
     }
   }
 

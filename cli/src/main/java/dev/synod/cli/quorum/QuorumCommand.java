@@ -8,7 +8,7 @@ import dev.synod.advisor.quorum.QuorumSearch;
 import dev.synod.advisor.quorum.QuorumSystem;
 import dev.synod.advisor.quorum.SearchLimits;
 import dev.synod.advisor.quorum.SearchResult;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
@@ -113,7 +113,7 @@ public final class QuorumCommand implements Callable<Integer> {
     try {
       summary = search ? searched() : given();
     } catch (NoStrategyException none) {
-      throw new BadInput(
+      throw new BadInputException(
           "quorum: found no strategy for %s, expected weaker limits".formatted(kept()));
     }
     Page page = QuorumPage.of(summary);
@@ -139,12 +139,12 @@ public final class QuorumCommand implements Callable<Integer> {
     boolean some = reads != null || writes != null;
     int questions = (expression == null ? 0 : 1) + (some ? 1 : 0) + (search ? 1 : 0);
     if (questions != 1) {
-      throw new BadInput(
+      throw new BadInputException(
           "quorum: found %s, expected READS, or --reads and --writes, or --search"
               .formatted(questions == 0 ? "none" : "more than one"));
     }
     if (!search && (resilience != 0 || budget != SearchLimits.USUAL_BUDGET)) {
-      throw new BadInput("--resilience and --budget need --search");
+      throw new BadInputException("--resilience and --budget need --search");
     }
   }
 
@@ -186,7 +186,7 @@ public final class QuorumCommand implements Callable<Integer> {
   private QuorumSummary searched() {
     List<String> names = options.named();
     if (names.isEmpty()) {
-      throw new BadInput("--search: found no --node, expected one for each node to use");
+      throw new BadInputException("--search: found no --node, expected one for each node to use");
     }
     List<NodeProfile> profiles = options.profiles(names);
     return QuorumOptions.refusing(

@@ -4,7 +4,7 @@ import dev.synod.advisor.quorum.Goal;
 import dev.synod.advisor.quorum.Metric;
 import dev.synod.advisor.quorum.NodeProfile;
 import dev.synod.advisor.quorum.ReadFractions;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,10 +94,11 @@ final class QuorumOptions {
 
   private void requireLimit(String option, double limit, Metric limited) {
     if (!(limit >= 0)) {
-      throw new BadInput("%s: found %s, expected a number from 0".formatted(option, limit));
+      throw new BadInputException(
+          "%s: found %s, expected a number from 0".formatted(option, limit));
     }
     if (metric == limited && limit < Double.POSITIVE_INFINITY) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s cannot be used with --optimise %s, only with another measure"
               .formatted(option, TerminalText.lower(metric)));
     }
@@ -113,7 +114,7 @@ final class QuorumOptions {
     Map<String, NodeProfile> described = described();
     for (String name : described.keySet()) {
       if (!names.contains(name)) {
-        throw BadInput.notOneOf("--node", name, names);
+        throw BadInputException.notOneOf("--node", name, names);
       }
     }
     return names.stream()
@@ -126,7 +127,8 @@ final class QuorumOptions {
     for (String text : nodes) {
       NodeProfile node = node(text);
       if (described.put(node.name(), node) != null) {
-        throw new BadInput("--node: found " + node.name() + " twice, expected each node once");
+        throw new BadInputException(
+            "--node: found " + node.name() + " twice, expected each node once");
       }
     }
     return described;
@@ -136,7 +138,8 @@ final class QuorumOptions {
     int colon = text.indexOf(':');
     String name = (colon < 0 ? text : text.substring(0, colon)).strip();
     if (name.isEmpty()) {
-      throw new BadInput("--node: found no name in " + text + ", expected NAME:KEY=VALUE,…");
+      throw new BadInputException(
+          "--node: found no name in " + text + ", expected NAME:KEY=VALUE,…");
     }
     Map<String, Double> values = new TreeMap<>(Map.of("reads", 1.0, "writes", 1.0, "ms", 1000.0));
     if (colon >= 0) {
@@ -144,7 +147,7 @@ final class QuorumOptions {
         int equals = pair.indexOf('=');
         String key = equals < 0 ? pair.strip() : pair.substring(0, equals).strip();
         if (equals < 0 || !values.containsKey(key)) {
-          throw new BadInput(
+          throw new BadInputException(
               "--node %s: found %s, expected reads=, writes= or ms=".formatted(name, pair));
         }
         values.put(key, ability("--node " + name, key, pair.substring(equals + 1)));
@@ -164,7 +167,7 @@ final class QuorumOptions {
     double value = number(where, text);
     boolean latency = key.equals("ms");
     if (!Double.isFinite(value) || value < 0 || (value == 0 && !latency)) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s=%s, expected a finite number %s"
               .formatted(where, key, text.strip(), latency ? "from 0" : "above 0"));
     }
@@ -183,7 +186,8 @@ final class QuorumOptions {
       double share = number("--read-fraction", colon < 0 ? part : part.substring(0, colon));
       double weight = colon < 0 ? 1 : number("--read-fraction", part.substring(colon + 1));
       if (weights.put(share, weight) != null) {
-        throw new BadInput("--read-fraction: found " + share + " twice, expected each share once");
+        throw new BadInputException(
+            "--read-fraction: found " + share + " twice, expected each share once");
       }
     }
     return refusing("--read-fraction", () -> ReadFractions.ofWeights(weights));
@@ -193,7 +197,7 @@ final class QuorumOptions {
     try {
       return Double.parseDouble(text.strip());
     } catch (NumberFormatException notOne) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected a number"
               .formatted(where, text.isBlank() ? "nothing" : text.strip()));
     }
@@ -204,9 +208,9 @@ final class QuorumOptions {
     try {
       return value.get();
     } catch (IllegalArgumentException refused) {
-      throw new BadInput(where + ": " + refused.getMessage());
+      throw new BadInputException(where + ": " + refused.getMessage());
     } catch (ArithmeticException scaled) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found figures too far apart to compute with (%s), expected closer ones"
               .formatted(where, scaled.getMessage()));
     }

@@ -1,6 +1,6 @@
 package dev.synod.cli.rehearse;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.deployment.BuildFile;
 import dev.synod.deployment.BuildFiles;
@@ -36,11 +36,11 @@ record RehearsalFolder(Path folder) {
     Path file = folder.resolve("design.yaml");
     Design design = DesignDocument.read(file);
     if (design.deployments().isEmpty()) {
-      throw new BadInput(file + ": found no engine, expected a feasible design");
+      throw new BadInputException(file + ": found no engine, expected a feasible design");
     }
     for (Deployment each : design.deployments()) {
       if (each.service() != null && !each.engine().equals(DynamodbStandIn.ENGINE)) {
-        throw new BadInput(
+        throw new BadInputException(
             "%s: found %s, which only its provider runs, expected an engine that runs here"
                 .formatted(file, each.engine()));
       }
@@ -52,7 +52,7 @@ record RehearsalFolder(Path folder) {
     Path file = folder.resolve(REQUIREMENTS);
     byte[] bytes = bytes(file);
     if (!RequirementsReader.sha256(bytes).equals(design.design().inputHash())) {
-      throw new BadInput(
+      throw new BadInputException(
           file
               + ": found other requirements than design.yaml was made of; run ./synod design"
               + " again");
@@ -82,7 +82,7 @@ record RehearsalFolder(Path folder) {
             tried);
     plan.strangeMachine()
         .ifPresent(name -> {
-          throw new BadInput(
+          throw new BadInputException(
               "%s: found commands for %s, expected machines of the design".formatted(readme, name));
         });
     return plan;

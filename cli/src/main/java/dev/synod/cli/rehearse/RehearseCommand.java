@@ -1,6 +1,6 @@
 package dev.synod.cli.rehearse;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
@@ -80,7 +80,7 @@ public final class RehearseCommand implements Callable<Integer> {
       if (interrupt.requested()) {
         return ExitStatus.INTERRUPTED;
       }
-      throw new BadInput("rehearse: " + unable.getMessage());
+      throw new BadInputException("rehearse: " + unable.getMessage());
     } finally {
       if (work != null) {
         Enclosure.remove(work);
@@ -127,7 +127,7 @@ public final class RehearseCommand implements Callable<Integer> {
   }
 
   private static Design smaller(Design design) {
-    return BadInput.unlessInvalid(
+    return BadInputException.unlessInvalid(
         "rehearse: ", () -> SmallerDesign.of(design, Enclosure.availableMemory()));
   }
 
@@ -175,7 +175,7 @@ public final class RehearseCommand implements Callable<Integer> {
     known.addAll(plan.breakable());
     for (String word : only) {
       if (!known.contains(word)) {
-        throw BadInput.notOneOf("--only", word, known);
+        throw BadInputException.notOneOf("--only", word, known);
       }
     }
   }

@@ -4,7 +4,7 @@ import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
 import dev.synod.cli.database.DatabaseList;
 import dev.synod.cli.review.Review.Entry;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
@@ -70,7 +70,7 @@ public final class ReviewCommand implements Callable<Integer> {
         servers.add(read(address, inspection, addresses.size() > 1));
       } catch (InspectionException failure) {
         failures.add("%s: %s".formatted(address, failure.getMessage()));
-      } catch (BadInput unreadable) {
+      } catch (BadInputException unreadable) {
         // A server that is down must not prevent the review of the others.
         failures.add(String.valueOf(unreadable.getMessage()));
       }
@@ -83,7 +83,7 @@ public final class ReviewCommand implements Callable<Integer> {
       worst = worse(worst, review.status());
     }
     if (!failures.isEmpty()) {
-      throw new BadInput(String.join("\n", failures));
+      throw new BadInputException(String.join("\n", failures));
     }
     return worst;
   }

@@ -29,7 +29,7 @@ public final class ErrorMessage {
   /** The message for an exception that the input caused; null for any other exception. */
   public static @Nullable String of(Exception exception) {
     return switch (exception) {
-      case BadInput input -> line(input.getMessage());
+      case BadInputException input -> line(input.getMessage());
       case DocumentException document ->
           String.valueOf(document.getMessage())
               .lines()

@@ -22,16 +22,16 @@ public final class OutputFiles {
    */
   public static void prepare(Path folder, String... results) {
     if (folder.toString().isEmpty()) {
-      throw new BadInput("found an empty name, expected an output folder, such as out");
+      throw new BadInputException("found an empty name, expected an output folder, such as out");
     }
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new BadInput(folder + ": found a file, expected a folder");
+      throw new BadInputException(folder + ": found a file, expected a folder");
     }
     try {
       Files.createDirectories(folder);
       Files.delete(Files.createTempFile(folder, "synod", ".part"));
     } catch (IOException broken) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %s, expected a folder that can be written into"
               .formatted(folder, ErrorMessage.reason(broken)));
     }
@@ -110,12 +110,12 @@ public final class OutputFiles {
     terminal.error("wrote " + folder.resolve(paths.getFirst()));
   }
 
-  private static BadInput unwritableFolder(Path folder, Exception broken) {
+  private static BadInputException unwritableFolder(Path folder, Exception broken) {
     return broken instanceof IOException failed
-        ? new BadInput(
+        ? new BadInputException(
             "%s: found %s, expected a folder that can be written into"
                 .formatted(folder, ErrorMessage.reason(failed)))
-        : new BadInput(
+        : new BadInputException(
             "%s: found %s, expected the files that Synod has written"
                 .formatted(folder.resolve(OwnFiles.LIST), broken.getMessage()));
   }
@@ -143,14 +143,14 @@ public final class OutputFiles {
   }
 
   /** The error for a file that cannot be read. */
-  public static BadInput unreadable(Path file, IOException broken) {
-    return new BadInput(
+  public static BadInputException unreadable(Path file, IOException broken) {
+    return new BadInputException(
         "%s: found %s, expected a file that can be read".formatted(file, found(file, broken)));
   }
 
   /** The error for a file that cannot be written. */
-  public static BadInput unwritable(Path file, IOException broken) {
-    return new BadInput(
+  public static BadInputException unwritable(Path file, IOException broken) {
+    return new BadInputException(
         "%s: found %s, expected a file that can be written".formatted(file, found(file, broken)));
   }
 

@@ -38,7 +38,7 @@ final class OwnFiles {
       return;
     }
     if (Files.isDirectory(file)) {
-      throw new BadInput(file + ": found a folder, expected a file that can be written");
+      throw new BadInputException(file + ": found a folder, expected a file that can be written");
     }
     if (!Files.isRegularFile(file) || !beginning.matcher(beginning(file)).matches()) {
       throw foreign(file);
@@ -80,8 +80,8 @@ final class OwnFiles {
     return Files.exists(list) ? Files.readAllLines(list) : List.of();
   }
 
-  private static BadInput foreign(Path file) {
-    return new BadInput(
+  private static BadInputException foreign(Path file) {
+    return new BadInputException(
         file + ": found something that Synod did not write, expected another output folder");
   }
 }

@@ -1,6 +1,6 @@
 package dev.synod.cli.transaction;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
@@ -65,10 +65,10 @@ public final class RequestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (verb == Verb.LIST && request != null) {
-      throw new BadInput("request list: found %s, expected no REQUEST".formatted(request));
+      throw new BadInputException("request list: found %s, expected no REQUEST".formatted(request));
     }
     if (verb == Verb.FREE && request == null) {
-      throw new BadInput("request free: found no REQUEST, expected one");
+      throw new BadInputException("request free: found no REQUEST, expected one");
     }
     try (CoordinationStore opened = store.open("request", environment)) {
       Reconciliation requests = new Reconciliation(Leases.over(opened), IdempotencyOptions.USUAL);
@@ -79,7 +79,7 @@ public final class RequestCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInput("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + failure.getMessage());
     }
   }
 
@@ -100,7 +100,7 @@ public final class RequestCommand implements Callable<Integer> {
   private void free(Reconciliation requests, String key) throws InterruptedException {
     List<Page> pages = pages(requests);
     if (pages.stream().anyMatch(page -> page.unreadable().contains(key))) {
-      throw new BadInput(
+      throw new BadInputException(
           """
           request: "%s" is unreadable, or written by a later version: use the ./synod of your \
           application's version. If that cannot read it either, find out whether the request had \
@@ -114,10 +114,11 @@ public final class RequestCommand implements Callable<Integer> {
             .filter(each -> each.storeKey().equals(key))
             .findFirst()
             .orElseThrow(() ->
-                new BadInput(
+                new BadInputException(
                     "request: found \"%s\", expected one that 'list' shows".formatted(key)));
     if (!requests.neverHappened(found)) {
-      throw new BadInput("request: \"%s\" has changed; list the requests again".formatted(key));
+      throw new BadInputException(
+          "request: \"%s\" has changed; list the requests again".formatted(key));
     }
     terminal.line(key + " is free");
   }

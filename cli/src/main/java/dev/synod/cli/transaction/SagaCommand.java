@@ -1,6 +1,6 @@
 package dev.synod.cli.transaction;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TextTable;
@@ -97,7 +97,7 @@ public final class SagaCommand implements Callable<Integer> {
     VerbArguments.check(
         "saga", verb, "SAGA", saga != null || verb == Verb.LIST ? saga : filter, who);
     if (saga != null && filter != null) {
-      throw new BadInput("saga: found SAGA and --step or --because, expected one of them");
+      throw new BadInputException("saga: found SAGA and --step or --because, expected one of them");
     }
     try (CoordinationStore opened = store.open("saga", environment)) {
       SagaOperator operator = SagaOperator.over(opened);
@@ -110,7 +110,7 @@ public final class SagaCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInput("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + failure.getMessage());
     }
   }
 
@@ -163,9 +163,10 @@ public final class SagaCommand implements Callable<Integer> {
         operator
             .findOpen(key)
             .orElseThrow(() ->
-                new BadInput("saga: found \"%s\", expected one that 'list' shows".formatted(key)));
+                new BadInputException(
+                    "saga: found \"%s\", expected one that 'list' shows".formatted(key)));
     if (!decide(operator, found, by)) {
-      throw new BadInput("saga: \"%s\" has changed; list the sagas again".formatted(key));
+      throw new BadInputException("saga: \"%s\" has changed; list the sagas again".formatted(key));
     }
     terminal.line(
         verb == Verb.FORCE ? key + " has ended" : key + " continues with the next recovery");
@@ -181,7 +182,7 @@ public final class SagaCommand implements Callable<Integer> {
         case LIST -> true;
       };
     } catch (IllegalArgumentException refused) {
-      throw new BadInput("saga " + refused.getMessage());
+      throw new BadInputException("saga " + refused.getMessage());
     }
   }
 
@@ -197,7 +198,7 @@ public final class SagaCommand implements Callable<Integer> {
         } else {
           terminal.line(each.key() + " has changed, and was left alone");
         }
-      } catch (BadInput refused) {
+      } catch (BadInputException refused) {
         terminal.line(String.valueOf(refused.getMessage()));
       }
     }

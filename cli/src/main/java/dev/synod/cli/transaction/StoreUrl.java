@@ -1,6 +1,6 @@
 package dev.synod.cli.transaction;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
@@ -33,7 +33,7 @@ final class StoreUrl {
       String command, @Nullable String option, Map<String, String> environment) {
     String url = option != null ? option : environment.get(VARIABLE);
     if (url == null) {
-      throw new BadInput(
+      throw new BadInputException(
           command + ": found no --store, expected the URL of the coordination store");
     }
     try {
@@ -68,13 +68,14 @@ final class StoreUrl {
     } catch (IllegalArgumentException | SQLException failure) {
       throw failed(option, url, failure);
     }
-    throw new BadInput(
+    throw new BadInputException(
         "%s: found \"%s\", expected a URL that begins with jdbc:postgresql:, jdbc:mariadb:%s"
             .formatted(option, withoutSecrets(url), others));
   }
 
-  private static BadInput failed(String option, String url, Exception failure) {
-    return new BadInput("%s: %s: %s".formatted(option, withoutSecrets(url), failure.getMessage()));
+  private static BadInputException failed(String option, String url, Exception failure) {
+    return new BadInputException(
+        "%s: %s: %s".formatted(option, withoutSecrets(url), failure.getMessage()));
   }
 
   /** Opens an H2 database. H2 accepts user and password outside of the URL only. */

@@ -1,6 +1,6 @@
 package dev.synod.cli.transaction;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TerminalText;
@@ -104,7 +104,7 @@ public final class TransactionCommand implements Callable<Integer> {
 
   /** Opens a database that takes part in transactions. */
   public static Participant<?> database(String name, String url) {
-    return BadInput.unlessInvalid(
+    return BadInputException.unlessInvalid(
         "--database: ",
         () ->
             new JdbcParticipant(
@@ -125,9 +125,9 @@ public final class TransactionCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInput("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + failure.getMessage());
     } catch (ParticipantException failure) {
-      throw new BadInput("--database: " + failure.getMessage());
+      throw new BadInputException("--database: " + failure.getMessage());
     }
   }
 
@@ -142,7 +142,7 @@ public final class TransactionCommand implements Callable<Integer> {
   private Participant<?> participant(String given) {
     int equals = given.indexOf('=');
     if (equals < 1) {
-      throw new BadInput(
+      throw new BadInputException(
           given.isEmpty()
               ? "transaction: found no --database, expected one for each that takes part"
               : "--database: found one without a name, expected NAME=URL");
@@ -173,12 +173,12 @@ public final class TransactionCommand implements Callable<Integer> {
             .filter(each -> each.toString().equals(id))
             .findFirst()
             .orElseThrow(() ->
-                new BadInput(
+                new BadInputException(
                     "transaction: found \"%s\", expected one that 'list' shows".formatted(id)));
     Decision wanted = verb == Verb.COMMIT ? Decision.COMMITTED : Decision.ROLLED_BACK;
     Decision stands = recovery.decide(found, wanted, by);
     if (stands != wanted) {
-      throw new BadInput(
+      throw new BadInputException(
           "transaction: \"%s\" was decided before: %s".formatted(id, TerminalText.lower(stands)));
     }
     terminal.line(id + " is carried out by the next recovery: " + TerminalText.lower(stands));

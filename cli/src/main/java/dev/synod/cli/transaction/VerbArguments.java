@@ -1,6 +1,6 @@
 package dev.synod.cli.transaction;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.TerminalText;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +22,12 @@ final class VerbArguments {
     String word = TerminalText.lower(verb);
     boolean listing = word.equals("list");
     if (listing && (which != null || who != null)) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s list: found %s, expected neither %s nor --by"
               .formatted(command, which != null ? which : "--by", label));
     }
     if (!listing && (which == null || who == null || who.isBlank())) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s %s: found no %s, expected one"
               .formatted(command, word, which == null ? label : "--by"));
     }

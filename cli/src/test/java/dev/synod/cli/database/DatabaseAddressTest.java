@@ -3,7 +3,7 @@ package dev.synod.cli.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.clouds.CloudRegion;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class DatabaseAddressTest {
       })
   void aPasswordIsRefusedAndNotRepeated(String url) {
     assertThatThrownBy(() -> DatabaseAddress.of("--from", url))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageStartingWith("--from: found a password")
         .hasMessageNotContaining("secret");
   }

@@ -3,7 +3,7 @@ package dev.synod.cli.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class ServerFolderTest {
 
   private void assertRefused(String name) {
     assertThatThrownBy(() -> workplace.file("keys", name))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageStartingWith("keys: found " + name + ", expected ");
   }
 
@@ -70,7 +70,7 @@ class ServerFolderTest {
     Files.createSymbolicLink(run.resolve("history.edn"), folder.resolve("other.txt"));
 
     assertThatThrownBy(() -> workplace.file("history", "store/latest"))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageContaining("expected a path below the folder");
   }
 
@@ -89,7 +89,7 @@ class ServerFolderTest {
         """);
 
     assertThatThrownBy(() -> workplace.file("requirements", name))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageContaining("found ../other.txt, expected a path below the folder");
   }
 
@@ -100,7 +100,7 @@ class ServerFolderTest {
     Files.createSymbolicLink(results.resolve("design.yaml"), folder.resolve("other.txt"));
 
     assertThatThrownBy(() -> workplace.folder("folder", "out"))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageContaining("expected a path below the folder");
   }
 }

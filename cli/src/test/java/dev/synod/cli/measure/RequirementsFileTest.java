@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.cli.Synod;
-import dev.synod.cli.terminal.BadInput;
+import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.requirements.Network.RoundTrip;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Percentiles;
@@ -164,7 +164,7 @@ class RequirementsFileTest {
     String text = "```yaml\n" + HEAD + DATA + "\n```\n";
 
     assertThatThrownBy(() -> written(text, FIGURES))
-        .isInstanceOf(BadInput.class)
+        .isInstanceOf(BadInputException.class)
         .hasMessageContaining("found no safe place for nodes.fsyncMs");
     assertThat(Files.readString(folder.resolve("requirements.yaml"))).isEqualTo(text);
   }

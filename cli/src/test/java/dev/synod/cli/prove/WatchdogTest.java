@@ -99,7 +99,7 @@ class WatchdogTest {
     assertThatThrownBy(
             () -> watchdog.await(() -> Optional.ofNullable(Run.of(scenario.spec(7), watchdog))))
         .isInstanceOfSatisfying(
-            Watchdog.Hang.class,
+            Watchdog.HangException.class,
             hang -> {
               assertThat(hang.seed()).isEqualTo(7);
               assertThat(hang.getStackTrace())

@@ -75,7 +75,7 @@ class OutputFilesTest {
     List<String> before = files();
 
     for (String path : List.of("new", "new/schema.sql", ".hidden", "old", "old/mine", "./new")) {
-      assertThatExceptionOfType(BadInput.class)
+      assertThatExceptionOfType(BadInputException.class)
           .isThrownBy(() -> write("README.md", path))
           .withMessageContaining("found something that Synod did not write");
       assertThat(files()).isEqualTo(before);
@@ -88,17 +88,19 @@ class OutputFilesTest {
     for (String mine : List.of("", "mine", "apiVersion: synod/v1\nsystem: shop\n", "<html>")) {
       Files.writeString(folder.resolve(name), mine);
 
-      assertThatExceptionOfType(BadInput.class).isThrownBy(() -> OutputFiles.prepare(folder, name));
-      assertThatExceptionOfType(BadInput.class)
+      assertThatExceptionOfType(BadInputException.class)
+          .isThrownBy(() -> OutputFiles.prepare(folder, name));
+      assertThatExceptionOfType(BadInputException.class)
           .isThrownBy(() -> OutputFiles.write(folder, name, "text", terminal));
-      assertThatExceptionOfType(BadInput.class).isThrownBy(() -> OutputFiles.delete(folder, name));
+      assertThatExceptionOfType(BadInputException.class)
+          .isThrownBy(() -> OutputFiles.delete(folder, name));
       assertThat(folder.resolve(name)).hasContent(mine);
     }
   }
 
   @Test
   void emptyNameOfTheFolderIsRefused() {
-    assertThatExceptionOfType(BadInput.class)
+    assertThatExceptionOfType(BadInputException.class)
         .isThrownBy(() -> OutputFiles.prepare(Path.of("")))
         .withMessage("found an empty name, expected an output folder, such as out");
   }
@@ -107,7 +109,7 @@ class OutputFilesTest {
   void fileInPlaceOfTheFolderIsRefused() throws IOException {
     Files.writeString(folder.resolve("build"), "mine");
 
-    assertThatExceptionOfType(BadInput.class)
+    assertThatExceptionOfType(BadInputException.class)
         .isThrownBy(() -> write("README.md"))
         .withMessageEndingWith("expected a folder that can be written into");
   }

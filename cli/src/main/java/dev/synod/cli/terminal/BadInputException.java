@@ -7,26 +7,26 @@ import java.util.function.Supplier;
  * The user's input cannot be used. The message is one line: where, what was found, what was
  * expected.
  */
-public final class BadInput extends RuntimeException {
+public final class BadInputException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  public BadInput(String message) {
+  public BadInputException(String message) {
     super(message);
   }
 
   /** Refuses a number that is out of range. */
   public static void requireRange(String option, long found, long least, long most) {
     if (found < least || found > most) {
-      throw new BadInput(
+      throw new BadInputException(
           "%s: found %d, expected %s"
               .formatted(option, found, least == most ? least : least + " to " + most));
     }
   }
 
   /** The error for a name that is not among the known ones. */
-  public static BadInput notOneOf(String option, String found, List<String> known) {
-    return new BadInput(
+  public static BadInputException notOneOf(String option, String found, List<String> known) {
+    return new BadInputException(
         "%s: found %s, expected one of %s".formatted(option, found, String.join(", ", known)));
   }
 
@@ -40,7 +40,7 @@ public final class BadInput extends RuntimeException {
     try {
       return value.get();
     } catch (IllegalArgumentException invalid) {
-      throw new BadInput(prefix + invalid.getMessage());
+      throw new BadInputException(prefix + invalid.getMessage());
     }
   }
 }

@@ -20,7 +20,7 @@ record Baseline(
 
   private static final long MOST_BYTES = 16 << 20;
 
-  /** Checks the options, and returns what adds the comparison with the baseline to evidence. */
+  /** Reads the baseline now; the result adds the finding on waste to evidence, if asked for. */
   static UnaryOperator<Evidence> judge(ProveOptions options, String subject, String description) {
     Path file = options.baseline;
     if (file == null) {

@@ -22,7 +22,7 @@ record Thoroughness(@Nullable Reach reach, @Nullable KnownBugs bugs) {
   /** No figures. */
   static final Thoroughness NONE = new Thoroughness(null, null);
 
-  /** The coverage; none if it has found a violation, or has no verdict. */
+  /** The coverage of a campaign; none if it has found a violation or has no verdict. */
   static Thoroughness of(Evidence evidence, String target, @Nullable Reach reach) {
     return evidence.holds()
         ? new Thoroughness(reach, KnownBugs.foundBy(evidence.seeds(), target).orElse(null))

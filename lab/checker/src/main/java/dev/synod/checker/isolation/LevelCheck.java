@@ -254,6 +254,6 @@ final class LevelCheck {
     }
     return meter.exhausted() != null
         ? unknown(meter)
-        : violated(new SmallWitness(found, level).witness(small));
+        : violated(new IsolationWitness(found, level).witness(small));
   }
 }

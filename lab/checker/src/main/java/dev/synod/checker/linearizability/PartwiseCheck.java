@@ -111,7 +111,7 @@ final class PartwiseCheck<S> {
       return evident;
     }
     PartCheck<S> part = requireNonNull(impossible);
-    return new SmallWitness<>(specification, budget, meter)
+    return new LinearizabilityWitness<>(specification, budget, meter)
         .of(part.calls(), part.window(), requireNonNull(part.search()), small);
   }
 

@@ -40,8 +40,8 @@
  * <h2>What comes out</h2>
  *
  * <p>A violation's witness is cut and thinned out so that it is still a violation by itself; see
- * {@code SmallWitness} for what may be left out. A history that holds has a linearization, from
- * {@link dev.synod.checker.linearizability.Linearizability#judge}.
+ * {@code LinearizabilityWitness} for what may be left out. A history that holds has a
+ * linearization, from {@link dev.synod.checker.linearizability.Linearizability#judge}.
  *
  * <p>What a polynomial algorithm finds is verified: its order is carried out, and the calls that it
  * calls impossible are searched; if that fails, everything is.

@@ -72,7 +72,7 @@ public record SequentialConsistency<S>(Specification<S> specification) {
       case IMPOSSIBLE -> {
         search.forget();
         yield meter.judgement(
-            new SmallWitness<>(specification, calls, meter).of(calls, search.impossible()));
+            new SequentialWitness<>(specification, calls, meter).of(calls, search.impossible()));
       }
     };
   }

@@ -33,7 +33,7 @@
  * </ol>
  *
  * <p>A violation's witness is made small by leaving out what may be left out, see {@code
- * SmallWitness}; a history that holds has an order as its certificate.
+ * SequentialWitness}; a history that holds has an order as its certificate.
  *
  * <h2>Sources</h2>
  *

@@ -39,7 +39,7 @@ public record VisibilityCheck(Consistency model, Specification<?> type) {
         };
     Contradiction found = elements == null ? null : search.find(elements, meter);
     if (elements != null && found != null) {
-      return meter.judgement(SmallWitness.of(search, elements, found, meter));
+      return meter.judgement(VisibilityWitness.of(search, elements, found, meter));
     }
     if (elements == null || elements.unclear().isEmpty()) {
       return meter.judgement(null);

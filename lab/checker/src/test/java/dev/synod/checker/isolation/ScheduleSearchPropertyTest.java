@@ -77,7 +77,7 @@ class ScheduleSearchPropertyTest {
       assertThat(Verifier.problem(observations.history, level, schedule)).as(context).isNull();
     } else {
       impossible++;
-      verify(context, new SmallWitness(observations, level).witness(true), level);
+      verify(context, new IsolationWitness(observations, level).witness(true), level);
     }
     Schedule likely = order.correct(true);
     if (likely != null) {

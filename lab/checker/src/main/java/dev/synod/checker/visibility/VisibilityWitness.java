@@ -6,14 +6,14 @@ import dev.synod.core.guarantee.Witness;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a witness small: leaves out elements, and reads, as long as the rest is a violation. */
-final class SmallWitness {
+final class VisibilityWitness {
 
   private static final long MOST_STEPS = 100_000_000;
 
   private final ViolationSearch search;
   private final BudgetMeter meter;
 
-  private SmallWitness(ViolationSearch search, BudgetMeter meter) {
+  private VisibilityWitness(ViolationSearch search, BudgetMeter meter) {
     this.search = search;
     this.meter = meter;
   }
@@ -27,7 +27,8 @@ final class SmallWitness {
   /** The smallest witness that is found with the rest of the budget. */
   static Witness.OfCalls of(
       ViolationSearch search, ElementHistory all, Contradiction found, BudgetMeter spent) {
-    SmallWitness witness = new SmallWitness(search, new BudgetMeter(spent.rest(MOST_STEPS)));
+    VisibilityWitness witness =
+        new VisibilityWitness(search, new BudgetMeter(spent.rest(MOST_STEPS)));
     Violation smallest = witness.smallest(new Violation(all, found));
     return new Witness.OfCalls(
         search.guarantee(),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * removes a transaction together with all transactions that read from it: a history that satisfies
  * a level still satisfies it without them.
  */
-final class SmallWitness {
+final class IsolationWitness {
 
   private static final int ATTEMPTS = 500;
   private static final long STEPS_OF_ATTEMPT = 200_000;
@@ -29,7 +29,7 @@ final class SmallWitness {
   private final Observations found;
   private int attempts;
 
-  SmallWitness(Observations found, Isolation level) {
+  IsolationWitness(Observations found, Isolation level) {
     this.found = found;
     this.history = found.history;
     this.level = level;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * ValueGroups}), as long as the rest is not linearizable. Other calls must stay: without a
  * completed write, a legal history could read a value that was never written.
  */
-final class SmallWitness<S> {
+final class LinearizabilityWitness<S> {
 
   private static final long LEAST_STEPS = 2_000_000;
   private static final int STEPS_FACTOR = 8;
@@ -51,7 +51,7 @@ final class SmallWitness<S> {
    *
    * @param spent the meter of the check
    */
-  SmallWitness(Specification<S> specification, Budget budget, BudgetMeter spent) {
+  LinearizabilityWitness(Specification<S> specification, Budget budget, BudgetMeter spent) {
     this.specification = specification;
     long steps = Math.clamp(STEPS_FACTOR * spent.effort().steps(), LEAST_STEPS, MOST_STEPS);
     this.meter = new BudgetMeter(spent.rest(Math.min(steps, budget.steps())));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * explains them without it. A write of a register may be left out with all reads that returned its
  * value: the others found another write's value, which stays. Nothing else may go.
  */
-final class SmallWitness<S> {
+final class SequentialWitness<S> {
 
   private static final long LEAST_STEPS = 10_000_000;
   private static final int STEPS_FACTOR = 8;
@@ -33,7 +33,7 @@ final class SmallWitness<S> {
   private final boolean plain;
 
   /** Uses the rest of the check's budget. */
-  SmallWitness(Specification<S> specification, List<Call> calls, BudgetMeter spent) {
+  SequentialWitness(Specification<S> specification, List<Call> calls, BudgetMeter spent) {
     this.specification = specification;
     this.meter =
         new BudgetMeter(spent.rest(Math.max(LEAST_STEPS, STEPS_FACTOR * spent.effort().steps())));

@@ -16,7 +16,8 @@
  *
  * <ul>
  *   <li>{@code specification}: data types, and how to write your own;
- *   <li>{@code budget}: limits on the cost of a check;
+ *   <li>{@code budget}: limits on the cost of a check, and the reduction of witnesses;
+ *   <li>{@code columns}: lists, groups and orders of numbers, which the checkers share;
  *   <li>{@code linearizability}, {@code sequential}: one order of all operations, with and without
  *       real time;
  *   <li>{@code register}: the causal models, PRAM and the session guarantees on registers;

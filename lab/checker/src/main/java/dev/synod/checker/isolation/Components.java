@@ -1,6 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

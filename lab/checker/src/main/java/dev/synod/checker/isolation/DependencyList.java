@@ -1,6 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 
 /** A growing list of dependencies. When the budget runs out, it ignores further ones. */
 final class DependencyList {

@@ -2,6 +2,7 @@ package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.synod.checker.isolation;
 
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 
 /**

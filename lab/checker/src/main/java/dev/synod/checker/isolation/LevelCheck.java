@@ -3,6 +3,7 @@ package dev.synod.checker.isolation;
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.budget.Judgement;
+import dev.synod.checker.columns.IntList;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;

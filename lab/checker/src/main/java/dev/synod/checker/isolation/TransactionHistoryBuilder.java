@@ -1,5 +1,6 @@
 package dev.synod.checker.isolation;
 
+import dev.synod.checker.columns.IntList;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;

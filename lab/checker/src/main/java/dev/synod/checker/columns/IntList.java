@@ -1,58 +1,58 @@
-package dev.synod.checker.isolation;
+package dev.synod.checker.columns;
 
 import java.util.Arrays;
 
 /** A list of ints that grows. */
-final class IntList {
+public final class IntList {
 
   private int[] elements;
   private int size;
 
-  IntList() {
+  public IntList() {
     this(16);
   }
 
-  IntList(int capacity) {
+  public IntList(int capacity) {
     elements = new int[Math.max(1, capacity)];
   }
 
-  void add(int element) {
+  public void add(int element) {
     if (size == elements.length) {
       elements = Arrays.copyOf(elements, grown(size));
     }
     elements[size++] = element;
   }
 
-  int get(int index) {
+  public int get(int index) {
     return elements[index];
   }
 
-  void set(int index, int element) {
+  public void set(int index, int element) {
     elements[index] = element;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return size == 0;
   }
 
-  int removeLast() {
+  public int removeLast() {
     return elements[--size];
   }
 
-  void clear() {
+  public void clear() {
     size = 0;
   }
 
-  int[] toArray() {
+  public int[] toArray() {
     return Arrays.copyOf(elements, size);
   }
 
   /** The capacity that follows when this one is full. */
-  static int grown(int full) {
+  public static int grown(int full) {
     if (full >= Integer.MAX_VALUE - 8) {
       throw new IllegalArgumentException("more than 2^31 elements");
     }

@@ -48,7 +48,9 @@ final class SequentialWitness<S> {
   private record Impossible(List<Call> calls, Call call) {}
 
   Witness.OfCalls of(List<Call> calls, Call impossible) {
-    Impossible smallest = smallest(new Impossible(calls, impossible));
+    Reduction<Impossible> reduction = new Reduction<>(found -> found.calls.size(), this::without);
+    Impossible smallest =
+        Reduction.repeated(List.of(reduction), new Impossible(calls, impossible), meter);
     return new Witness.OfCalls(
         Consistency.SEQUENTIAL,
         "No single order that keeps the order of each process explains these "
@@ -58,22 +60,6 @@ final class SequentialWitness<S> {
             + " cannot come next.",
         smallest.calls,
         smallest.call);
-  }
-
-  /**
-   * Repeats the removal until nothing changes, since a read may be removable once a write is
-   * removed.
-   */
-  private Impossible smallest(Impossible found) {
-    Reduction<Impossible> reduction =
-        new Reduction<>(violation -> violation.calls.size(), this::without);
-    Impossible smallest = found;
-    int before;
-    do {
-      before = smallest.calls.size();
-      smallest = reduction.smallest(smallest, meter);
-    } while (smallest.calls.size() < before);
-    return smallest;
   }
 
   private @Nullable Impossible without(Impossible found, int from, int to) {

@@ -3,6 +3,7 @@ package dev.synod.checker.visibility;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.budget.Reduction;
 import dev.synod.core.guarantee.Witness;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a witness small: leaves out elements, and reads, as long as the rest is a violation. */
@@ -18,11 +19,7 @@ final class VisibilityWitness {
     this.meter = meter;
   }
 
-  private record Violation(ElementHistory history, Contradiction contradiction) {
-    int size() {
-      return history.elements().size() + history.steps().size();
-    }
-  }
+  private record Violation(ElementHistory history, Contradiction contradiction) {}
 
   /** The smallest witness that is found with the rest of the budget. */
   static Witness.OfCalls of(
@@ -45,13 +42,7 @@ final class VisibilityWitness {
                 violation(violation.history.without(each -> each >= from && each < to)));
     Reduction<Violation> reads =
         new Reduction<>(violation -> violation.history.steps().size(), this::withoutReads);
-    Violation smallest = whole;
-    int before;
-    do {
-      before = smallest.size();
-      smallest = reads.smallest(elements.smallest(smallest, meter), meter);
-    } while (smallest.size() < before);
-    return smallest;
+    return Reduction.repeated(List.of(elements, reads), whole, meter);
   }
 
   private @Nullable Violation withoutReads(Violation violation, int from, int to) {

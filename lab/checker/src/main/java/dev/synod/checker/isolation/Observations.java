@@ -1,6 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -34,8 +35,9 @@ final class Observations {
   final int[] readFrom;
   final int[] versions;
   private final BudgetMeter meter;
-  private final int[] writerStarts;
-  private final int[] writers;
+
+  /** By key, the final writes of visible transactions. */
+  private final Groups writers;
 
   /** Observes a history. The result is unusable if the meter is exhausted afterwards. */
   Observations(TransactionHistory history, BudgetMeter meter) {
@@ -48,7 +50,6 @@ final class Observations {
     Arrays.fill(readFrom, NOTHING);
     findVisible();
     findFinalWrites();
-    writerStarts = new int[history.keyNames.size() + 1];
     writers = writersByKey();
     new Reads(this).follow(meter);
   }
@@ -118,28 +119,12 @@ final class Observations {
     }
   }
 
-  private int[] writersByKey() {
-    int[] next = new int[history.keyNames.size() + 1];
-    for (int i = finalWrites.nextSetBit(0);
-        i >= 0 && meter.proceed(4);
-        i = finalWrites.nextSetBit(i + 1)) {
-      if (visible.get(owners[i])) {
-        writerStarts[history.keys[i] + 1]++;
-      }
+  private Groups writersByKey() {
+    int[] keys = new int[owners.length];
+    for (int i = 0; i < keys.length && meter.proceed(2); i++) {
+      keys[i] = finalWrites.get(i) && visible.get(owners[i]) ? history.keys[i] : -1;
     }
-    for (int key = 0; key < next.length - 1; key++) {
-      writerStarts[key + 1] += writerStarts[key];
-      next[key + 1] = writerStarts[key + 1];
-    }
-    int[] sorted = new int[writerStarts[next.length - 1]];
-    for (int i = finalWrites.nextSetBit(0);
-        i >= 0 && meter.proceed(4);
-        i = finalWrites.nextSetBit(i + 1)) {
-      if (visible.get(owners[i])) {
-        sorted[next[history.keys[i]]++] = i;
-      }
-    }
-    return sorted;
+    return Groups.of(keys, keys());
   }
 
   int keys() {
@@ -160,12 +145,12 @@ final class Observations {
 
   /** The number of visible transactions that write a key. */
   int writerCount(int key) {
-    return writerStarts[key + 1] - writerStarts[key];
+    return writers.size(key);
   }
 
   /** The final write of the key by its visible writer with this index. */
   int finalWrite(int key, int index) {
-    return writers[writerStarts[key] + index];
+    return writers.item(writers.first(key) + index);
   }
 
   /** The transaction of the key's visible writer with this index. */

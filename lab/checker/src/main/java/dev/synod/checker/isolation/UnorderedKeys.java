@@ -1,5 +1,6 @@
 package dev.synod.checker.isolation;
 
+import dev.synod.checker.columns.Groups;
 import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 
@@ -11,39 +12,35 @@ import java.util.Arrays;
 final class UnorderedKeys {
 
   private final boolean[] open;
-  private final int[] writeStarts;
-  private final int[] writePlaces;
+
+  /** By transaction, the places of its writes of open keys. */
+  private final Groups writes;
+
   private final int[] readStarts;
   private final int[] readPlaces;
   private final int[] placeKeys;
-  private final int[] readerStarts;
-  private final int[] readers;
+
+  /** By place, the indexes of its reads. */
+  private final Groups readsByPlace;
+
+  /** The transaction of each read. */
+  private final IntList readers = new IntList();
 
   private UnorderedKeys(Observations found, ChainWriters writers, int[] chains, boolean[] open) {
     this.open = open;
     int transactions = found.transactions();
     placeKeys = new int[found.keys() == 0 ? 0 : writers.end(found.keys() - 1)];
-    writeStarts = new int[transactions + 1];
+    int[] writerOf = new int[placeKeys.length];
     for (int key = 0; key < found.keys(); key++) {
       for (int place = writers.first(key); place < writers.end(key); place++) {
         placeKeys[place] = key;
-        if (isOpen(found, key, writers.writer(place))) {
-          writeStarts[writers.writer(place) + 1]++;
-        }
+        writerOf[place] = isOpen(found, key, writers.writer(place)) ? writers.writer(place) : -1;
       }
     }
-    writePlaces = new int[sum(writeStarts)];
-    int[] next = writeStarts.clone();
-    for (int place = 0; place < placeKeys.length; place++) {
-      int writer = writers.writer(place);
-      if (isOpen(found, placeKeys[place], writer)) {
-        writePlaces[next[writer]++] = place;
-      }
-    }
+    writes = Groups.of(writerOf, transactions);
     readStarts = new int[transactions + 1];
     readPlaces = reads(found, writers, chains);
-    readerStarts = new int[placeKeys.length + 1];
-    readers = readersByPlace();
+    readsByPlace = Groups.of(readPlaces, placeKeys.length);
   }
 
   /** The open keys of a history. */
@@ -76,13 +73,6 @@ final class UnorderedKeys {
     return open;
   }
 
-  private static int sum(int[] counts) {
-    for (int i = 1; i < counts.length; i++) {
-      counts[i] += counts[i - 1];
-    }
-    return counts[counts.length - 1];
-  }
-
   private boolean isOpen(Observations found, int key, int writer) {
     return open[key] && (!found.isList(key) || found.isInTail(found.finalWriteOf(writer, key)));
   }
@@ -102,26 +92,13 @@ final class UnorderedKeys {
           if (seen[place] != reader) {
             seen[place] = reader;
             places.add(place);
+            readers.add(reader);
           }
         }
       }
       readStarts[reader + 1] = places.size();
     }
     return places.toArray();
-  }
-
-  private int[] readersByPlace() {
-    for (int place : readPlaces) {
-      readerStarts[place + 1]++;
-    }
-    int[] sorted = new int[sum(readerStarts)];
-    int[] next = readerStarts.clone();
-    for (int reader = 0; reader < readStarts.length - 1; reader++) {
-      for (int i = readStarts[reader]; i < readStarts[reader + 1]; i++) {
-        sorted[next[readPlaces[i]]++] = reader;
-      }
-    }
-    return sorted;
   }
 
   boolean isOpen(int key) {
@@ -137,16 +114,16 @@ final class UnorderedKeys {
   }
 
   int firstWrite(int transaction) {
-    return writeStarts[transaction];
+    return writes.first(transaction);
   }
 
   int endWrite(int transaction) {
-    return writeStarts[transaction + 1];
+    return writes.end(transaction);
   }
 
   /** The place of a write of an open key. */
   int write(int index) {
-    return writePlaces[index];
+    return writes.item(index);
   }
 
   int firstRead(int transaction) {
@@ -163,15 +140,15 @@ final class UnorderedKeys {
   }
 
   int firstReader(int place) {
-    return readerStarts[place];
+    return readsByPlace.first(place);
   }
 
   int endReader(int place) {
-    return readerStarts[place + 1];
+    return readsByPlace.end(place);
   }
 
   /** A transaction that reads from a place. */
   int reader(int index) {
-    return readers[index];
+    return readers.get(readsByPlace.item(index));
   }
 }

@@ -3,7 +3,6 @@ package dev.synod.checker.linearizability;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.Call;
-import dev.synod.core.history.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -49,7 +48,7 @@ final class Partition<S> {
       if (!meter.proceed(16)) {
         return null;
       }
-      if (matters(call)) {
+      if (Timeline.matters(call, specification)) {
         String key = independent ? call.operation().key() : "";
         byKey.computeIfAbsent(key, none -> new ArrayList<>()).add(call);
       }
@@ -62,14 +61,6 @@ final class Partition<S> {
       }
     }
     return parts;
-  }
-
-  private boolean matters(Call call) {
-    return switch (call.outcome()) {
-      case Outcome.Ok ok -> true;
-      case Outcome.Failed failed -> false;
-      case Outcome.Unknown unknown -> !specification.isPure(call.operation(), null);
-    };
   }
 
   private void addParts(List<Call> calls, List<List<Call>> parts) {

@@ -1,13 +1,13 @@
 package dev.synod.checker.linearizability;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,13 +100,7 @@ final class Timeline {
       if (!meter.proceed(8)) {
         return null;
       }
-      boolean matters =
-          switch (call.outcome()) {
-            case Outcome.Ok ok -> true;
-            case Outcome.Failed failed -> false;
-            case Outcome.Unknown unknown -> !specification.isPure(call.operation(), null);
-          };
-      if (matters) {
+      if (matters(call, specification)) {
         kept[count++] = call;
       }
     }
@@ -121,6 +115,15 @@ final class Timeline {
     return timeline.listOpen(specification, meter) ? timeline : null;
   }
 
+  /** Whether the search has to order a call. */
+  static boolean matters(Call call, Specification<?> specification) {
+    return switch (call.outcome()) {
+      case Outcome.Ok ok -> true;
+      case Outcome.Failed failed -> false;
+      case Outcome.Unknown unknown -> !specification.isPure(call.operation(), null);
+    };
+  }
+
   /** Of no use if the meter is exhausted when it is done: the loops end where they are then. */
   private Timeline(Call[] calls, BudgetMeter meter) {
     this.calls = calls;
@@ -129,7 +132,9 @@ final class Timeline {
     for (int call = 0; call < count && meter.proceed(2); call++) {
       results[call] = calls[call].outcome() instanceof Outcome.Ok(Value value) ? value : null;
     }
-    this.returning = byCompletion(calls);
+    int[] completed =
+        IntStream.range(0, count).filter(call -> calls[call].completed() != Call.NEVER).toArray();
+    this.returning = Indexes.sortedBy(completed, call -> calls[call].completed());
     this.returns = returning.length;
     this.rank = new int[count];
     Arrays.fill(rank, returns);
@@ -192,52 +197,6 @@ final class Timeline {
   /** How many calls were invoked by the time of a return. */
   int invokedBy(int atReturn) {
     return invokedBy[atReturn];
-  }
-
-  private static int[] byCompletion(Call[] calls) {
-    int count = 0;
-    long last = Long.MIN_VALUE;
-    boolean sorted = true;
-    int[] order = new int[calls.length];
-    for (int call = 0; call < calls.length; call++) {
-      long completed = calls[call].completed();
-      if (completed != Call.NEVER) {
-        order[count++] = call;
-        sorted &= completed >= last;
-        last = completed;
-      }
-    }
-    order = Arrays.copyOf(order, count);
-    return sorted ? order : sort(order, calls);
-  }
-
-  /** Sorts by completion, then by number: packed into a long if they fit, which is much faster. */
-  private static int[] sort(int[] order, Call[] calls) {
-    long first = Long.MAX_VALUE;
-    long last = Long.MIN_VALUE;
-    for (int call : order) {
-      first = Math.min(first, calls[call].completed());
-      last = Math.max(last, calls[call].completed());
-    }
-    int bits = 32 - Integer.numberOfLeadingZeros(calls.length);
-    long span = last - first;
-    if (span < 0 || span >= Long.MAX_VALUE >>> bits) {
-      return IntStream.of(order)
-          .boxed()
-          .sorted(Comparator.comparingLong((Integer call) -> calls[call].completed()))
-          .mapToInt(Integer::intValue)
-          .toArray();
-    }
-    long[] packed = new long[order.length];
-    for (int i = 0; i < packed.length; i++) {
-      packed[i] = ((calls[order[i]].completed() - first) << bits) | order[i];
-    }
-    Arrays.sort(packed);
-    int[] sorted = new int[order.length];
-    for (int i = 0; i < packed.length; i++) {
-      sorted[i] = (int) (packed[i] & ((1L << bits) - 1));
-    }
-    return sorted;
   }
 
   private void findTwins(BudgetMeter meter) {

@@ -1,12 +1,13 @@
 package dev.synod.checker.register;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -45,8 +46,8 @@ public final class RegisterHistory {
   RegisterHistory(History history, RegisterIndex index) {
     this.history = history;
     this.index = index;
-    this.sessions = index.first().length - 1;
-    this.size = index.call().length;
+    this.sessions = index.calls().count();
+    this.size = index.session().length;
   }
 
   /**
@@ -94,7 +95,7 @@ public final class RegisterHistory {
 
   /** The first operation of a session; for the number of sessions, the number of operations. */
   public int first(int session) {
-    return index.first()[session];
+    return index.calls().first(session);
   }
 
   /** The session of an operation. */
@@ -104,12 +105,12 @@ public final class RegisterHistory {
 
   /** The place of an operation in its session, from 0. */
   public int index(int operation) {
-    return operation - index.first()[index.session()[operation]];
+    return operation - first(session(operation));
   }
 
   /** Whether an operation is the last of its session. */
   public boolean isLast(int operation) {
-    return operation + 1 == index.first()[index.session()[operation] + 1];
+    return operation + 1 == index.calls().end(session(operation));
   }
 
   /** The number of the key of an operation. */
@@ -119,7 +120,7 @@ public final class RegisterHistory {
 
   /** How many keys there are. */
   public int keys() {
-    return index.chainsOfKey().length - 1;
+    return index.chains().count();
   }
 
   /** Whether an operation is a write; it is a read if not. */
@@ -134,27 +135,27 @@ public final class RegisterHistory {
 
   /** How many reads returned a write. */
   public int readers(int write) {
-    return index.readersOf()[write + 1] - index.readersOf()[write];
+    return index.readers().size(write);
   }
 
   /** A read that returned a write, by its place among them; they ascend. */
   public int reader(int write, int place) {
-    return index.readers()[index.readersOf()[write] + place];
+    return index.readers().item(index.readers().first(write) + place);
   }
 
   /** The place in {@link #chain} of the first chain of a key; for the number of keys, the end. */
   public int firstChain(int key) {
-    return index.chainsOfKey()[key];
+    return index.chains().first(key);
   }
 
   /** A chain by its place. */
   public int chain(int place) {
-    return index.chains()[place];
+    return index.chains().item(place);
   }
 
   /** How many chains there are. */
   public int chains() {
-    return index.writesOf().length - 1;
+    return index.writes().count();
   }
 
   /** The chain of a write. */
@@ -164,19 +165,19 @@ public final class RegisterHistory {
 
   /** The first write of a chain. */
   public int firstOf(int chain) {
-    return index.writes()[index.writesOf()[chain]];
+    return index.writes().item(index.writes().first(chain));
   }
 
   /** The write that follows in the chain, or {@link #NONE}. */
   public int nextOf(int write) {
     int at = index.placeInChain()[write] + 1;
-    return at < index.writesOf()[index.chainOf()[write] + 1] ? index.writes()[at] : NONE;
+    return at < index.writes().end(chainOf(write)) ? index.writes().item(at) : NONE;
   }
 
   /** The write that comes before in the chain, or {@link #NONE}. */
   public int previousOf(int write) {
     int at = index.placeInChain()[write] - 1;
-    return at >= index.writesOf()[index.chainOf()[write]] ? index.writes()[at] : NONE;
+    return at >= index.writes().first(chainOf(write)) ? index.writes().item(at) : NONE;
   }
 
   /**
@@ -186,35 +187,34 @@ public final class RegisterHistory {
    * @return {@link #NONE} if none of them is in the chain
    */
   public int lastOf(int chain, int count) {
-    int from = index.writesOf()[chain];
-    int to = index.writesOf()[chain + 1];
-    int limit = index.first()[index.session()[index.writes()[from]]] + count;
+    Groups writes = index.writes();
+    int from = writes.first(chain);
+    int to = writes.end(chain);
+    int limit = first(session(writes.item(from))) + count;
     while (from < to) {
       int middle = (from + to) >>> 1;
-      if (index.writes()[middle] < limit) {
+      if (writes.item(middle) < limit) {
         from = middle + 1;
       } else {
         to = middle;
       }
     }
-    return from == index.writesOf()[chain] ? NONE : index.writes()[from - 1];
+    return from == writes.first(chain) ? NONE : writes.item(from - 1);
   }
 
   /** The call of an operation. */
   public Call call(int operation) {
-    return history.calls().get(index.call()[operation]);
+    return history.calls().get(index.calls().item(operation));
   }
 
   /** The calls of operations, in the order of the history, each once. */
   public List<Call> calls(int[] operations) {
-    int[] places = Arrays.stream(operations).map(each -> index.call()[each]).sorted().toArray();
-    List<Call> calls = new ArrayList<>();
-    for (int i = 0; i < places.length; i++) {
-      if (i == 0 || places[i] != places[i - 1]) {
-        calls.add(history.calls().get(places[i]));
-      }
-    }
-    return calls;
+    return Arrays.stream(operations)
+        .map(index.calls()::item)
+        .sorted()
+        .distinct()
+        .mapToObj(history.calls()::get)
+        .toList();
   }
 
   /** The calls of operations in words, the first twelve at most. */
@@ -227,15 +227,6 @@ public final class RegisterHistory {
 
   /** The operations as the order of their calls has them. */
   public int[] byInvocation() {
-    long[] packed = new long[size];
-    for (int operation = 0; operation < size; operation++) {
-      packed[operation] = ((long) index.call()[operation] << 32) | operation;
-    }
-    Arrays.sort(packed);
-    int[] order = new int[size];
-    for (int i = 0; i < size; i++) {
-      order[i] = (int) packed[i];
-    }
-    return order;
+    return Indexes.sortedBy(size, index.calls()::item);
   }
 }

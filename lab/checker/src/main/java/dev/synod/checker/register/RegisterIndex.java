@@ -1,36 +1,32 @@
 package dev.synod.checker.register;
 
+import dev.synod.checker.columns.Groups;
+
 /**
- * The arrays of a register history. A list of lists is one array of all items, and one with the
- * start of each list and the end of the last.
+ * The arrays of a register history.
  *
- * @param first the first operation of each session, and the number of operations
- * @param call the position of each operation's call in the history
+ * @param calls by session, the positions of the calls in the history; an index is an operation
  * @param session the session of each operation
  * @param key the key of each operation
  * @param writer the write that each read returned; {@link #WRITE} for writes
- * @param readersOf the start of each operation's readers in {@code readers}
+ * @param readers by write, the reads that returned it
  * @param chainOf the chain of each write
- * @param placeInChain the position of each write in {@code writes}
- * @param writesOf the start of each chain's writes in {@code writes}
- * @param chainsOfKey the start of each key's chains in {@code chains}
+ * @param placeInChain the index of each write in {@code writes}
+ * @param writes by chain, its writes
+ * @param chains by key, its chains
  */
 // Arrays for speed; they are neither compared nor changed.
 @SuppressWarnings("ArrayRecordComponent")
 record RegisterIndex(
-    int[] first,
-    int[] call,
+    Groups calls,
     int[] session,
     int[] key,
     int[] writer,
-    int[] readersOf,
-    int[] readers,
+    Groups readers,
     int[] chainOf,
     int[] placeInChain,
-    int[] writesOf,
-    int[] writes,
-    int[] chainsOfKey,
-    int[] chains) {
+    Groups writes,
+    Groups chains) {
 
   /** In place of a writer: the operation is a write itself. */
   static final int WRITE = -3;

@@ -1,6 +1,7 @@
 package dev.synod.checker.register;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
@@ -11,7 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the arrays of a register history. */
@@ -32,7 +33,6 @@ final class RegisterIndexing {
   private int[] keyOf = {};
   private int[] writerOf = {};
   private int[] processOf = {};
-  private int[] operationOf = {};
 
   RegisterIndexing(History history, Value initial, BudgetMeter meter) {
     this.history = history;
@@ -49,7 +49,7 @@ final class RegisterIndexing {
     keyOf = new int[calls];
     writerOf = new int[calls];
     processOf = new int[calls];
-    operationOf = new int[calls];
+
     findWrites();
     if (meter.exhausted() != null) {
       return null;
@@ -149,72 +149,53 @@ final class RegisterIndexing {
     }
   }
 
+  /**
+   * Numbers the operations session by session, and the sessions in the order of their processes.
+   */
   private RegisterIndex number() {
-    Map<Integer, Integer> sessionOf = new TreeMap<>();
-    for (int at = 0; at < calls; at++) {
-      if (writerOf[at] != LEFT_OUT) {
-        sessionOf.merge(processOf[at], 1, Integer::sum);
-      }
+    int[] processes =
+        IntStream.range(0, calls)
+            .filter(at -> writerOf[at] != LEFT_OUT)
+            .map(at -> processOf[at])
+            .distinct()
+            .sorted()
+            .toArray();
+    int[] sessionOf = new int[calls];
+    Arrays.setAll(
+        sessionOf,
+        at -> writerOf[at] == LEFT_OUT ? -1 : Arrays.binarySearch(processes, processOf[at]));
+    Groups sessions = Groups.of(sessionOf, processes.length);
+    int size = sessions.items().length;
+    int[] operationOf = new int[calls];
+    for (int operation = 0; operation < size; operation++) {
+      operationOf[sessions.item(operation)] = operation;
     }
-    int[] first = new int[sessionOf.size() + 1];
-    int number = 0;
-    for (Map.Entry<Integer, Integer> entry : sessionOf.entrySet()) {
-      first[number + 1] = first[number] + entry.getValue();
-      entry.setValue(number++);
-    }
-    int size = first[number];
-    int[] next = Arrays.copyOf(first, number);
-    int[] call = new int[size];
     int[] session = new int[size];
-    for (int at = 0; at < calls; at++) {
-      if (writerOf[at] != LEFT_OUT) {
-        int mine = sessionOf.getOrDefault(processOf[at], 0);
-        int operation = next[mine]++;
-        operationOf[at] = operation;
-        call[operation] = at;
-        session[operation] = mine;
-      }
-    }
     int[] key = new int[size];
     int[] writer = new int[size];
     for (int operation = 0; operation < size; operation++) {
-      key[operation] = keyOf[call[operation]];
-      int by = writerOf[call[operation]];
-      writer[operation] = by >= 0 ? operationOf[by] : by;
+      int at = sessions.item(operation);
+      session[operation] = sessionOf[at];
+      key[operation] = keyOf[at];
+      writer[operation] = writerOf[at] >= 0 ? operationOf[writerOf[at]] : writerOf[at];
     }
-    return link(first, call, session, key, writer);
+    return link(sessions, session, key, writer);
   }
 
-  private RegisterIndex link(int[] first, int[] call, int[] session, int[] key, int[] writer) {
-    int size = call.length;
-    int[] group = new int[size];
-    for (int operation = 0; operation < size; operation++) {
-      group[operation] = writer[operation] >= 0 ? writer[operation] : -1;
-    }
-    Groups readers = Groups.of(group, size);
+  private RegisterIndex link(Groups sessions, int[] session, int[] key, int[] writer) {
+    int size = session.length;
     int[] chainOf = new int[size];
     int[] keyOfChain = new int[size];
-    int chains = nameChains(first, key, writer, chainOf, keyOfChain);
+    int chains = nameChains(sessions.starts(), key, writer, chainOf, keyOfChain);
     Groups writes = Groups.of(chainOf, chains);
-    Groups chainsOfKey = Groups.of(Arrays.copyOf(keyOfChain, chains), keys.size());
     int[] placeInChain = new int[size];
     for (int place = 0; place < writes.items().length; place++) {
-      placeInChain[writes.items()[place]] = place;
+      placeInChain[writes.item(place)] = place;
     }
+    Groups readers = Groups.of(writer, size);
+    Groups chainsOfKey = Groups.of(Arrays.copyOf(keyOfChain, chains), keys.size());
     return new RegisterIndex(
-        first,
-        call,
-        session,
-        key,
-        writer,
-        readers.from(),
-        readers.items(),
-        chainOf,
-        placeInChain,
-        writes.from(),
-        writes.items(),
-        chainsOfKey.from(),
-        chainsOfKey.items());
+        sessions, session, key, writer, readers, chainOf, placeInChain, writes, chainsOfKey);
   }
 
   /** Gives each pair of a session and a key that it writes a number; -1 for reads. */
@@ -237,32 +218,5 @@ final class RegisterIndexing {
       }
     }
     return chains;
-  }
-
-  /** Numbers by the group that they belong to. */
-  // Arrays for speed; they are neither compared nor changed.
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Groups(int[] from, int[] items) {
-
-    /** Groups 0, 1, 2 … by {@code group}, ascending; those of group -1 are left out. */
-    static Groups of(int[] group, int groups) {
-      int[] from = new int[groups + 1];
-      for (int each : group) {
-        if (each >= 0) {
-          from[each + 1]++;
-        }
-      }
-      for (int each = 0; each < groups; each++) {
-        from[each + 1] += from[each];
-      }
-      int[] next = Arrays.copyOf(from, groups);
-      int[] items = new int[from[groups]];
-      for (int item = 0; item < group.length; item++) {
-        if (group[item] >= 0) {
-          items[next[group[item]]++] = item;
-        }
-      }
-      return new Groups(from, items);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.checker.visibility;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +53,7 @@ final class RequiredUpdates {
   private final int[] followed;
 
   /** Elements whose additions have to be followed. */
-  private int[] open = new int[16];
-
-  private int openCount;
+  private final IntList open = new IntList();
 
   private RequiredUpdates(SessionSteps index, SeenElements sightings, Claim claim) {
     this.index = index;
@@ -100,9 +99,9 @@ final class RequiredUpdates {
   /** Adds the requirements that follow from elements that a step showed for the first time. */
   private @Nullable Contradiction follow(int step, BudgetMeter meter) {
     int reader = index.session(step) + 1;
-    Arrays.stream(sightings.appeared(step)).forEach(this::push);
-    while (openCount > 0) {
-      int addition = index.addition(open[--openCount]);
+    Arrays.stream(sightings.appeared(step)).forEach(open::add);
+    while (!open.isEmpty()) {
+      int addition = index.addition(open.removeLast());
       if (addition < 0) {
         continue;
       }
@@ -123,18 +122,11 @@ final class RequiredUpdates {
                 index.step(step).call());
           }
           owe(element, reader);
-          push(element);
+          open.add(element);
         }
       }
     }
     return null;
-  }
-
-  private void push(int element) {
-    if (openCount == open.length) {
-      open = Arrays.copyOf(open, 2 * openCount);
-    }
-    open[openCount++] = element;
   }
 
   private void oweUpdate(int step, int reader) {

@@ -1,6 +1,7 @@
 package dev.synod.checker.visibility;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,7 @@ final class SeenElements {
 
   private final int[] candidateCounts;
 
-  private int[] gone = new int[16];
-  private int goneCount;
+  private final IntList gone = new IntList();
 
   private SeenElements(SessionSteps index) {
     this.index = index;
@@ -113,7 +113,7 @@ final class SeenElements {
   private int look(int number) {
     Step step = index.step(number);
     int reader = index.session(number) + 1;
-    goneCount = 0;
+    gone.clear();
     for (int element : step.shown()) {
       shown[element] = number + 1;
       begin(index.element(element).object(), reader);
@@ -125,7 +125,7 @@ final class SeenElements {
       begin(index.element(step.missing()).object(), reader);
       lose(step.missing(), reader);
     }
-    vanished[number] = goneCount == 0 ? Step.NOTHING : Arrays.copyOf(gone, goneCount);
+    vanished[number] = gone.isEmpty() ? Step.NOTHING : gone.toArray();
     appeared[number] = find(step, reader);
     int removed = step.removed();
     if (removed != Step.NONE
@@ -161,10 +161,7 @@ final class SeenElements {
   private void lose(int element, int reader) {
     if (there[element] == reader) {
       there[element] = 0;
-      if (goneCount == gone.length) {
-        gone = Arrays.copyOf(gone, 2 * goneCount);
-      }
-      gone[goneCount++] = element;
+      gone.add(element);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.checker.visibility;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,27 +53,18 @@ final class SessionSteps {
   }
 
   private int[] order() {
-    Map<Integer, Integer> sessions = new HashMap<>();
-    int[] sizes = new int[steps.length + 1];
+    Map<Integer, Integer> numbers = new HashMap<>();
     int[] sessionOf = new int[steps.length];
-    int place = 0;
-    for (Step step : history.steps()) {
-      Integer known = sessions.putIfAbsent(step.call().process(), sessions.size());
-      sessionOf[place] = known == null ? sessions.size() - 1 : known;
-      sizes[sessionOf[place++]]++;
+    for (int place = 0; place < steps.length; place++) {
+      int process = history.steps().get(place).call().process();
+      sessionOf[place] = numbers.computeIfAbsent(process, unknown -> numbers.size());
     }
-    int[] from = new int[sessions.size() + 1];
-    for (int each = 0; each < sessions.size(); each++) {
-      from[each + 1] = from[each] + sizes[each];
+    Groups sessions = Groups.of(sessionOf, numbers.size());
+    for (int step = 0; step < steps.length; step++) {
+      steps[step] = history.steps().get(sessions.item(step));
+      session[step] = sessionOf[sessions.item(step)];
     }
-    int[] next = from.clone();
-    place = 0;
-    for (Step step : history.steps()) {
-      int number = next[sessionOf[place]]++;
-      steps[number] = step;
-      session[number] = sessionOf[place++];
-    }
-    return from;
+    return sessions.starts();
   }
 
   private void findUpdates() {

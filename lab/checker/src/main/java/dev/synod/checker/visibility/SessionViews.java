@@ -1,6 +1,7 @@
 package dev.synod.checker.visibility;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,7 @@ final class SessionViews {
   private int step;
 
   /** Visible elements that the step did not find. */
-  private int[] open = new int[16];
-
-  private int openCount;
+  private final IntList open = new IntList();
 
   private SessionViews(
       SessionSteps index, SeenElements sightings, @Nullable CausalPast past, BudgetMeter meter) {
@@ -149,7 +148,7 @@ final class SessionViews {
     there[firstOf[object] + countOf[object]] = element;
     placeOf[element] = ++countOf[object];
     if (isMissed(element)) {
-      push(element);
+      open.add(element);
     }
   }
 
@@ -158,13 +157,6 @@ final class SessionViews {
         && (index.step(step).missing() == element
             || (index.step(step).object() == index.element(element).object()
                 && shown[element] != step + 1));
-  }
-
-  private void push(int element) {
-    if (openCount == open.length) {
-      open = Arrays.copyOf(open, 2 * openCount);
-    }
-    open[openCount++] = element;
   }
 
   private void drop(int element) {
@@ -232,19 +224,19 @@ final class SessionViews {
       }
     }
     if (answer.missing() != Step.NONE && placeOf[answer.missing()] > 0) {
-      push(answer.missing());
+      open.add(answer.missing());
     }
     if (answer.object() != Step.NONE) {
       // The last is taken first: the oldest, mostly, with which the others go.
       for (int at = countOf[answer.object()] - 1; at >= 0; at--) {
         int element = there[firstOf[answer.object()] + at];
         if (shown[element] != step + 1) {
-          push(element);
+          open.add(element);
         }
       }
     }
-    while (openCount > 0) {
-      int element = open[--openCount];
+    while (!open.isEmpty()) {
+      int element = open.removeLast();
       int addition = index.addition(element);
       if (placeOf[element] > 0 && (addition < 0 || !forbid(addition))) {
         return false;

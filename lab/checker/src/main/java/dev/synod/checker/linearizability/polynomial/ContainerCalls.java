@@ -1,12 +1,12 @@
 package dev.synod.checker.linearizability.polynomial;
 
+import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,18 +138,7 @@ final class ContainerCalls {
 
   /** The numbers of the values, sorted by these positions. */
   int[] sortedBy(int[] positions) {
-    int[] starts = new int[end + 1];
-    for (int value = 0; value < count; value++) {
-      starts[positions[value] + 1]++;
-    }
-    for (int position = 0; position < end; position++) {
-      starts[position + 1] += starts[position];
-    }
-    int[] sorted = new int[count];
-    for (int value = 0; value < count; value++) {
-      sorted[starts[positions[value]]++] = value;
-    }
-    return sorted;
+    return Groups.of(positions, end).items();
   }
 
   /** Whether there are gaps in which the value is certainly in the container. */
@@ -191,10 +180,6 @@ final class ContainerCalls {
 
   /** The numbers of the empties, sorted by their gaps. */
   int[] emptiesBy(int[] gaps) {
-    return IntStream.range(0, empties.length)
-        .boxed()
-        .sorted(Comparator.comparingInt(empty -> gaps[empty]))
-        .mapToInt(Integer::intValue)
-        .toArray();
+    return Indexes.sortedBy(empties.length, empty -> gaps[empty]);
   }
 }

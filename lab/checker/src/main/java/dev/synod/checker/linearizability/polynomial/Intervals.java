@@ -1,11 +1,12 @@
 package dev.synod.checker.linearizability.polynomial;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
+import dev.synod.checker.columns.IntList;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,36 +79,15 @@ final class Intervals {
 
   /** All calls by completion, those without one last, and equal ones by invocation. */
   private static int[] byCompletion(Call[] calls) {
-    long first = Long.MAX_VALUE;
-    long last = Long.MIN_VALUE;
-    for (Call call : calls) {
-      first = Math.min(first, call.invoked());
-      last = call.completed() == Call.NEVER ? last : Math.max(last, call.completed());
+    IntList completed = new IntList(calls.length);
+    IntList crashed = new IntList();
+    for (int call = 0; call < calls.length; call++) {
+      (calls[call].completed() == Call.NEVER ? crashed : completed).add(call);
     }
-    int bits = Integer.SIZE - Integer.numberOfLeadingZeros(calls.length);
-    long span = last - first + 1;
-    boolean fits = span > 0 && span < Long.MAX_VALUE >>> bits;
-    return fits ? packed(calls, first, last + 1, bits) : boxed(calls);
-  }
-
-  /**
-   * Sorts completions with the numbers of their calls packed into one long, which is much faster.
-   */
-  private static int[] packed(Call[] calls, long first, long never, int bits) {
-    long[] packed = new long[calls.length];
-    for (int i = 0; i < packed.length; i++) {
-      packed[i] = ((Math.min(calls[i].completed(), never) - first) << bits) | i;
-    }
-    Arrays.sort(packed);
-    return Arrays.stream(packed).mapToInt(each -> (int) (each & ((1L << bits) - 1))).toArray();
-  }
-
-  private static int[] boxed(Call[] calls) {
-    return IntStream.range(0, calls.length)
-        .boxed()
-        .sorted(Comparator.comparingLong((Integer call) -> calls[call].completed()))
-        .mapToInt(Integer::intValue)
-        .toArray();
+    int[] sorted = Indexes.sortedBy(completed.toArray(), call -> calls[call].completed());
+    int[] all = Arrays.copyOf(sorted, calls.length);
+    System.arraycopy(crashed.toArray(), 0, all, sorted.length, crashed.size());
+    return all;
   }
 
   /** Assigns positions, instant by instant. */

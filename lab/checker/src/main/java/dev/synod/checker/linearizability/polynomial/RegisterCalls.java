@@ -1,6 +1,7 @@
 package dev.synod.checker.linearizability.polynomial;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
@@ -132,44 +133,10 @@ final class RegisterCalls {
     }
   }
 
-  /** Whether the call must have taken effect, found a value, and wrote none. */
-  private boolean reads(int call) {
-    return needed[call] && written[call] == NONE && found[call] != NONE;
-  }
-
-  /** Needed calls that found values and wrote none, sorted by value and then by invocation. */
-  static final class Readers {
-    final int[] calls;
-
-    /**
-     * For each value, the index of its first call. The index of the next value's first call follows
-     * its last.
-     */
-    final int[] starts;
-
-    private Readers(int[] calls, int[] starts) {
-      this.calls = calls;
-      this.starts = starts;
-    }
-  }
-
-  Readers readers() {
-    int[] starts = new int[values + 1];
-    for (int call = 0; call < needed.length; call++) {
-      if (reads(call)) {
-        starts[found[call] + 1]++;
-      }
-    }
-    for (int value = 0; value < values; value++) {
-      starts[value + 1] += starts[value];
-    }
-    int[] readers = new int[starts[values]];
-    int[] next = starts.clone();
-    for (int call = 0; call < needed.length; call++) {
-      if (reads(call)) {
-        readers[next[found[call]]++] = call;
-      }
-    }
-    return new Readers(readers, starts);
+  /** By value, the needed calls that found it and wrote none, by invocation. */
+  Groups readers() {
+    int[] read = new int[needed.length];
+    Arrays.setAll(read, call -> needed[call] && written[call] == NONE ? found[call] : NONE);
+    return Groups.of(read, values);
   }
 }

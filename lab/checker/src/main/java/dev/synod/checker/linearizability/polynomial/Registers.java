@@ -4,6 +4,7 @@ import static dev.synod.checker.linearizability.polynomial.RegisterCalls.INITIAL
 import static dev.synod.checker.linearizability.polynomial.RegisterCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Groups;
 import dev.synod.checker.specification.RegisterType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,7 +41,7 @@ final class Registers {
   private final RegisterCalls calls;
   private final Intervals intervals;
   private final BudgetMeter meter;
-  private final RegisterCalls.Readers readers;
+  private final Groups readers;
 
   /** The calls of all blocks, block by block. */
   private final int[] sequence;
@@ -231,9 +232,9 @@ final class Registers {
         lastBefore = later(lastBefore, writer);
       }
       int last = lastBefore;
-      for (int i = readers.starts[value]; i < readers.starts[value + 1]; i++) {
-        add(readers.calls[i], lastBefore, block);
-        last = later(last, readers.calls[i]);
+      for (int i = readers.first(value); i < readers.end(value); i++) {
+        add(readers.item(i), lastBefore, block);
+        last = later(last, readers.item(i));
       }
       lastBefore = last;
       block.stages++;

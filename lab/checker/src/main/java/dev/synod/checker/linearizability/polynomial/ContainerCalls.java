@@ -2,9 +2,7 @@ package dev.synod.checker.linearizability.polynomial;
 
 import dev.synod.checker.columns.Groups;
 import dev.synod.checker.columns.Indexes;
-import dev.synod.core.history.Call;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -127,13 +125,7 @@ final class ContainerCalls {
     for (int crashed : crashedTakes) {
       calls.set(crashed);
     }
-    return new Finding.Impossible(list(intervals, calls));
-  }
-
-  static List<Call> list(Intervals intervals, BitSet calls) {
-    List<Call> list = new ArrayList<>(calls.cardinality());
-    calls.stream().forEach(call -> list.add(intervals.calls[call]));
-    return list;
+    return intervals.impossible(calls);
   }
 
   /** The numbers of the values, sorted by these positions. */

@@ -3,12 +3,12 @@ package dev.synod.checker.linearizability.polynomial;
 import static dev.synod.checker.linearizability.polynomial.ContainerCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.IntList;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +35,8 @@ final class Containers {
   private final List<Value> values = new ArrayList<>();
   private final int[] put;
   private final int[] take;
-  private final int[] empties;
-  private int emptiesCount;
-  private final int[] crashedTakes;
-  private int crashedTakesCount;
+  private final IntList empties = new IntList();
+  private final IntList crashedTakes = new IntList();
 
   private Containers(Discipline discipline, Intervals intervals) {
     this.discipline = discipline;
@@ -46,8 +44,6 @@ final class Containers {
     int calls = intervals.calls.length;
     this.put = new int[calls];
     this.take = new int[calls];
-    this.empties = new int[calls];
-    this.crashedTakes = new int[calls];
     Arrays.fill(put, NONE);
     Arrays.fill(take, NONE);
   }
@@ -57,19 +53,7 @@ final class Containers {
 
   /** Decides a history whose calls have positions. */
   interface Decision {
-    /** Returns a possible order of the calls, or calls that are not linearizable, or neither. */
-    Result decide(ContainerCalls elements, BudgetMeter meter);
-  }
-
-  /** One of the two is null. */
-  record Result(@Nullable Order order, @Nullable Finding finding) {
-    static Result of(Order order) {
-      return new Result(order, null);
-    }
-
-    static Result of(Finding finding) {
-      return new Result(null, finding);
-    }
+    Finding decide(ContainerCalls elements, Specification<?> type, BudgetMeter meter);
   }
 
   static Finding decide(
@@ -90,27 +74,22 @@ final class Containers {
   private Finding decide(Specification<?> type, BudgetMeter meter) {
     for (int number = 0; number < values.size(); number++) {
       if (put[number] == NONE) {
-        BitSet alone = new BitSet();
-        alone.set(take[number]);
-        return new Finding.Impossible(ContainerCalls.list(intervals, alone));
+        return intervals.impossible(take[number]);
       }
     }
     ContainerCalls elements = elements();
-    Result result = decide(elements, false, meter);
-    if (result.order != null) {
-      return result.order.finding(type, meter);
-    }
-    if (elements.isAmbiguous()) {
-      result = decide(elements, true, meter);
-    }
-    return result.finding == null ? Finding.UNDECIDED : result.finding;
+    Finding strict = decide(elements, false, type, meter);
+    return strict instanceof Finding.Linearizable || !elements.isAmbiguous()
+        ? strict
+        : decide(elements, true, type, meter);
   }
 
-  private Result decide(ContainerCalls elements, boolean lenient, BudgetMeter meter) {
+  private Finding decide(
+      ContainerCalls elements, boolean lenient, Specification<?> type, BudgetMeter meter) {
     int early = elements.place(lenient);
     return early != NONE
-        ? Result.of(elements.impossible(NONE, early))
-        : discipline.decision.decide(elements, meter);
+        ? elements.impossible(NONE, early)
+        : discipline.decision.decide(elements, type, meter);
   }
 
   /** Reads a call; returns a finding if the call decides the history. */
@@ -128,9 +107,9 @@ final class Containers {
       return Finding.UNDECIDED;
     }
     if (result == null) {
-      crashedTakes[crashedTakesCount++] = call;
+      crashedTakes.add(call);
     } else if (result.equals(Value.NIL)) {
-      empties[emptiesCount++] = call;
+      empties.add(call);
     } else {
       return readTake(call, number(result));
     }
@@ -180,7 +159,7 @@ final class Containers {
         kept,
         Arrays.copyOf(put, count),
         Arrays.copyOf(take, count),
-        Arrays.copyOf(empties, emptiesCount),
-        Arrays.copyOf(crashedTakes, crashedTakesCount));
+        empties.toArray(),
+        crashedTakes.toArray());
   }
 }

@@ -79,9 +79,7 @@ final class GrowingSets {
       for (Value element : elements(read)) {
         Integer addition = additions.get(element);
         if (addition == null) {
-          BitSet alone = new BitSet();
-          alone.set(read);
-          return impossible(alone);
+          return intervals.impossible(read);
         }
         if (level[addition] == 0) {
           level[addition] = i + 1;
@@ -111,7 +109,7 @@ final class GrowingSets {
           BitSet core = new BitSet();
           core.set(read);
           core.set(reads.get(i));
-          return impossible(withAdditions(core));
+          return intervals.impossible(withAdditions(core));
         }
       }
     }
@@ -127,17 +125,13 @@ final class GrowingSets {
     return all;
   }
 
-  private Finding impossible(BitSet core) {
-    return new Finding.Impossible(ContainerCalls.list(intervals, core));
-  }
-
   private Finding arrange(SetOfValues type, BudgetMeter meter) {
     List<Integer> sorted = sorted();
     int last = NONE;
     Order order = new Order(intervals);
     for (int call : sorted) {
       if (last != NONE && intervals.to[call] < intervals.from[last]) {
-        return impossible(withAdditions(clash(last, call)));
+        return intervals.impossible(withAdditions(clash(last, call)));
       }
       last = last == NONE || intervals.from[call] > intervals.from[last] ? call : last;
       order.add(call);

@@ -7,6 +7,7 @@ import dev.synod.core.history.Call;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,16 @@ final class Intervals {
   /** The result of the call; null if unknown. */
   @Nullable Value result(int call) {
     return calls[call].outcome() instanceof Outcome.Ok(Value value) ? value : null;
+  }
+
+  /** The finding that these calls are not linearizable. */
+  Finding impossible(BitSet core) {
+    return new Finding.Impossible(core.stream().mapToObj(call -> calls[call]).toList());
+  }
+
+  /** The finding that a call alone is not linearizable. */
+  Finding impossible(int call) {
+    return new Finding.Impossible(List.of(calls[call]));
   }
 
   boolean crashed(int call) {

@@ -3,6 +3,7 @@ package dev.synod.checker.linearizability.polynomial;
 import static dev.synod.checker.linearizability.polynomial.ContainerCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.specification.Specification;
 import dev.synod.checker.specification.ValueOrder;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ final class PriorityQueues {
     this.taken = new int[elements.count];
   }
 
-  static Containers.Result decide(ContainerCalls elements, BudgetMeter meter) {
+  static Finding decide(ContainerCalls elements, Specification<?> type, BudgetMeter meter) {
     PriorityQueues queues = new PriorityQueues(elements);
     int[] sorted = ascending(elements);
     CoveredGaps cover = new CoveredGaps(elements.end);
@@ -48,9 +49,7 @@ final class PriorityQueues {
     if (impossible == null) {
       impossible = elements.placeEmpties(cover, gaps);
     }
-    return impossible == null
-        ? Containers.Result.of(queues.order(sorted, gaps))
-        : Containers.Result.of(impossible);
+    return impossible == null ? queues.order(sorted, gaps).finding(type, meter) : impossible;
   }
 
   private static int[] ascending(ContainerCalls elements) {

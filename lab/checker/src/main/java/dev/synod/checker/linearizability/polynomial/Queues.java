@@ -3,6 +3,7 @@ package dev.synod.checker.linearizability.polynomial;
 import static dev.synod.checker.linearizability.polynomial.ContainerCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.specification.Specification;
 import java.util.Arrays;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +43,15 @@ final class Queues {
     this.line = new int[elements.count];
   }
 
-  static Containers.Result decide(ContainerCalls elements, BudgetMeter meter) {
+  static Finding decide(ContainerCalls elements, Specification<?> type, BudgetMeter meter) {
     int[] gaps = new int[elements.empties.length];
     Finding covered = elements.placeEmpties(gaps);
     if (covered != null) {
-      return Containers.Result.of(covered);
+      return covered;
     }
     Queues queues = new Queues(elements, gaps);
     Finding impossible = queues.lineUp(meter);
-    return impossible == null
-        ? Containers.Result.of(queues.order())
-        : Containers.Result.of(impossible);
+    return impossible == null ? queues.order().finding(type, meter) : impossible;
   }
 
   /** The number of gaps with an empty queue before the value can be taken. */

@@ -162,7 +162,7 @@ final class Registers {
           }
           shown.set(each);
         });
-    return new Finding.Impossible(ContainerCalls.list(intervals, shown));
+    return intervals.impossible(shown);
   }
 
   /** Whether a block begins with this value. */

@@ -3,6 +3,7 @@ package dev.synod.checker.linearizability.polynomial;
 import static dev.synod.checker.linearizability.polynomial.ContainerCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.specification.Specification;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,17 +101,15 @@ final class Stacks {
     }
   }
 
-  static Containers.Result decide(ContainerCalls elements, BudgetMeter meter) {
+  static Finding decide(ContainerCalls elements, Specification<?> type, BudgetMeter meter) {
     int[] gaps = new int[elements.empties.length];
     Finding covered = elements.placeEmpties(gaps);
     if (covered != null) {
-      return Containers.Result.of(covered);
+      return covered;
     }
     Stacks stacks = new Stacks(elements, meter);
     Finding impossible = stacks.run(gaps);
-    return impossible == null
-        ? Containers.Result.of(stacks.order)
-        : Containers.Result.of(impossible);
+    return impossible == null ? stacks.order.finding(type, meter) : impossible;
   }
 
   /** A pending task: a run of covered gaps to split, or a call to add. */

@@ -5,7 +5,6 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,53 +74,22 @@ final class CallRecords {
     FormReader reader = new JsonReader(source);
     Position at = reader.position();
     if (reader.enterSequence()) {
-      readSequence(reader, source);
+      reader.readSequence("']'", this::add);
     } else if (reader.enterMap()) {
-      readMap(at, reader, source);
+      // The first map is a call, or it holds all of them.
+      Form first =
+          reader.readMap(
+              at, name -> HISTORIES.contains(name.toLowerCase(Locale.ROOT)), "']'", this::add);
+      if (first != null) {
+        add(first);
+      }
     }
-    for (Form form = reader.next(); form != null; form = reader.next()) {
-      add(form);
-    }
+    reader.readRest(this::add);
     etcd.end(remarks);
     outcomes.end(remarks);
     fields.explain(remarks);
     clients.explain(remarks);
     calls.end(sink);
-  }
-
-  private void readSequence(FormReader reader, CharacterSource source) throws IOException {
-    while (!reader.leave()) {
-      Form form = reader.next();
-      if (form == null) {
-        throw source.unexpected("']'");
-      }
-      add(form);
-    }
-  }
-
-  /** The first map is a call, or it holds all of them. */
-  private void readMap(Position at, FormReader reader, CharacterSource source) throws IOException {
-    List<Form> elements = new ArrayList<>();
-    boolean found = false;
-    while (!reader.leave()) {
-      Form form = reader.next();
-      if (form == null) {
-        throw source.unexpected("'}'");
-      }
-      boolean whole =
-          elements.size() % 2 == 0
-              && HISTORIES.contains(String.valueOf(form.name()).toLowerCase(Locale.ROOT))
-              && reader.enterSequence();
-      if (whole) {
-        readSequence(reader, source);
-        found = true;
-      } else {
-        elements.add(form);
-      }
-    }
-    if (!found) {
-      add(FormReader.mapping(source, at, elements));
-    }
   }
 
   private void add(Form form) {
@@ -132,10 +100,7 @@ final class CallRecords {
       throw values.error(form, "no more than " + Limits.OPERATIONS + " calls");
     }
     Form name = fields.get(map, RecordFields.CLIENT);
-    Integer client = name == null ? Integer.valueOf(0) : clients.of(name);
-    if (client == null) {
-      throw values.error(name == null ? form : name, ClientNumbers.EXPECTED);
-    }
+    int client = name == null ? 0 : clients.of(name, values);
     Form called = fields.instant(map, RecordFields.CALL);
     if (called == null || called instanceof Form.Nil) {
       throw new HistoryFormatException(file, map.at(), "an object without a call", "its instant");
@@ -170,7 +135,7 @@ final class CallRecords {
     if (named == null) {
       named = fields.get(call, RecordFields.KEY);
     }
-    String key = named == null ? Operation.REGISTER : key(named);
+    String key = named == null ? Operation.REGISTER : ValueReader.keyName(values.of(named));
     return switch (function) {
       case "read" -> new Operation.Read(key);
       case "write" -> new Operation.Write(key, argument(asked, RecordFields.VALUE));
@@ -208,10 +173,6 @@ final class CallRecords {
       }
       default -> "";
     };
-  }
-
-  private String key(Form form) {
-    return values.of(form) instanceof Value.Text(String text) ? text : values.of(form).toString();
   }
 
   private Operation compareAndSet(String key, Form.Mapping asked) {

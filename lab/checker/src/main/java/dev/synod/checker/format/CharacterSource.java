@@ -56,7 +56,7 @@ final class CharacterSource {
   /** The line that was read last, from this index on. */
   static CharacterSource ofLine(Lines lines, String line, int index) {
     String text = line.substring(index);
-    Position start = new Position(lines.number(), index + 1);
+    Position start = lines.position(index);
     return new CharacterSource(lines.file(), null, text.toCharArray(), text.length(), start);
   }
 
@@ -119,12 +119,38 @@ final class CharacterSource {
   }
 
   /**
-   * Takes the characters that are parts of a token, which no end of a line is.
+   * Takes the next token, which has to be there.
    *
-   * @param parts for each character of ASCII whether it is a part; others are
-   * @return null if the token may go on behind the characters at hand
+   * @param parts for each character of ASCII whether it is a part of a token; others are, except
+   *     white space
    */
-  @Nullable String token(boolean[] parts) throws IOException {
+  String token(boolean[] parts, String expected) throws IOException {
+    String common = tokenInBuffer(parts);
+    if (common != null) {
+      return common;
+    }
+    StringBuilder token = new StringBuilder();
+    while (isAtPart(parts)) {
+      if (token.length() >= Limits.TOKEN_CHARACTERS) {
+        throw unexpected("a token of at most " + Limits.TOKEN_CHARACTERS + " characters");
+      }
+      token.append((char) next());
+    }
+    if (token.isEmpty()) {
+      throw unexpected(expected);
+    }
+    return token.toString();
+  }
+
+  /** Whether the next character is a part of a token. */
+  boolean isAtPart(boolean[] parts) throws IOException {
+    int character = peek();
+    return character != END
+        && (character < parts.length ? parts[character] : !Character.isWhitespace(character));
+  }
+
+  /** Takes a token of ASCII; null if there is none, or if it may go on beyond the buffer. */
+  private @Nullable String tokenInBuffer(boolean[] parts) throws IOException {
     peek();
     int end = index;
     int hash = 0;

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers the clients of a file. An integer stands for itself, also in quotation marks. A name gets
@@ -16,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientNumbers {
 
-  static final String EXPECTED = "a client: an integer from 0, or a name";
-
   private static final Pattern AT_END = Pattern.compile("(?:.*\\D)?(\\d{1,6})");
-  private static final int NAMES_TOLD = 10;
 
   private final Map<String, Integer> named = new LinkedHashMap<>();
   private final Map<Integer, Integer> displaced = new HashMap<>();
@@ -27,14 +23,14 @@ final class ClientNumbers {
   private final Set<Integer> takenByNames = new HashSet<>();
   private boolean unlike;
 
-  /** The number of a client; null if the form is no client. */
-  @Nullable Integer of(Form client) {
+  /** The number of a client. Refuses a form that is no client. */
+  int of(Form client, ValueReader values) {
     return switch (client) {
       case Form.Int(var at, long number) when number >= 0 ->
           number <= Integer.MAX_VALUE ? of((int) number) : of(Long.toString(number));
       case Form.Text(var at, String name) when !name.isBlank() -> of(name.strip());
       case Form.Keyword keyword -> of(keyword.name());
-      default -> null;
+      default -> throw values.error(client, "a client: an integer from 0, or a name");
     };
   }
 
@@ -84,10 +80,11 @@ final class ClientNumbers {
     if (!told.isEmpty()) {
       remarks.add(
           told.entrySet().stream()
-              .limit(NAMES_TOLD)
+              .limit(Remarks.MOST_NAMES)
               .map(entry -> Form.shorten(entry.getKey()) + " is process " + entry.getValue())
               .collect(
-                  Collectors.joining(", ", "", told.size() > NAMES_TOLD ? ", and so on" : "")));
+                  Collectors.joining(
+                      ", ", "", told.size() > Remarks.MOST_NAMES ? ", and so on" : "")));
     }
   }
 }

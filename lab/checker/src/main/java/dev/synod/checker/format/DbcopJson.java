@@ -1,6 +1,5 @@
 package dev.synod.checker.format;
 
-import dev.synod.core.history.Value;
 import java.io.IOException;
 import java.util.List;
 
@@ -29,20 +28,17 @@ final class DbcopJson {
   void read() throws IOException {
     if (reader.enterMap()) {
       while (!reader.leave()) {
-        Form name = next("'}'");
+        Form name = reader.required("'}'");
         if (name instanceof Form.Text(var at, String text) && text.equals("data")) {
           readSessions();
         } else {
-          next("a value");
+          reader.required("a value");
         }
       }
     } else {
       readSessions();
     }
-    Form more = reader.next();
-    if (more != null) {
-      throw values.error(more, "the end of the file behind the history");
-    }
+    reader.requireEnd("the end of the file behind the history");
     transactions.end();
   }
 
@@ -51,7 +47,7 @@ final class DbcopJson {
     for (int session = 0; !reader.leave(); session++) {
       enter("a session: an array of transactions");
       while (!reader.leave()) {
-        readTransaction(session, next("']'"));
+        readTransaction(session, reader.required("']'"));
       }
     }
   }
@@ -60,14 +56,6 @@ final class DbcopJson {
     if (!reader.enterSequence()) {
       throw source.unexpected(expected);
     }
-  }
-
-  private Form next(String expected) throws IOException {
-    Form form = reader.next();
-    if (form == null) {
-      throw source.unexpected(expected);
-    }
-    return form;
   }
 
   private void readTransaction(int session, Form form) {
@@ -104,8 +92,7 @@ final class DbcopJson {
           case "w", "Write" -> true;
           default -> throw values.error(kind, EVENT);
         };
-    Value key = values.of(variable);
-    String name = key instanceof Value.Text(String text) ? text : key.toString();
+    String name = ValueReader.keyName(values.of(variable));
     return new DbcopTransactions.Event(write, name, values.of(version), form.at());
   }
 }

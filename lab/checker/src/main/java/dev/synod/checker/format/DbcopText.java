@@ -48,12 +48,12 @@ final class DbcopText {
   private void readTransactions(int session) {
     int index = 0;
     while (index < line.length()) {
-      Position at = position(index);
+      Position at = lines.position(index);
       List<DbcopTransactions.Event> events = new ArrayList<>();
       index = match(BEGIN, index, EXPECTED).end();
       while (index == line.length() || line.charAt(index) != ']') {
         Matcher event = match(EVENT, index, "x:=1, x==1, x==? or ']'");
-        events.add(event(event, position(index)));
+        events.add(event(event, index));
         index = event.end();
       }
       Matcher end = match(END, index, "']'");
@@ -65,37 +65,21 @@ final class DbcopText {
   private Matcher match(Pattern pattern, int index, String expected) {
     Matcher matcher = pattern.matcher(line).region(index, line.length());
     if (!matcher.lookingAt()) {
-      throw error(
-          position(index),
+      throw lines.error(
+          index,
           index == line.length() ? "the end of the line" : '"' + line.substring(index) + '"',
           expected);
     }
     return matcher;
   }
 
-  private DbcopTransactions.Event event(Matcher event, Position at) {
+  private DbcopTransactions.Event event(Matcher event, int index) {
     String version = event.group(3);
     boolean write = event.group(2).equals(":=");
     if (write && version.equals("?")) {
-      throw error(at, event.group().strip(), "a version to write");
+      throw lines.error(index, event.group().strip(), "a version to write");
     }
-    Value value = version.equals("?") ? Value.NIL : Value.of(number(version, at));
-    return new DbcopTransactions.Event(write, event.group(1), value, at);
-  }
-
-  private long number(String digits, Position at) {
-    try {
-      return Long.parseLong(digits);
-    } catch (NumberFormatException tooLarge) {
-      throw error(at, digits, "a 64-bit integer");
-    }
-  }
-
-  private Position position(int index) {
-    return new Position(lines.number(), index + 1);
-  }
-
-  private HistoryFormatException error(Position at, String found, String expected) {
-    return new HistoryFormatException(lines.file(), at, Form.shorten(found), expected);
+    Value value = version.equals("?") ? Value.NIL : Value.of(lines.integer(version, index));
+    return new DbcopTransactions.Event(write, event.group(1), value, lines.position(index));
   }
 }

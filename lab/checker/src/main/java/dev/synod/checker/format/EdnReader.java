@@ -32,6 +32,11 @@ final class EdnReader implements FormReader {
   }
 
   @Override
+  public CharacterSource source() {
+    return source;
+  }
+
+  @Override
   public int values() {
     return values;
   }
@@ -155,10 +160,10 @@ final class EdnReader implements FormReader {
       case '{' -> new Form.Collection(at, elements('}', depth));
       case '#' -> {
         source.next();
-        yield new Form.Other(at, "##" + token("a symbolic value"));
+        yield new Form.Other(at, "##" + source.token(PARTS, "a symbolic value"));
       }
       default -> {
-        String tag = token("a tag");
+        String tag = source.token(PARTS, "a tag");
         Form tagged = form(depth + 1);
         yield tagged instanceof Form.Mapping(var inner, var entries)
             ? new Form.Mapping(at, entries)
@@ -174,7 +179,7 @@ final class EdnReader implements FormReader {
       throw source.unexpected("a character");
     }
     StringBuilder name = new StringBuilder().append((char) first);
-    while (isTokenPart(source.peek()) && name.length() < 16) {
+    while (source.isAtPart(PARTS) && name.length() < 16) {
       name.append((char) source.next());
     }
     return new Form.Other(at, "\\" + name);
@@ -184,7 +189,7 @@ final class EdnReader implements FormReader {
     if (source.takeInteger(PARTS)) {
       return new Form.Int(at, source.number());
     }
-    String token = token("a value");
+    String token = source.token(PARTS, "a value");
     return switch (token) {
       case "nil", "null" -> new Form.Nil(at);
       case "true" -> new Form.Bool(at, true);
@@ -211,28 +216,5 @@ final class EdnReader implements FormReader {
       // A decimal, a ratio, or too large for 64 bits.
       return new Form.Other(at, token);
     }
-  }
-
-  private String token(String expected) throws IOException {
-    String common = source.token(PARTS);
-    if (common != null) {
-      return common;
-    }
-    StringBuilder token = new StringBuilder();
-    while (isTokenPart(source.peek())) {
-      if (token.length() >= Limits.TOKEN_CHARACTERS) {
-        throw source.unexpected("a token of at most " + Limits.TOKEN_CHARACTERS + " characters");
-      }
-      token.append((char) source.next());
-    }
-    if (token.isEmpty()) {
-      throw source.unexpected(expected);
-    }
-    return token.toString();
-  }
-
-  private boolean isTokenPart(int character) {
-    return character != CharacterSource.END
-        && (character < PARTS.length ? PARTS[character] : !isBlank(character));
   }
 }

@@ -15,7 +15,6 @@ final class FieldNames {
       List.of("process", "type", "f", "key", "value", "time", "error");
 
   private static final int SHORTEST_NEAR = 3;
-  private static final int SKIPPED_TOLD = 10;
 
   private final Set<String> skipped = new LinkedHashSet<>();
 
@@ -44,7 +43,7 @@ final class FieldNames {
         throw values.error(entry.key(), '"' + name + '"');
       }
     }
-    if (skipped.size() <= SKIPPED_TOLD) {
+    if (skipped.size() <= Remarks.MOST_NAMES) {
       skipped.add(found);
     }
   }
@@ -73,11 +72,6 @@ final class FieldNames {
   }
 
   void explain(Remarks remarks) {
-    if (!skipped.isEmpty()) {
-      remarks.add(
-          "skipped what events of a history do not have: "
-              + String.join(", ", skipped.stream().limit(SKIPPED_TOLD).map(Form::shorten).toList())
-              + (skipped.size() > SKIPPED_TOLD ? " and others" : ""));
-    }
+    remarks.addSkipped("events", skipped);
   }
 }

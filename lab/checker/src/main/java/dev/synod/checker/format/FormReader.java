@@ -3,6 +3,8 @@ package dev.synod.checker.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the forms of a text one after another; collections may be entered instead. */
@@ -25,6 +27,66 @@ interface FormReader {
 
   /** The place of the next form, or of the end of the collection. */
   Position position() throws IOException;
+
+  /** The characters that this reader takes. */
+  CharacterSource source();
+
+  /** The next form, which has to be there. */
+  default Form required(String expected) throws IOException {
+    Form form = next();
+    if (form == null) {
+      throw source().unexpected(expected);
+    }
+    return form;
+  }
+
+  /** Refuses any further form. */
+  default void requireEnd(String expected) throws IOException {
+    Form more = next();
+    if (more != null) {
+      throw source().error(more.at(), Form.show(more), expected);
+    }
+  }
+
+  /** Passes on all forms up to the end of the text. */
+  default void readRest(Consumer<Form> each) throws IOException {
+    for (Form form = next(); form != null; form = next()) {
+      each.accept(form);
+    }
+  }
+
+  /**
+   * Passes on the elements of the sequence that was entered, and leaves it.
+   *
+   * @param end what an error expects if the text ends before
+   */
+  default void readSequence(String end, Consumer<Form> each) throws IOException {
+    while (!leave()) {
+      each.accept(required(end));
+    }
+  }
+
+  /**
+   * Reads the map that was entered. If it has a sequence under one of the names, passes on the
+   * elements as {@link #readSequence} does.
+   *
+   * @return the map; null if it had such a sequence
+   */
+  default Form.@Nullable Mapping readMap(
+      Position at, Predicate<String> names, String end, Consumer<Form> each) throws IOException {
+    List<Form> elements = new ArrayList<>();
+    boolean found = false;
+    while (!leave()) {
+      Form form = required("'}'");
+      if (elements.size() % 2 == 0 && names.test(String.valueOf(form.name())) && enterSequence()) {
+        readSequence(end, each);
+        found = true;
+      } else {
+        elements.add(form);
+      }
+    }
+    return found ? null : mapping(source(), at, elements);
+  }
 
   /** The map of keys and values, one after the other. */
   static Form.Mapping mapping(CharacterSource source, Position at, List<Form> elements) {

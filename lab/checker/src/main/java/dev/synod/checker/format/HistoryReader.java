@@ -97,7 +97,7 @@ public record HistoryReader(ReadOptions options) {
         } else {
           CharacterSource source = CharacterSource.ofFile(name, in);
           boolean json = format == HistoryFormat.JEPSEN_JSON;
-          jepsen.readMaps(source, json ? new JsonReader(source) : new EdnReader(source));
+          jepsen.readMaps(json ? new JsonReader(source) : new EdnReader(source));
         }
         jepsen.explain(remarks);
       }

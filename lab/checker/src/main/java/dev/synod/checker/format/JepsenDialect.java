@@ -145,19 +145,15 @@ final class JepsenDialect implements Dialect {
             && value instanceof Form.Sequence(var at, List<Form> tuple)
             && tuple.size() == 2
             && !(tuple.getFirst() instanceof Form.Mapping || tuple.getFirst() instanceof Form.Other)
-            && name(values.of(tuple.getFirst())).equals(operation.key())
+            && ValueReader.keyName(values.of(tuple.getFirst())).equals(operation.key())
         ? tuple.get(1)
         : value;
-  }
-
-  private static String name(Value key) {
-    return key instanceof Value.Text(String text) ? text : key.toString();
   }
 
   /** Different keys must have different names, though 1 and "1" print alike. */
   private String keyName(Form form) {
     Value key = values.of(form);
-    String name = name(key);
+    String name = ValueReader.keyName(key);
     Value known = keyNames.putIfAbsent(name, key);
     if (known != null && !known.equals(key)) {
       throw values.error(form, "no other key that prints like " + known);

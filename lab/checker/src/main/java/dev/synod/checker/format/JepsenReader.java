@@ -3,6 +3,7 @@ package dev.synod.checker.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the events in Jepsen's files: EDN, the same in JSON, and what it prints. */
@@ -14,6 +15,7 @@ final class JepsenReader {
   private static final long VALUES_LOOKED_AT = 1 << 18;
 
   private final String file;
+  private final ValueReader values;
   private final ClientNumbers clients = new ClientNumbers();
   private final JepsenDialect dialect;
   private final EventPairing assembler;
@@ -29,6 +31,7 @@ final class JepsenReader {
 
   JepsenReader(String file, JepsenDialect dialect, EventPairing assembler) {
     this.file = file;
+    this.values = new ValueReader(file);
     this.dialect = dialect;
     this.assembler = assembler;
   }
@@ -37,81 +40,40 @@ final class JepsenReader {
    * The events of an EDN or JSON file: op maps in one vector or list, or one after another, or in
    * the {@code :history} of one map.
    */
-  void readMaps(CharacterSource source, FormReader reader) throws IOException {
+  void readMaps(FormReader reader) throws IOException {
     try {
-      readAll(source, reader);
+      readAll(reader);
     } finally {
       // Where the file breaks off, something before may be wrong, too.
       understand();
     }
   }
 
-  private void readAll(CharacterSource source, FormReader reader) throws IOException {
+  private void readAll(FormReader reader) throws IOException {
+    String end = "the end of the vector of op maps";
+    Consumer<Form> each = form -> add(form, reader.values());
     Position at = reader.position();
     if (reader.enterSequence()) {
-      readSequence(reader, source);
-      requireEnd(reader, "the end of the file behind the vector of op maps");
+      reader.readSequence(end, each);
+      reader.requireEnd("the end of the file behind the vector of op maps");
     } else if (reader.enterMap()) {
-      readMap(at, reader, source);
-    } else {
-      readOps(reader);
-    }
-  }
-
-  private void readSequence(FormReader reader, CharacterSource source) throws IOException {
-    while (!reader.leave()) {
-      Form form = reader.next();
-      if (form == null) {
-        throw source.unexpected("the end of the vector of op maps");
-      }
-      add(form, reader.values());
-    }
-  }
-
-  /** The first map is an op like those that follow, or it holds the whole history. */
-  private void readMap(Position at, FormReader reader, CharacterSource source) throws IOException {
-    List<Form> elements = new ArrayList<>();
-    boolean found = false;
-    while (!reader.leave()) {
-      Form form = reader.next();
-      if (form == null) {
-        throw source.unexpected("'}'");
-      }
-      boolean named = "history".equals(form.name());
-      if (elements.size() % 2 == 0 && named && reader.enterSequence()) {
-        readSequence(reader, source);
-        found = true;
+      // The first map is an op like those that follow, or it holds the whole history.
+      Form.Mapping op = reader.readMap(at, "history"::equals, end, each);
+      if (op == null) {
+        reader.requireEnd("the end of the file behind the map with the :history");
       } else {
-        elements.add(form);
+        add(op, 2 * op.entries().size());
       }
     }
-    if (found) {
-      requireEnd(reader, "the end of the file behind the map with the :history");
-    } else {
-      add(FormReader.mapping(source, at, elements), elements.size());
-      readOps(reader);
-    }
+    reader.readRest(each);
   }
 
-  private void readOps(FormReader reader) throws IOException {
-    for (Form form = reader.next(); form != null; form = reader.next()) {
-      add(form, reader.values());
-    }
-  }
-
-  private void requireEnd(FormReader reader, String expected) throws IOException {
-    Form more = reader.next();
-    if (more != null) {
-      throw error(more, expected);
-    }
-  }
-
-  private void add(Form form, int values) {
+  private void add(Form form, int size) {
     if (!(form instanceof Form.Mapping map)) {
-      throw error(form, "an op map");
+      throw values.error(form, "an op map");
     }
     if (map.get("process") == null && map.get("type") == null) {
-      throw error(map, "an op map with :process and :type, or " + HistoryFormat.FORMATS);
+      throw values.error(map, "an op map with :process and :type, or " + HistoryFormat.FORMATS);
     }
     Form process = process(map);
     if (isNemesis(process)) {
@@ -125,14 +87,14 @@ final class JepsenReader {
     add(
         new Event(
             map.at(),
-            process(process),
+            clients.of(process, values),
             type,
             function instanceof Form.Nil ? null : function,
             map.get("key"),
             map.get("value"),
             null,
             map.get("error")),
-        values);
+        size);
   }
 
   /** The process; 0 if no op of the file has one: then they are calls of one client. */
@@ -198,21 +160,15 @@ final class JepsenReader {
       if (process == null || isNemesis(process)) {
         continue;
       }
-      Event.Type type = type(present(reader.next(), source, "a type"));
-      Form function = present(reader.next(), source, "a function");
-      Form value = present(reader.next(), source, "a value");
-      int values = reader.values();
+      Event.Type type = type(reader.required("a type"));
+      Form function = reader.required("a function");
+      Form value = reader.required("a value");
+      int size = reader.values();
       Form error = source.rest();
-      add(new Event(at, process(process), type, function, null, value, null, error), values);
+      add(
+          new Event(at, clients.of(process, values), type, function, null, value, null, error),
+          size);
     }
-  }
-
-  private static Form present(@Nullable Form form, CharacterSource source, String expected)
-      throws IOException {
-    if (form == null) {
-      throw source.unexpected(expected);
-    }
-    return form;
   }
 
   /** Whether a process is the one of Jepsen that injects faults. */
@@ -220,34 +176,22 @@ final class JepsenReader {
     return String.valueOf(process.name()).contains("nemesis");
   }
 
-  private int process(Form form) {
-    Integer number = clients.of(form);
-    if (number == null) {
-      throw error(form, ClientNumbers.EXPECTED);
-    }
-    return number;
-  }
-
   private Event.Type type(Form form) {
     String name = form.name();
     Event.Type type = name == null ? null : Event.Type.named(name);
     if (type == null) {
-      throw error(form, "a type: :invoke, :ok, :fail or :info");
+      throw values.error(form, "a type: :invoke, :ok, :fail or :info");
     }
     return type;
   }
 
-  private HistoryFormatException error(Form form, String expected) {
-    return new HistoryFormatException(file, form.at(), Form.show(form), expected);
-  }
-
-  private void add(Event event, int values) {
+  private void add(Event event, int size) {
     if (understood) {
       assembler.add(event);
       return;
     }
     first.add(event);
-    valuesOfFirst += values;
+    valuesOfFirst += size;
     if (first.size() >= EVENTS_LOOKED_AT || valuesOfFirst >= VALUES_LOOKED_AT) {
       understand();
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON lines, the format of this project. */
@@ -27,22 +28,12 @@ final class JsonLines implements Dialect {
   /** The events of an array, or of objects that follow one another. */
   void read(CharacterSource source, EventPairing assembler) throws IOException {
     FormReader reader = new JsonReader(source);
+    Consumer<Form> each = form -> assembler.add(event(form));
     if (reader.enterSequence()) {
-      while (!reader.leave()) {
-        Form form = reader.next();
-        if (form == null) {
-          throw source.unexpected("']'");
-        }
-        assembler.add(event(form));
-      }
-      Form more = reader.next();
-      if (more != null) {
-        throw values.error(more, "the end of the file behind the array");
-      }
+      reader.readSequence("']'", each);
+      reader.requireEnd("the end of the file behind the array");
     } else {
-      for (Form form = reader.next(); form != null; form = reader.next()) {
-        assembler.add(event(form));
-      }
+      reader.readRest(each);
     }
     clients.explain(remarks);
     fields.explain(remarks);
@@ -57,7 +48,7 @@ final class JsonLines implements Dialect {
     Event event =
         new Event(
             object.at(),
-            process(required(object, "process")),
+            clients.of(required(object, "process"), values),
             type,
             object.get("f"),
             object.get("key"),
@@ -80,14 +71,6 @@ final class JsonLines implements Dialect {
           file, object.at(), "an event without \"" + name + "\"", "\"" + name + "\"");
     }
     return form;
-  }
-
-  private int process(Form form) {
-    Integer number = clients.of(form);
-    if (number == null) {
-      throw values.error(form, ClientNumbers.EXPECTED);
-    }
-    return number;
   }
 
   private Event.Type type(Form form) {

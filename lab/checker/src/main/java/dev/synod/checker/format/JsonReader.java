@@ -66,6 +66,11 @@ final class JsonReader implements FormReader {
   }
 
   @Override
+  public CharacterSource source() {
+    return source;
+  }
+
+  @Override
   public int values() {
     return values;
   }
@@ -209,7 +214,7 @@ final class JsonReader implements FormReader {
     if (source.takeInteger(PARTS)) {
       return new Form.Int(at, source.number());
     }
-    String token = token();
+    String token = source.token(PARTS, "a value");
     return switch (token) {
       case "null" -> new Form.Nil(at);
       case "true" -> new Form.Bool(at, true);
@@ -233,28 +238,5 @@ final class JsonReader implements FormReader {
     } catch (ArithmeticException | NumberFormatException noInteger) {
       return new Form.Other(at, token);
     }
-  }
-
-  private String token() throws IOException {
-    String common = source.token(PARTS);
-    if (common != null) {
-      return common;
-    }
-    StringBuilder token = new StringBuilder();
-    while (isPart(source.peek())) {
-      if (token.length() >= Limits.TOKEN_CHARACTERS) {
-        throw source.unexpected("a token of at most " + Limits.TOKEN_CHARACTERS + " characters");
-      }
-      token.append((char) source.next());
-    }
-    if (token.isEmpty()) {
-      throw source.unexpected("a value");
-    }
-    return token.toString();
-  }
-
-  private static boolean isPart(int character) {
-    return character != CharacterSource.END
-        && (character < PARTS.length ? PARTS[character] : !Character.isWhitespace(character));
   }
 }

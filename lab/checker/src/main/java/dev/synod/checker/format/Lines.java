@@ -25,11 +25,6 @@ final class Lines {
     return file;
   }
 
-  /** The number of the line that was read last, from 1. */
-  long number() {
-    return number;
-  }
-
   /** The next line, or null at the end. */
   @Nullable String next() throws IOException {
     StringBuilder line = new StringBuilder();
@@ -47,7 +42,8 @@ final class Lines {
       }
       line.append(buffer, position, end - position);
       if (line.length() > Limits.LINE_CHARACTERS) {
-        throw error(1, "a line of more than " + Limits.LINE_CHARACTERS + " characters", "less");
+        throw inNextLine(
+            1, "a line of more than " + Limits.LINE_CHARACTERS + " characters", "less");
       }
       position = end;
       if (end < limit) {
@@ -64,12 +60,32 @@ final class Lines {
     position = 0;
     limit = in.read(buffer, 0);
     if (limit == Utf8.MALFORMED) {
-      throw error(column + 1, "bytes that are not UTF-8", "UTF-8 text");
+      throw inNextLine(column + 1, "bytes that are not UTF-8", "UTF-8 text");
     }
     return limit > 0;
   }
 
-  private HistoryFormatException error(int column, String found, String expected) {
+  /** An error in the line that is being read. */
+  private HistoryFormatException inNextLine(int column, String found, String expected) {
     return new HistoryFormatException(file, new Position(number + 1, column), found, expected);
+  }
+
+  /** The position of an index in the line that was read last. */
+  Position position(int index) {
+    return new Position(number, index + 1);
+  }
+
+  /** An error at an index in the line that was read last. */
+  HistoryFormatException error(int index, String found, String expected) {
+    return new HistoryFormatException(file, position(index), Form.shorten(found), expected);
+  }
+
+  /** The integer of digits at an index in the line that was read last. */
+  long integer(String digits, int index) {
+    try {
+      return Long.parseLong(digits);
+    } catch (NumberFormatException tooLarge) {
+      throw error(index, digits, "a 64-bit integer");
+    }
   }
 }

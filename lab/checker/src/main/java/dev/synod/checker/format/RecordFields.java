@@ -69,8 +69,6 @@ final class RecordFields {
   static final List<String> STATUS = List.of("status", "statuscode", "outcome");
   static final List<String> TYPE = List.of("type");
 
-  private static final int SKIPPED_TOLD = 10;
-
   /** What may follow the name of an instant. */
   private static final List<String> OF_TIME =
       List.of(
@@ -141,12 +139,7 @@ final class RecordFields {
             .filter(name -> !used.contains(name.getValue()) && !isAboutSuccess(name.getValue()))
             .map(Map.Entry::getKey)
             .toList();
-    if (!skipped.isEmpty()) {
-      remarks.add(
-          "skipped what calls of a history do not have: "
-              + String.join(", ", skipped.stream().limit(SKIPPED_TOLD).map(Form::shorten).toList())
-              + (skipped.size() > SKIPPED_TOLD ? " and others" : ""));
-    }
+    remarks.addSkipped("calls", skipped);
   }
 
   private static boolean isInstant(String found, String name) {

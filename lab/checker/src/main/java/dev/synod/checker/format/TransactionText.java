@@ -109,7 +109,7 @@ final class TransactionText {
       numbers[field] = number(matcher, field + 2);
     }
     if (numbers[2] > Integer.MAX_VALUE) {
-      throw error(matcher.start(4), matcher.group(4), "a session up to " + Integer.MAX_VALUE);
+      throw lines.error(matcher.start(4), matcher.group(4), "a session up to " + Integer.MAX_VALUE);
     }
   }
 
@@ -124,27 +124,23 @@ final class TransactionText {
   private Matcher match(Pattern pattern, String line, String expected) {
     Matcher matcher = pattern.matcher(line);
     if (!matcher.matches()) {
-      throw error(0, '"' + line + '"', expected);
+      throw lines.error(0, '"' + line + '"', expected);
     }
     return matcher;
   }
 
   private long number(Matcher matcher, int group) {
-    try {
-      return Long.parseLong(matcher.group(group));
-    } catch (NumberFormatException tooLarge) {
-      throw error(matcher.start(group), matcher.group(group), "a 64-bit integer");
-    }
+    return lines.integer(matcher.group(group), matcher.start(group));
   }
 
   private void add(Open open, String line, long keyNumber, Value value) {
     if (open.transaction.size() == Limits.VALUES_IN_EVENT) {
-      throw error(
+      throw lines.error(
           0,
           "a transaction of more than " + Limits.VALUES_IN_EVENT + " operations",
           "smaller transactions");
     }
-    Position at = new Position(lines.number(), 1);
+    Position at = lines.position(0);
     String key = Long.toString(keyNumber);
     if (line.charAt(0) == 'w') {
       open.transaction.write(key, value, at);
@@ -158,13 +154,8 @@ final class TransactionText {
       return;
     }
     if (sink.size() == Limits.OPERATIONS) {
-      throw error(0, "more than " + Limits.OPERATIONS + " transactions", "no more than that");
+      throw lines.error(0, "more than " + Limits.OPERATIONS + " transactions", "no more than that");
     }
     open.transaction.end(session, open.id != ABORTED, sink);
-  }
-
-  private HistoryFormatException error(int index, String found, String expected) {
-    Position at = new Position(lines.number(), index + 1);
-    return new HistoryFormatException(lines.file(), at, Form.shorten(found), expected);
   }
 }

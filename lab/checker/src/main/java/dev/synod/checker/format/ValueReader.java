@@ -24,6 +24,11 @@ final class ValueReader {
     return name.length() <= LONGEST_FUNCTION && FUNCTION.matcher(name).matches();
   }
 
+  /** The name of a key: a text itself, any other value as it is printed. */
+  static String keyName(Value key) {
+    return key instanceof Value.Text(String text) ? text : key.toString();
+  }
+
   /** The value that the form stands for; a keyword is the string with its colon. */
   Value of(Form form) {
     return switch (form) {

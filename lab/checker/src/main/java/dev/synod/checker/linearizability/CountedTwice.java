@@ -1,9 +1,9 @@
 package dev.synod.checker.linearizability;
 
+import dev.synod.checker.specification.Counter;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
-import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ final class CountedTwice {
   static Witness.@Nullable OfCalls in(List<Call> calls) {
     long sum = 0;
     for (Call call : calls) {
-      long added = added(call);
+      long added = Counter.added(call);
       sum += added;
       if (added < 0 || sum < 0) {
         return null;
@@ -32,7 +32,7 @@ final class CountedTwice {
     }
     Map<Value, Call> bySum = new HashMap<>();
     for (Call call : calls) {
-      if (added(call) > 0 && call.outcome() instanceof Outcome.Ok(Value.Int got)) {
+      if (Counter.added(call) > 0 && call.outcome() instanceof Outcome.Ok(Value.Int got)) {
         Call other = bySum.put(got, call);
         if (other != null) {
           return witness(List.of(other, call), got);
@@ -40,13 +40,6 @@ final class CountedTwice {
       }
     }
     return null;
-  }
-
-  private static long added(Call call) {
-    return call.operation()
-            instanceof Operation.Apply(var key, var function, Value.Int(long number))
-        ? number
-        : 0;
   }
 
   private static Witness.OfCalls witness(List<Call> both, Value got) {

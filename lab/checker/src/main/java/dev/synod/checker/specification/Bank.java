@@ -2,7 +2,6 @@ package dev.synod.checker.specification;
 
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,12 +22,7 @@ public record Bank(boolean negativeBalances) implements Specification<Bank.Balan
   private static final long BYTES_PER_STEP = 320;
 
   /** The balances that are known. */
-  public static final class Balances {
-    private final PersistentMap<Value, Long> known;
-
-    private Balances(PersistentMap<Value, Long> known) {
-      this.known = known;
-    }
+  public record Balances(PersistentMap<Value, Long> known) {
 
     private Balances add(Value account, long amount) {
       Long before = known.get(account);
@@ -36,20 +30,8 @@ public record Bank(boolean negativeBalances) implements Specification<Bank.Balan
     }
 
     @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Balances balances && known.equals(balances.known);
-    }
-
-    @Override
-    public int hashCode() {
-      return known.hashCode();
-    }
-
-    @Override
     public String toString() {
-      List<String> pairs = new ArrayList<>(known.size());
-      known.forEach((account, balance) -> pairs.add(account + ": " + balance));
-      return "{" + String.join(", ", pairs) + "}";
+      return known.toString(": ");
     }
   }
 

@@ -93,7 +93,8 @@ public record Counter(long initially) implements Specification<Long> {
     return List.copyOf(before);
   }
 
-  private static long added(Call call) {
+  /** The number that a call asked to add to a counter; 0 for a read. */
+  public static long added(Call call) {
     return call.operation()
             instanceof Operation.Apply(var key, var function, Value.Int(long number))
         ? number

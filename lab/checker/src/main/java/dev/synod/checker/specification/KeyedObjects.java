@@ -2,9 +2,7 @@ package dev.synod.checker.specification;
 
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,28 +23,11 @@ public record KeyedObjects<S>(Specification<S> each) implements Growing<KeyedObj
   }
 
   /** The states of the objects that were used. */
-  public static final class States<S> {
-    private final PersistentMap<String, S> entries;
-
-    private States(PersistentMap<String, S> entries) {
-      this.entries = entries;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof States<?> states && entries.equals(states.entries);
-    }
-
-    @Override
-    public int hashCode() {
-      return entries.hashCode();
-    }
+  public record States<S>(PersistentMap<String, S> entries) {
 
     @Override
     public String toString() {
-      List<String> pairs = new ArrayList<>(entries.size());
-      entries.forEach((key, state) -> pairs.add(key + " = " + state));
-      return "{" + String.join(", ", pairs) + "}";
+      return entries.toString(" = ");
     }
   }
 

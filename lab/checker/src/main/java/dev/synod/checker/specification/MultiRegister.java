@@ -2,7 +2,6 @@ package dev.synod.checker.specification;
 
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,28 +21,11 @@ public record MultiRegister(Value each) implements Specification<MultiRegister.R
   private static final long BYTES_PER_STEP = 320;
 
   /** The registers that were written. */
-  public static final class Registers {
-    private final PersistentMap<String, Value> values;
-
-    private Registers(PersistentMap<String, Value> values) {
-      this.values = values;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Registers registers && values.equals(registers.values);
-    }
-
-    @Override
-    public int hashCode() {
-      return values.hashCode();
-    }
+  public record Registers(PersistentMap<String, Value> values) {
 
     @Override
     public String toString() {
-      List<String> pairs = new ArrayList<>(values.size());
-      values.forEach((key, value) -> pairs.add(key + " = " + value));
-      return "{" + String.join(", ", pairs) + "}";
+      return values.toString(" = ");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.checker.specification;
 
 import java.util.Comparator;
+import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> keys that compare by content
  * @param <V> values that compare by content
  */
-final class PersistentMap<K, V> {
+public final class PersistentMap<K, V> {
 
   private final Comparator<? super K> order;
   private final @Nullable Node<K, V> root;
@@ -76,6 +77,13 @@ final class PersistentMap<K, V> {
       action.accept(node.key, node.value);
       forEach(node.right, action);
     }
+  }
+
+  /** The entries in braces, with a separator between each key and its value. */
+  String toString(String separator) {
+    StringJoiner pairs = new StringJoiner(", ", "{", "}");
+    forEach((key, value) -> pairs.add(key + separator + value));
+    return pairs.toString();
   }
 
   @Override

@@ -22,12 +22,7 @@ public record PriorityQueue(List<Value> initially) implements Container<Priority
   }
 
   /** The elements, and how often each is there. */
-  public static final class Elements {
-    private final PersistentMap<Value, Integer> counts;
-
-    private Elements(PersistentMap<Value, Integer> counts) {
-      this.counts = counts;
-    }
+  public record Elements(PersistentMap<Value, Integer> counts) {
 
     private Elements with(Value element) {
       Integer count = counts.get(element);
@@ -38,16 +33,6 @@ public record PriorityQueue(List<Value> initially) implements Container<Priority
       Integer count = counts.get(element);
       return new Elements(
           count == null || count == 1 ? counts.without(element) : counts.with(element, count - 1));
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Elements elements && counts.equals(elements.counts);
-    }
-
-    @Override
-    public int hashCode() {
-      return counts.hashCode();
     }
 
     @Override

@@ -26,12 +26,7 @@ public record SetOfValues(List<Value> initially) implements Specification<SetOfV
   }
 
   /** The elements of a set. */
-  public static final class Elements {
-    private final PersistentMap<Value, Boolean> entries;
-
-    private Elements(PersistentMap<Value, Boolean> entries) {
-      this.entries = entries;
-    }
+  public record Elements(PersistentMap<Value, Boolean> entries) {
 
     private boolean has(Value element) {
       return entries.get(element) != null;
@@ -56,16 +51,6 @@ public record SetOfValues(List<Value> initially) implements Specification<SetOfV
         }
       }
       return true;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Elements elements && entries.equals(elements.entries);
-    }
-
-    @Override
-    public int hashCode() {
-      return entries.hashCode();
     }
 
     @Override

@@ -107,11 +107,7 @@ final class CounterBounds {
 
   /** The number that a call added, or 0. */
   private long added(Call call) {
-    return call.operation()
-                instanceof Operation.Apply(var key, var function, Value.Int(long number))
-            && !(call.outcome() instanceof Outcome.Failed)
-        ? number
-        : 0;
+    return call.outcome() instanceof Outcome.Failed ? 0 : Counter.added(call);
   }
 
   private Witness.@Nullable OfCalls look(Call call, Tally tally) {

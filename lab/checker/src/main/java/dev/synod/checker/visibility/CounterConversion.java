@@ -77,7 +77,9 @@ final class CounterConversion {
     int[] added = new int[history.size()];
     int place = 0;
     for (Call call : history.calls()) {
-      long number = summand(call.operation());
+      // Throws the data type's exception for an operation that counters do not have.
+      type.step(0L, call.operation(), null);
+      long number = Counter.added(call);
       int object = object(call.operation().key());
       boolean happened = number != 0 && !(call.outcome() instanceof Outcome.Failed);
       added[place++] = happened ? elements.size() : Step.NONE;
@@ -87,15 +89,6 @@ final class CounterConversion {
       }
     }
     return added;
-  }
-
-  /** The number that an operation adds; 0 for a read. */
-  private long summand(Operation operation) {
-    // Throws the data type's exception for an operation that counters do not have.
-    type.step(0L, operation, null);
-    return operation instanceof Operation.Apply(String key, String function, Value.Int(long number))
-        ? number
-        : 0;
   }
 
   private int object(String key) {

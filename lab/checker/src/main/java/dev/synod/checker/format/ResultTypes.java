@@ -29,7 +29,6 @@ final class ResultTypes implements Sink {
   }
 
   private final Sink sink;
-
   private boolean wroteNumber;
   private boolean wroteDigits;
   private @Nullable Value readNumber;

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The strongly connected components of a graph (Tarjan, Depth-First Search and Linear Graph
@@ -17,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class Components {
 
   private static final int UNSEEN = -1;
+  private static final long BYTES_PER_NODE = 20;
 
   private final Graph graph;
   private final int mask;
-  private final int @Nullable [] within;
   private final int[] component;
   private final int[] index;
   private final int[] low;
@@ -31,10 +30,9 @@ final class Components {
   private int components;
   private boolean cyclic;
 
-  private Components(Graph graph, int mask, int @Nullable [] within) {
+  private Components(Graph graph, int mask) {
     this.graph = graph;
     this.mask = mask;
-    this.within = within;
     int nodes = graph.nodes();
     component = new int[nodes];
     index = new int[nodes];
@@ -44,26 +42,19 @@ final class Components {
     Arrays.fill(index, UNSEEN);
   }
 
-  /** The memory that finding the components of a graph takes. */
-  static long bytes(int nodes) {
-    return 20L * nodes;
-  }
-
-  /** The components of the graph with edges of these kinds only. */
-  static Components of(Graph graph, int mask, BudgetMeter meter) {
-    return of(graph, mask, null, meter);
-  }
-
   /**
-   * The components of the graph with edges of these kinds only, and without edges between nodes
-   * with different numbers in {@code within}.
+   * The components of the graph with edges of these kinds only; incomplete if the budget ran out.
    */
-  static Components of(Graph graph, int mask, int @Nullable [] within, BudgetMeter meter) {
-    Components components = new Components(graph, mask, within);
-    for (int node = 0; node < graph.nodes() && meter.exhausted() == null; node++) {
-      if (components.index[node] == UNSEEN) {
-        components.explore(node, meter);
+  static Components of(Graph graph, int mask, BudgetMeter meter) {
+    long bytes = BYTES_PER_NODE * graph.nodes();
+    Components components = new Components(graph, mask);
+    if (meter.take(bytes)) {
+      for (int node = 0; node < graph.nodes() && meter.exhausted() == null; node++) {
+        if (components.index[node] == UNSEEN) {
+          components.explore(node, meter);
+        }
       }
+      meter.giveBack(bytes);
     }
     return components;
   }
@@ -75,8 +66,7 @@ final class Components {
       if (position[node] < graph.end(node)) {
         int edge = position[node]++;
         int next = graph.target(edge);
-        if (!DependencyKind.in(mask, graph.kind(edge))
-            || (within != null && within[node] != within[next])) {
+        if (!DependencyKind.in(mask, graph.kind(edge))) {
           continue;
         }
         if (index[next] == UNSEEN) {

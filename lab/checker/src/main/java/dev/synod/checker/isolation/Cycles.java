@@ -1,5 +1,6 @@
 package dev.synod.checker.isolation;
 
+import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
@@ -14,9 +15,15 @@ final class Cycles {
 
   private static final int UNSEEN = -1;
 
+  /** The states that are visited in search of a shorter cycle than the first. */
+  private static final long EFFORT_FOR_SHORTNESS = 20_000_000;
+
   private final Graph graph;
   private final int[] set;
-  private final BudgetMeter meter;
+
+  /** A cycle is known to exist, so the budget of the check does not limit this search. */
+  private final BudgetMeter meter = new BudgetMeter(Budget.STANDARD);
+
   private final int[] parents;
   private final int[] kinds;
   private int number;
@@ -25,10 +32,9 @@ final class Cycles {
   /**
    * @param set the search stays among the nodes with the same number as its start
    */
-  Cycles(Graph graph, int[] set, BudgetMeter meter) {
+  Cycles(Graph graph, int[] set) {
     this.graph = graph;
     this.set = set;
-    this.meter = meter;
     this.parents = new int[2 * graph.nodes()];
     this.kinds = new int[2 * graph.nodes()];
     Arrays.fill(parents, UNSEEN);
@@ -38,27 +44,31 @@ final class Cycles {
    * The shortest cycle through one of the nodes with edges of these kinds. For very large sets it
    * is the shortest found within the effort.
    */
-  @Nullable Cycle shortest(int[] members, int mask, long effort) {
-    return shortest(members, mask, mask, DependencyKind.ALL, effort);
+  @Nullable Cycle shortest(int[] members, int mask) {
+    return shortest(members, mask, mask, DependencyKind.ALL, EFFORT_FOR_SHORTNESS);
   }
 
   /**
    * The shortest cycle with exactly one edge of kind rw, and otherwise edges of the kinds in the
    * mask.
    */
-  @Nullable Cycle single(int[] members, int mask, long effort) {
+  @Nullable Cycle single(int[] members, int mask) {
     return shortest(
         members,
         mask & DependencyKind.ANTI,
         mask & ~DependencyKind.ANTI,
         DependencyKind.ALL,
-        effort);
+        Long.MAX_VALUE);
   }
 
   /** The shortest cycle in which edges of kind rw follow only those of kinds in {@code before}. */
-  @Nullable Cycle nonadjacent(int[] members, int mask, int before, long effort) {
+  @Nullable Cycle nonadjacent(int[] members, int mask, int before) {
     return shortest(
-        members, mask & ~DependencyKind.ANTI, mask, before & ~DependencyKind.ANTI, effort);
+        members,
+        mask & ~DependencyKind.ANTI,
+        mask,
+        before & ~DependencyKind.ANTI,
+        EFFORT_FOR_SHORTNESS);
   }
 
   private @Nullable Cycle shortest(

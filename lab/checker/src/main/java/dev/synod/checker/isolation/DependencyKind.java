@@ -23,7 +23,6 @@ final class DependencyKind {
    */
   static final int FORCED_RW = 6;
 
-  static final int DATA = bit(WW) | bit(WR) | bit(RW);
   static final int OVERWRITE = bit(WW) | bit(FORCED);
   static final int ANTI = bit(RW) | bit(FORCED_RW);
   static final int ALL = -1;

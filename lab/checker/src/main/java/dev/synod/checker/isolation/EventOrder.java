@@ -1,6 +1,5 @@
 package dev.synod.checker.isolation;
 
-import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventOrder {
 
-  private static final long EFFORT_FOR_SHORTNESS = 20_000_000;
   private static final int ROUNDS = 10_000;
   private static final long STEPS_OF_QUICK_SEARCH = 16;
 
@@ -29,20 +27,8 @@ final class EventOrder {
     this.found = found;
     this.edges = edges;
     this.meter = meter;
-    graph = graph();
-    components = components();
-  }
-
-  private Graph graph() {
-    return model.graph(found.transactions(), edges, meter);
-  }
-
-  private Components components() {
-    long bytes = Components.bytes(graph.nodes());
-    int mask = meter.take(bytes) ? DependencyKind.ALL : 0;
-    Components result = Components.of(graph, mask, meter);
-    meter.giveBack(bytes);
-    return result;
+    graph = model.graph(found.transactions(), edges, meter);
+    components = Components.of(graph, DependencyKind.ALL, meter);
   }
 
   /** A short cycle that violates the order; null if there is none. */
@@ -50,8 +36,6 @@ final class EventOrder {
     if (!components.isCyclic()) {
       return null;
     }
-    // A cycle exists. The budget limits only the search for a shorter one.
-    BudgetMeter unlimited = new BudgetMeter(Budget.STANDARD);
     int[] members = components.cycles().get(0);
     int[] set = new int[found.transactions()];
     for (int event : members) {
@@ -59,15 +43,13 @@ final class EventOrder {
     }
     members = Arrays.stream(members).map(model::transaction).distinct().toArray();
     Graph dependencies = edges.toGraph(found.transactions());
-    Cycles cycles = new Cycles(dependencies, set, unlimited);
+    Cycles cycles = new Cycles(dependencies, set);
     int all = DependencyKind.ALL;
     return Objects.requireNonNull(
         switch (model) {
-          case SERIAL -> cycles.shortest(members, all, EFFORT_FOR_SHORTNESS);
-          case SNAPSHOT -> cycles.nonadjacent(members, all, all, EFFORT_FOR_SHORTNESS);
-          case PREFIX ->
-              cycles.nonadjacent(
-                  members, all, all & ~DependencyKind.OVERWRITE, EFFORT_FOR_SHORTNESS);
+          case SERIAL -> cycles.shortest(members, all);
+          case SNAPSHOT -> cycles.nonadjacent(members, all, all);
+          case PREFIX -> cycles.nonadjacent(members, all, all & ~DependencyKind.OVERWRITE);
         });
   }
 
@@ -228,8 +210,8 @@ final class EventOrder {
       if (!saturation.round(clocks)) {
         break;
       }
-      graph = graph();
-      components = components();
+      graph = model.graph(found.transactions(), edges, meter);
+      components = Components.of(graph, DependencyKind.ALL, meter);
       if (components.isCyclic()) {
         break;
       }

@@ -7,6 +7,7 @@ import dev.synod.checker.columns.IntList;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Checks one history against one level. */
 final class LevelCheck {
 
-  private static final long EFFORT_FOR_SHORTNESS = 20_000_000;
   private static final long EFFORT_FOR_STRONGER = 200;
 
   private final TransactionHistory history;
@@ -75,13 +75,13 @@ final class LevelCheck {
       case READ_COMMITTED ->
           acyclic(DependencyKind.bit(DependencyKind.WW) | DependencyKind.bit(DependencyKind.WR));
       case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC, TRANSACTIONAL_CAUSAL -> visibility();
-      case PREFIX -> ordered(EventModel.PREFIX, 1);
-      case SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, 0);
-      case STRONG_SESSION_SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, 1);
-      case STRONG_SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, 2);
-      case REPEATABLE_READ, SERIALIZABLE -> ordered(EventModel.SERIAL, 0);
-      case STRONG_SESSION_SERIALIZABLE -> ordered(EventModel.SERIAL, 1);
-      case STRICT_SERIALIZABLE -> ordered(EventModel.SERIAL, 2);
+      case PREFIX -> ordered(EventModel.PREFIX, KnownOrders.SESSIONS);
+      case SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, KnownOrders.NONE);
+      case STRONG_SESSION_SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, KnownOrders.SESSIONS);
+      case STRONG_SNAPSHOT_ISOLATION -> ordered(EventModel.SNAPSHOT, KnownOrders.REAL_TIME);
+      case REPEATABLE_READ, SERIALIZABLE -> ordered(EventModel.SERIAL, KnownOrders.NONE);
+      case STRONG_SESSION_SERIALIZABLE -> ordered(EventModel.SERIAL, KnownOrders.SESSIONS);
+      case STRICT_SERIALIZABLE -> ordered(EventModel.SERIAL, KnownOrders.REAL_TIME);
     };
   }
 
@@ -116,7 +116,7 @@ final class LevelCheck {
   /** Checks a level that forbids cycles of these kinds of dependencies. */
   private Result acyclic(int mask) {
     Graph graph = edges.toGraph(history.size());
-    Components components = components(graph, mask);
+    Components components = Components.of(graph, mask, meter);
     if (meter.exhausted() != null) {
       return unknown(meter);
     }
@@ -126,22 +126,10 @@ final class LevelCheck {
     return holds(Schedule.serial(visible(components.topologicalOrder())));
   }
 
-  private Components components(Graph graph, int mask) {
-    long bytes = Components.bytes(graph.nodes());
-    if (!meter.take(bytes)) {
-      return Components.of(graph, 0, meter);
-    }
-    Components components = Components.of(graph, mask, meter);
-    meter.giveBack(bytes);
-    return components;
-  }
-
   private Cycle shortest(Graph graph, Components components, int mask) {
     int[] members = components.cycles().get(0);
-    // A cycle exists. The budget limits only the search for a shorter one.
-    BudgetMeter unlimited = new BudgetMeter(Budget.STANDARD);
-    Cycles cycles = new Cycles(graph, components.numbers(), unlimited);
-    return Objects.requireNonNull(cycles.shortest(members, mask, EFFORT_FOR_SHORTNESS));
+    Cycles cycles = new Cycles(graph, components.numbers());
+    return Objects.requireNonNull(cycles.shortest(members, mask));
   }
 
   private int[] visible(int[] order) {
@@ -161,7 +149,7 @@ final class LevelCheck {
     Sessions sessions = new Sessions(found);
     sessions.addTo(edges);
     Graph graph = edges.toGraph(history.size());
-    Components components = components(graph, order);
+    Components components = Components.of(graph, order, meter);
     if (meter.exhausted() != null) {
       return unknown(meter);
     }
@@ -198,19 +186,20 @@ final class LevelCheck {
     path.add(contradiction.reader(), contradiction.writer(), DependencyKind.RW);
     Graph graph = path.toGraph(history.size());
     int[] everywhere = new int[history.size()];
-    Cycles cycles = new Cycles(graph, everywhere, new BudgetMeter(Budget.STANDARD));
-    Cycle cycle =
-        cycles.single(
-            new int[] {contradiction.reader()}, seen | DependencyKind.ANTI, Long.MAX_VALUE);
+    Cycles cycles = new Cycles(graph, everywhere);
+    Cycle cycle = cycles.single(new int[] {contradiction.reader()}, seen | DependencyKind.ANTI);
     return violated(Objects.requireNonNull(cycle));
   }
 
-  /**
-   * Searches for an order of events.
-   *
-   * @param orders the known orders: 0 none, 1 that of sessions, 2 also that of real time
-   */
-  private Result ordered(EventModel model, int orders) {
+  /** The orders that a level respects besides the dependencies; each includes those before it. */
+  private enum KnownOrders {
+    NONE,
+    SESSIONS,
+    REAL_TIME
+  }
+
+  /** Searches for an order of events. */
+  private Result ordered(EventModel model, KnownOrders orders) {
     EventOrder order = order(model, orders, edges, meter);
     Cycle cycle = order.cycle();
     if (cycle != null) {
@@ -221,19 +210,23 @@ final class LevelCheck {
         : holds(order.schedule());
   }
 
-  private EventOrder order(EventModel model, int orders, DependencyList known, BudgetMeter effort) {
-    if (orders > 0) {
+  private EventOrder order(
+      EventModel model, KnownOrders orders, DependencyList known, BudgetMeter effort) {
+    if (orders != KnownOrders.NONE) {
       new Sessions(found).addTo(known);
     }
-    if (orders > 1) {
+    if (orders == KnownOrders.REAL_TIME) {
       new RealTime(found).addTo(known);
     }
     return new EventOrder(model, found, known, effort);
   }
 
   /** Tries more known orders first. A history that satisfies them also satisfies fewer. */
-  private Result search(EventModel model, int orders, EventOrder order) {
-    for (int more = 2; more > orders; more--) {
+  private Result search(EventModel model, KnownOrders orders, EventOrder order) {
+    for (KnownOrders more : List.of(KnownOrders.REAL_TIME, KnownOrders.SESSIONS)) {
+      if (more.compareTo(orders) <= 0) {
+        break;
+      }
       BudgetMeter part =
           new BudgetMeter(meter.rest(Math.max(1, history.operations() * EFFORT_FOR_STRONGER)));
       DependencyList copy = new DependencyList(part);
@@ -245,7 +238,7 @@ final class LevelCheck {
         return holds(schedule);
       }
     }
-    Schedule schedule = order.search(orders > 0);
+    Schedule schedule = order.search(orders != KnownOrders.NONE);
     Cycle cycle = order.cycle();
     if (schedule != null) {
       return holds(schedule);

@@ -49,7 +49,6 @@ final class RegisterIndexing {
     keyOf = new int[calls];
     writerOf = new int[calls];
     processOf = new int[calls];
-
     findWrites();
     if (meter.exhausted() != null) {
       return null;

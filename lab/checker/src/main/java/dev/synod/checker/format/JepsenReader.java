@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the events in Jepsen's files: EDN, the same in JSON, and what it prints. */
 final class JepsenReader {
 
-  /** How much is looked at before anything is understood, in events and in values. */
+  /** How much is looked at before anything is dialectKnown, in events and in values. */
   private static final int EVENTS_LOOKED_AT = 8192;
 
   private static final long VALUES_LOOKED_AT = 1 << 18;
@@ -18,10 +18,10 @@ final class JepsenReader {
   private final ValueReader values;
   private final ClientNumbers clients = new ClientNumbers();
   private final JepsenDialect dialect;
-  private final EventPairing assembler;
+  private final EventPairing pairing;
   private final List<Event> first = new ArrayList<>();
   private long valuesOfFirst;
-  private boolean understood;
+  private boolean dialectKnown;
 
   /** Whether the ops name their processes; null before the first op. */
   private @Nullable Boolean named;
@@ -29,11 +29,11 @@ final class JepsenReader {
   /** Whether an invocation without a process waits for its completion. */
   private boolean open;
 
-  JepsenReader(String file, JepsenDialect dialect, EventPairing assembler) {
+  JepsenReader(String file, JepsenDialect dialect, EventPairing pairing) {
     this.file = file;
     this.values = new ValueReader(file);
     this.dialect = dialect;
-    this.assembler = assembler;
+    this.pairing = pairing;
   }
 
   /**
@@ -45,7 +45,7 @@ final class JepsenReader {
       readAll(reader);
     } finally {
       // Where the file breaks off, something before may be wrong, too.
-      understand();
+      detectDialect();
     }
   }
 
@@ -143,7 +143,7 @@ final class JepsenReader {
     try {
       readLines(lines);
     } finally {
-      understand();
+      detectDialect();
     }
   }
 
@@ -186,22 +186,22 @@ final class JepsenReader {
   }
 
   private void add(Event event, int size) {
-    if (understood) {
-      assembler.add(event);
+    if (dialectKnown) {
+      pairing.add(event);
       return;
     }
     first.add(event);
     valuesOfFirst += size;
     if (first.size() >= EVENTS_LOOKED_AT || valuesOfFirst >= VALUES_LOOKED_AT) {
-      understand();
+      detectDialect();
     }
   }
 
-  private void understand() {
-    if (!understood) {
+  private void detectDialect() {
+    if (!dialectKnown) {
       dialect.lookAt(first);
-      understood = true;
-      first.forEach(assembler::add);
+      dialectKnown = true;
+      first.forEach(pairing::add);
       first.clear();
     }
   }

@@ -26,9 +26,9 @@ final class JsonLines implements Dialect {
   }
 
   /** The events of an array, or of objects that follow one another. */
-  void read(CharacterSource source, EventPairing assembler) throws IOException {
+  void read(CharacterSource source, EventPairing pairing) throws IOException {
     FormReader reader = new JsonReader(source);
-    Consumer<Form> each = form -> assembler.add(event(form));
+    Consumer<Form> each = form -> pairing.add(event(form));
     if (reader.enterSequence()) {
       reader.readSequence("']'", each);
       reader.requireEnd("the end of the file behind the array");

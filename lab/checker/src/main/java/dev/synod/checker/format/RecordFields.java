@@ -132,7 +132,7 @@ final class RecordFields {
     return Stream.of(FOUND, DONE, UNKNOWN, ERROR, STATUS, TYPE).anyMatch(all -> all.contains(name));
   }
 
-  /** Tells which names were never understood: one of them may be a key or a result. */
+  /** Tells which names were never dialectKnown: one of them may be a key or a result. */
   void explain(Remarks remarks) {
     List<String> skipped =
         plainNames.entrySet().stream()

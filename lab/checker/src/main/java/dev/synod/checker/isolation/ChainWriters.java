@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** The writers of each key, grouped by chain and in the order of the chain. */
 final class ChainWriters {
 
-  private static final long LINE = 0xFFFF_FFFF_0000_0000L;
+  private static final long CHAIN_BITS = 0xFFFF_FFFF_0000_0000L;
 
   private final int[] starts;
   private final long[] writers;
@@ -59,7 +59,7 @@ final class ChainWriters {
    * -1 if there is none.
    */
   int lastWithin(int place, int chainEnd, int transaction) {
-    long limit = ((writers[place] & LINE) | transaction) + 1;
+    long limit = ((writers[place] & CHAIN_BITS) | transaction) + 1;
     return writers[place] >= limit ? -1 : lowerBound(place + 1, chainEnd, limit) - 1;
   }
 

@@ -63,10 +63,10 @@ final class LevelCheck {
   }
 
   private Result run() {
-    for (Map.Entry<Anomaly, ReadAnomalies.Place> symptom : found.symptoms.first().entrySet()) {
-      if (symptom.getKey().isForbiddenBy(level)) {
+    for (Map.Entry<Anomaly, ReadAnomalies.Place> anomaly : found.anomalies.first().entrySet()) {
+      if (anomaly.getKey().isForbiddenBy(level)) {
         return violated(
-            new Explanations(found).witness(level, symptom.getKey(), symptom.getValue()));
+            new Explanations(found).witness(level, anomaly.getKey(), anomaly.getValue()));
       }
     }
     new ReadDependencies(found).addTo(edges);

@@ -26,7 +26,7 @@ final class ListReads {
     }
     for (int i = lastRead[key]; i >= history.firstOperations[transaction]; i--) {
       if (history.keys[i] == key && !history.isWrite(i) && contains(i, operation)) {
-        found.symptoms.add(Anomaly.FUTURE_READ, transaction, i, transaction);
+        found.anomalies.add(Anomaly.FUTURE_READ, transaction, i, transaction);
       }
     }
   }
@@ -49,9 +49,9 @@ final class ListReads {
     int own = checkOwn(transaction, operation, key);
     int last = lastElement(operation, key);
     if ((own > 0 && ListEncoding.own(code) == 0) || !agreesWithLastRead(operation, key)) {
-      found.symptoms.add(Anomaly.INTERNAL, transaction, operation, transaction);
+      found.anomalies.add(Anomaly.INTERNAL, transaction, operation, transaction);
       if (last >= 0 && last < operation && found.owners[last] == transaction) {
-        found.symptoms.add(Anomaly.G1B, transaction, operation, transaction);
+        found.anomalies.add(Anomaly.G1B, transaction, operation, transaction);
       }
     }
     int elements = ListEncoding.length(code);
@@ -60,7 +60,7 @@ final class ListReads {
       inspect(transaction, operation, key, elements);
     } else {
       long[] otherList = history.listOfOthers(operation);
-      found.symptoms.add(Anomaly.INCOMPATIBLE_ORDER, transaction, operation, transaction);
+      found.anomalies.add(Anomaly.INCOMPATIBLE_ORDER, transaction, operation, transaction);
       inspect(transaction, operation, otherList);
       empty = otherList.length == 0;
       elements = commonPrefix(last);
@@ -79,7 +79,7 @@ final class ListReads {
         if (history.keys[i] == key && history.isWrite(i)) {
           count++;
           if (ListEncoding.own(history.values[operation]) > 0 && contains(operation, i)) {
-            found.symptoms.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
+            found.anomalies.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
           }
         }
       }
@@ -133,29 +133,29 @@ final class ListReads {
       return Observations.OWN;
     }
     if (!found.finalWrites.get(writer)) {
-      found.symptoms.add(Anomaly.G1B, transaction, operation, from);
+      found.anomalies.add(Anomaly.G1B, transaction, operation, from);
     }
     return from;
   }
 
   private void inspect(int transaction, int operation, int key, int elements) {
-    ReadAnomalies symptoms = found.symptoms;
+    ReadAnomalies anomalies = found.anomalies;
     if (chains.hasAborted(key, elements)) {
-      symptoms.add(
+      anomalies.add(
           Anomaly.G1A, transaction, operation, owner(key, chains.firstAborted(key), transaction));
     }
     if (chains.hasDirtyUpdate(key, elements)) {
       int updater = owner(key, chains.firstDirtyUpdate(key), transaction);
-      symptoms.add(Anomaly.DIRTY_UPDATE, transaction, operation, updater);
+      anomalies.add(Anomaly.DIRTY_UPDATE, transaction, operation, updater);
     }
     if (chains.hasMisplaced(key, elements)) {
-      symptoms.add(Anomaly.INCOMPATIBLE_ORDER, transaction, operation, transaction);
+      anomalies.add(Anomaly.INCOMPATIBLE_ORDER, transaction, operation, transaction);
     }
     if (chains.hasDuplicate(key, elements)) {
-      symptoms.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
+      anomalies.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
     }
     if (chains.hasGarbage(key, elements)) {
-      symptoms.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
+      anomalies.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
     }
   }
 
@@ -167,24 +167,24 @@ final class ListReads {
 
   private void inspect(int transaction, int operation, long[] list) {
     int key = history.keys[operation];
-    ReadAnomalies symptoms = found.symptoms;
+    ReadAnomalies anomalies = found.anomalies;
     boolean aborted = false;
     for (long element : list) {
       int writer = history.writes.writer(key, element);
       if (writer < 0) {
-        symptoms.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
+        anomalies.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
       } else if (history.isAborted(found.owners[writer])) {
         aborted = true;
-        symptoms.add(Anomaly.G1A, transaction, operation, found.owners[writer]);
+        anomalies.add(Anomaly.G1A, transaction, operation, found.owners[writer]);
       } else if (aborted) {
-        symptoms.add(Anomaly.DIRTY_UPDATE, transaction, operation, found.owners[writer]);
+        anomalies.add(Anomaly.DIRTY_UPDATE, transaction, operation, found.owners[writer]);
       }
     }
     long[] sorted = list.clone();
     Arrays.sort(sorted);
     for (int i = 1; i < sorted.length; i++) {
       if (sorted[i] == sorted[i - 1]) {
-        symptoms.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
+        anomalies.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
       }
     }
   }

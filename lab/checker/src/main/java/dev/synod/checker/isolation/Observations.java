@@ -31,7 +31,7 @@ final class Observations {
   final AppendOrders chains;
   final BitSet visible = new BitSet();
   final BitSet finalWrites = new BitSet();
-  final ReadAnomalies symptoms = new ReadAnomalies();
+  final ReadAnomalies anomalies = new ReadAnomalies();
   final int[] readFrom;
   final int[] versions;
   private final BudgetMeter meter;

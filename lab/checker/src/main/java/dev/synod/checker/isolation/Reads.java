@@ -89,7 +89,7 @@ final class Reads {
     int[] firsts = from == Observations.INITIAL ? firstInitialUpdates : firstUpdates;
     int index = from == Observations.INITIAL ? key : version;
     if (firsts[index] >= 0) {
-      found.symptoms.add(Anomaly.LOST_UPDATE, transaction, read, firsts[index]);
+      found.anomalies.add(Anomaly.LOST_UPDATE, transaction, read, firsts[index]);
     } else {
       firsts[index] = transaction;
     }
@@ -105,7 +105,7 @@ final class Reads {
             ? history.values[own] == value
             : lastRead[key] < 0 || history.values[lastRead[key]] == value;
     if (!expected) {
-      found.symptoms.add(Anomaly.INTERNAL, transaction, operation, transaction);
+      found.anomalies.add(Anomaly.INTERNAL, transaction, operation, transaction);
     }
     found.readFrom[operation] = from;
   }
@@ -115,22 +115,22 @@ final class Reads {
       if (history.isInitial(history.keys[operation], history.values[operation])) {
         return Observations.INITIAL;
       }
-      found.symptoms.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
+      found.anomalies.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
       return Observations.GARBAGE;
     }
     int from = found.owners[writer];
     if (from == transaction) {
       if (writer > operation) {
-        found.symptoms.add(Anomaly.FUTURE_READ, transaction, operation, transaction);
+        found.anomalies.add(Anomaly.FUTURE_READ, transaction, operation, transaction);
       }
       return Observations.OWN;
     }
     if (history.isAborted(from)) {
-      found.symptoms.add(Anomaly.G1A, transaction, operation, from);
+      found.anomalies.add(Anomaly.G1A, transaction, operation, from);
       return Observations.GARBAGE;
     }
     if (!found.finalWrites.get(writer)) {
-      found.symptoms.add(Anomaly.G1B, transaction, operation, from);
+      found.anomalies.add(Anomaly.G1B, transaction, operation, from);
       return Observations.GARBAGE;
     }
     return from;

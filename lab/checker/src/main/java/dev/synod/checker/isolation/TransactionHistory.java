@@ -157,13 +157,13 @@ public final class TransactionHistory {
 
   /** The approximate size in memory. */
   public long bytes() {
-    long trunkElements = 0;
+    long listElements = 0;
     for (@Nullable LongList longest : longestLists) {
-      trunkElements += longest == null ? 0 : longest.size();
+      listElements += longest == null ? 0 : longest.size();
     }
     return 29L * size()
         + 13L * operations()
-        + 8 * trunkElements
+        + 8 * listElements
         + 40L * keyNames.size()
         + writes.bytes();
   }

@@ -42,7 +42,7 @@ final class Search<S> {
 
   private final Timeline timeline;
   private final BudgetMeter meter;
-  private final LookAhead<S> horizon;
+  private final LookAhead<S> lookAhead;
   private final States<S> states;
   private final Configurations visited;
   private final Overwriting overwriting;
@@ -106,8 +106,8 @@ final class Search<S> {
     this.early = timeline.returningOfThoseInvokedUntil(after);
     boolean mayBeFree = overwriting.any() || early.length > 0;
     this.stride = mayBeFree ? 2 * words : words;
-    this.horizon = new LookAhead<>(specification, timeline);
-    this.states = new States<>(specification, timeline, horizon, meter);
+    this.lookAhead = new LookAhead<>(specification, timeline);
+    this.states = new States<>(specification, timeline, lookAhead, meter);
     this.visited =
         mayBeFree
             ? new FreestConfigurations(words, meter)
@@ -194,13 +194,13 @@ final class Search<S> {
           crashed ? timeline.crashed[candidate - completed] : timeline.open[start + candidate];
       if (tookEffect(top, call)
           || !mayComeNext(top, call)
-          || (!crashed && hasElder(top, start, start + candidate))) {
+          || (!crashed && hasEarlierEqual(top, start, start + candidate))) {
         continue;
       }
       int after = states.step(state[top], call);
       if (after == States.NONE
           || (crashed && after == state[top])
-          || wipesOutCrashed(top, call, after)) {
+          || overwritesCrashed(top, call, after)) {
         continue;
       }
       effectsSize = effectsBefore[top];
@@ -228,15 +228,15 @@ final class Search<S> {
   }
 
   /** Whether an equal call that returns earlier can take effect instead. */
-  private boolean hasElder(int frame, int from, int at) {
+  private boolean hasEarlierEqual(int frame, int from, int at) {
     int call = timeline.open[at];
     int kind = overwriting.kind(call);
     boolean free = overwriting.is(call) || isFree(frame, call);
     for (int k = from; k < at && kind != Overwriting.SINGLE; k++) {
-      int elder = timeline.open[k];
-      if (overwriting.kind(elder) == kind
-          && !tookEffect(frame, elder)
-          && (free || !isFree(frame, elder))) {
+      int earlier = timeline.open[k];
+      if (overwriting.kind(earlier) == kind
+          && !tookEffect(frame, earlier)
+          && (free || !isFree(frame, earlier))) {
         return true;
       }
     }
@@ -259,7 +259,7 @@ final class Search<S> {
    * Whether the frame was reached by a crashed call alone, and this call leads to the same state
    * with it as without it.
    */
-  private boolean wipesOutCrashed(int frame, int call, int after) {
+  private boolean overwritesCrashed(int frame, int call, int after) {
     if (frame == 0 || effectsBefore[frame] != effectsBefore[frame - 1] + 1) {
       return false;
     }
@@ -337,7 +337,8 @@ final class Search<S> {
     }
     if (i == timeline.returns) {
       status = Status.LINEARIZABLE;
-    } else if (hasFuture(frame, newState) && visited.add(i, newState, effected, frame * stride)) {
+    } else if (mayExplainRest(frame, newState)
+        && visited.add(i, newState, effected, frame * stride)) {
       furthest = Math.max(furthest, i);
       cursor[frame] = 0;
       returned[frame] = false;
@@ -347,15 +348,15 @@ final class Search<S> {
   }
 
   /** Whether the state can grow into one that explains the results of the remaining calls. */
-  private boolean hasFuture(int frame, int newState) {
-    if (!horizon.isOpen()) {
+  private boolean mayExplainRest(int frame, int newState) {
+    if (!lookAhead.isOpen()) {
       return true;
     }
     int i = next[frame];
     int end = timeline.from[i + 1];
     for (int k = timeline.pureFrom[i]; k < end; k++) {
       int call = timeline.open[k];
-      if (!tookEffect(frame, call) && horizon.sees(i, call) && !states.leadsTo(newState, call)) {
+      if (!tookEffect(frame, call) && lookAhead.sees(i, call) && !states.leadsTo(newState, call)) {
         return false;
       }
     }

@@ -28,7 +28,7 @@ final class States<S> {
 
   private final Specification<S> specification;
   private final Timeline timeline;
-  private final LookAhead<S> horizon;
+  private final LookAhead<S> lookAhead;
   private final BudgetMeter meter;
   private final Map<S, Integer> numbers = new HashMap<>();
   private final List<S> states = new ArrayList<>();
@@ -37,10 +37,13 @@ final class States<S> {
   private long bytes;
 
   States(
-      Specification<S> specification, Timeline timeline, LookAhead<S> horizon, BudgetMeter meter) {
+      Specification<S> specification,
+      Timeline timeline,
+      LookAhead<S> lookAhead,
+      BudgetMeter meter) {
     this.specification = specification;
     this.timeline = timeline;
-    this.horizon = horizon;
+    this.lookAhead = lookAhead;
     this.meter = meter;
     int size = Math.min(LARGEST_TABLE, Integer.highestOneBit(16 * timeline.calls.length + 16));
     this.bytes = meter.take(BYTES_PER_STEP * size) ? BYTES_PER_STEP * size : 0;
@@ -78,7 +81,7 @@ final class States<S> {
     long key = ((long) (state + 1) << 32) | (call + timeline.calls.length);
     int at = (int) ((key * 0x9E3779B97F4A7C15L) >>> 40) & (steps.length - 1);
     if (steps[at] != key) {
-      next[at] = horizon.leadsTo(states.get(state), call) ? 1 : NONE;
+      next[at] = lookAhead.leadsTo(states.get(state), call) ? 1 : NONE;
       steps[at] = key;
     }
     return next[at] != NONE;
@@ -86,9 +89,9 @@ final class States<S> {
 
   /** Whether the state may grow into one that explains what is invoked after a return. */
   boolean leadsToLater(int state, int atReturn) {
-    for (int k = 0; k < horizon.size(); k++) {
-      int call = horizon.observation(atReturn, k);
-      if (horizon.sees(atReturn, call) && !leadsTo(state, call)) {
+    for (int k = 0; k < lookAhead.size(); k++) {
+      int call = lookAhead.observation(atReturn, k);
+      if (lookAhead.sees(atReturn, call) && !leadsTo(state, call)) {
         return false;
       }
     }

@@ -80,7 +80,7 @@ record Window(long after) {
         returning++;
         calls.add(call);
       } else if (!isPure(call, type)
-          && (call.completed() <= until || isOfUse(call, lost, returning, type))) {
+          && (call.completed() <= until || mayMatter(call, lost, returning, type))) {
         boolean returned = call.completed() > until && call.completed() != Call.NEVER;
         calls.add(returned ? reopened(call, OPEN) : call);
       }
@@ -99,7 +99,7 @@ record Window(long after) {
    * is needed twice between two calls that return. One that returns cannot replace another, which
    * may take effect later.
    */
-  private boolean isOfUse(
+  private boolean mayMatter(
       Call call, Map<Operation, Integer> lost, int returning, Specification<?> type) {
     return isWhole()
         || call.invoked() > after

@@ -61,8 +61,8 @@ final class CallsByProcess {
     Map<String, Integer> numbers = new HashMap<>();
     int process = 0;
     int number = 0;
-    for (List<Call> lane : byProcess.values()) {
-      for (Call call : lane) {
+    for (List<Call> ofProcess : byProcess.values()) {
+      for (Call call : ofProcess) {
         calls[number] = call;
         results[number] = call.outcome() instanceof Outcome.Ok(Value value) ? value : null;
         pure[number] = specification.isPure(call.operation(), results[number]);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class CausalPast {
 
   private final SessionSteps index;
-  private final SeenElements sightings;
+  private final SeenElements seenElements;
   private final int sessions;
 
   /** For each step, how many steps of each session come before it or are itself. */
@@ -21,21 +21,21 @@ final class CausalPast {
   /** How many steps of each session are done. */
   private final int[] done;
 
-  private CausalPast(SessionSteps index, SeenElements sightings) {
+  private CausalPast(SessionSteps index, SeenElements seenElements) {
     this.index = index;
-    this.sightings = sightings;
+    this.seenElements = seenElements;
     this.sessions = index.sessions();
     this.counts = new int[index.steps() * sessions];
     this.done = new int[sessions];
   }
 
   /** Finds it; null if the meter is exhausted. */
-  static @Nullable CausalPast of(SessionSteps index, SeenElements sightings, BudgetMeter meter) {
+  static @Nullable CausalPast of(SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
     long length = (long) index.steps() * index.sessions();
     if (!meter.take(length > Integer.MAX_VALUE - 8 ? Long.MAX_VALUE : 4 * length)) {
       return null;
     }
-    CausalPast past = new CausalPast(index, sightings);
+    CausalPast past = new CausalPast(index, seenElements);
     boolean advanced = true;
     while (advanced) {
       advanced = false;
@@ -60,12 +60,12 @@ final class CausalPast {
 
   /** A step that has to be done before this one, and is not; or none. */
   private int cause(int step) {
-    for (int element : sightings.appeared(step)) {
+    for (int element : seenElements.appeared(step)) {
       if (isOpen(index.addition(element))) {
         return index.addition(element);
       }
     }
-    for (int element : sightings.vanished(step)) {
+    for (int element : seenElements.vanished(step)) {
       int removal = onlyRemoval(element, step);
       if (isOpen(removal)) {
         return removal;
@@ -97,10 +97,10 @@ final class CausalPast {
     if (done[session] > 0) {
       join(step - 1, step);
     }
-    for (int element : sightings.appeared(step)) {
+    for (int element : seenElements.appeared(step)) {
       join(index.addition(element), step);
     }
-    for (int element : sightings.vanished(step)) {
+    for (int element : seenElements.vanished(step)) {
       join(onlyRemoval(element, step), step);
     }
     counts[step * sessions + session] = ++done[session];

@@ -9,10 +9,10 @@ final class ImpossibleAnswers {
   private ImpossibleAnswers() {}
 
   static @Nullable Contradiction find(
-      SessionSteps index, SeenElements sightings, BudgetMeter meter) {
+      SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
     for (int step = 0; step < index.steps() && meter.exhausted() == null; step++) {
       meter.step();
-      String complaint = complaint(index, sightings, step);
+      String complaint = complaint(index, seenElements, step);
       if (complaint != null) {
         return new Contradiction(index.step(step).words() + complaint, index.step(step).call());
       }
@@ -20,7 +20,8 @@ final class ImpossibleAnswers {
     return null;
   }
 
-  private static @Nullable String complaint(SessionSteps index, SeenElements sightings, int step) {
+  private static @Nullable String complaint(
+      SessionSteps index, SeenElements seenElements, int step) {
     if (index.step(step).flaw() != null) {
       return ": " + index.step(step).flaw() + ".";
     }
@@ -33,7 +34,7 @@ final class ImpossibleAnswers {
         return " shows " + index.element(element) + ", which was added only later.";
       }
     }
-    for (int element : sightings.vanished(step)) {
+    for (int element : seenElements.vanished(step)) {
       if (index.addition(element) == SessionSteps.INITIAL && !index.mayBeGone(element, step)) {
         return " lacks "
             + index.element(element)

@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
 final class MonotonicReads {
 
   private final SessionSteps index;
-  private final SeenElements sightings;
+  private final SeenElements seenElements;
 
   /** The session that found each element removed for certain, from 1. */
   private final int[] removed;
 
-  private MonotonicReads(SessionSteps index, SeenElements sightings) {
+  private MonotonicReads(SessionSteps index, SeenElements seenElements) {
     this.index = index;
-    this.sightings = sightings;
+    this.seenElements = seenElements;
     this.removed = new int[index.elements()];
   }
 
   static @Nullable Contradiction find(
-      SessionSteps index, SeenElements sightings, BudgetMeter meter) {
+      SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
     if (!meter.take(4L * index.elements())) {
       return null;
     }
-    MonotonicReads views = new MonotonicReads(index, sightings);
+    MonotonicReads views = new MonotonicReads(index, seenElements);
     for (int step = 0; step < index.steps() && meter.exhausted() == null; step++) {
       meter.step();
       Contradiction found = views.look(step);
@@ -45,7 +45,7 @@ final class MonotonicReads {
             step, element, "%s shows %s again, although its session had seen that it was removed.");
       }
     }
-    for (int element : sightings.vanished(step)) {
+    for (int element : seenElements.vanished(step)) {
       if (!index.mayBeGone(element, step)) {
         return contradiction(
             step, element, "%s lacks %s, which its session had seen and no process had removed.");
@@ -58,7 +58,7 @@ final class MonotonicReads {
   /** Whether each removal that may be the reason is a certain one. */
   private boolean isRemovedForCertain(int element, int step) {
     for (int removal : index.removals(element)) {
-      if (!index.isToCome(removal, step) && !sightings.isCertain(removal)) {
+      if (!index.isToCome(removal, step) && !seenElements.isCertain(removal)) {
         return false;
       }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequiredUpdates {
 
-  /** Which updates a session is owed. */
+  /** Which updates a session must see. */
   enum Claim {
     /** Its own. */
     OWN("its session had %s before"),
@@ -33,21 +33,21 @@ final class RequiredUpdates {
   }
 
   private final SessionSteps index;
-  private final SeenElements sightings;
+  private final SeenElements seenElements;
   private final Claim claim;
 
   // The session that must see each update, from 1.
-  private final int[] owed;
-  private final int[] owedRemoval;
+  private final int[] requiredOf;
+  private final int[] removalRequiredOf;
 
   /** The last step that showed each element, from 1. */
   private final int[] shown;
 
   /** The required updates by object, without those that were removed. */
-  private final int[][] debts;
+  private final int[][] required;
 
-  private final int[] debtCount;
-  private final int[] debtor;
+  private final int[] requiredCount;
+  private final int[] lastReader;
 
   /** How many steps of each session were followed. */
   private final int[] followed;
@@ -55,24 +55,24 @@ final class RequiredUpdates {
   /** Elements whose additions have to be followed. */
   private final IntList open = new IntList();
 
-  private RequiredUpdates(SessionSteps index, SeenElements sightings, Claim claim) {
+  private RequiredUpdates(SessionSteps index, SeenElements seenElements, Claim claim) {
     this.index = index;
-    this.sightings = sightings;
+    this.seenElements = seenElements;
     this.claim = claim;
-    this.owed = new int[index.elements()];
-    this.owedRemoval = new int[index.elements()];
+    this.requiredOf = new int[index.elements()];
+    this.removalRequiredOf = new int[index.elements()];
     this.shown = new int[index.elements()];
-    this.debts = new int[index.objects()][];
-    this.debtCount = new int[index.objects()];
-    this.debtor = new int[index.objects()];
+    this.required = new int[index.objects()][];
+    this.requiredCount = new int[index.objects()];
+    this.lastReader = new int[index.objects()];
     this.followed = new int[index.sessions()];
-    Arrays.fill(debts, Step.NOTHING);
+    Arrays.fill(required, Step.NOTHING);
   }
 
   static @Nullable Contradiction find(
-      SessionSteps index, SeenElements sightings, Claim claim, BudgetMeter meter) {
+      SessionSteps index, SeenElements seenElements, Claim claim, BudgetMeter meter) {
     long bytes = 20L * index.elements() + 32L * index.objects() + 4L * index.sessions();
-    return meter.take(bytes) ? new RequiredUpdates(index, sightings, claim).run(meter) : null;
+    return meter.take(bytes) ? new RequiredUpdates(index, seenElements, claim).run(meter) : null;
   }
 
   private @Nullable Contradiction run(BudgetMeter meter) {
@@ -89,7 +89,7 @@ final class RequiredUpdates {
           return found;
         }
         if (claim == Claim.OWN) {
-          oweUpdate(step, session + 1);
+          requireUpdate(step, session + 1);
         }
       }
     }
@@ -99,7 +99,7 @@ final class RequiredUpdates {
   /** Adds the requirements that follow from elements that a step showed for the first time. */
   private @Nullable Contradiction follow(int step, BudgetMeter meter) {
     int reader = index.session(step) + 1;
-    Arrays.stream(sightings.appeared(step)).forEach(open::add);
+    Arrays.stream(seenElements.appeared(step)).forEach(open::add);
     while (!open.isEmpty()) {
       int addition = index.addition(open.removeLast());
       if (addition < 0) {
@@ -110,10 +110,10 @@ final class RequiredUpdates {
         meter.step();
         int earlier = index.first(session) + followed[session];
         if (claim == Claim.EARLIER) {
-          oweUpdate(earlier, reader);
+          requireUpdate(earlier, reader);
           continue;
         }
-        for (int element : sightings.appeared(earlier)) {
+        for (int element : seenElements.appeared(earlier)) {
           int other = index.addition(element);
           if (other >= 0 && index.isToCome(other, step)) {
             return new Contradiction(
@@ -121,7 +121,7 @@ final class RequiredUpdates {
                     .formatted(index.step(step).words(), index.element(element)),
                 index.step(step).call());
           }
-          owe(element, reader);
+          require(element, reader);
           open.add(element);
         }
       }
@@ -129,33 +129,33 @@ final class RequiredUpdates {
     return null;
   }
 
-  private void oweUpdate(int step, int reader) {
+  private void requireUpdate(int step, int reader) {
     int added = index.step(step).added();
     if (added != Step.NONE) {
-      owe(added, reader);
+      require(added, reader);
     }
-    if (index.removes(step) && sightings.isCertain(step)) {
-      owedRemoval[index.step(step).removed()] = reader;
+    if (index.removes(step) && seenElements.isCertain(step)) {
+      removalRequiredOf[index.step(step).removed()] = reader;
     }
   }
 
-  private void owe(int element, int reader) {
-    if (owed[element] == reader) {
+  private void require(int element, int reader) {
+    if (requiredOf[element] == reader) {
       return;
     }
-    owed[element] = reader;
+    requiredOf[element] = reader;
     int object = index.element(element).object();
     begin(object, reader);
-    if (debtCount[object] == debts[object].length) {
-      debts[object] = Arrays.copyOf(debts[object], 2 * debtCount[object] + 4);
+    if (requiredCount[object] == required[object].length) {
+      required[object] = Arrays.copyOf(required[object], 2 * requiredCount[object] + 4);
     }
-    debts[object][debtCount[object]++] = element;
+    required[object][requiredCount[object]++] = element;
   }
 
   private void begin(int object, int reader) {
-    if (debtor[object] != reader) {
-      debtor[object] = reader;
-      debtCount[object] = 0;
+    if (lastReader[object] != reader) {
+      lastReader[object] = reader;
+      requiredCount[object] = 0;
     }
   }
 
@@ -164,25 +164,27 @@ final class RequiredUpdates {
     int reader = index.session(number) + 1;
     for (int element : step.shown()) {
       shown[element] = number + 1;
-      if (owedRemoval[element] == reader) {
+      if (removalRequiredOf[element] == reader) {
         return contradiction(number, element, "still shows", "removed");
       }
     }
     int missing = step.missing();
-    if (missing != Step.NONE && owed[missing] == reader && !index.mayBeGone(missing, number)) {
+    if (missing != Step.NONE
+        && requiredOf[missing] == reader
+        && !index.mayBeGone(missing, number)) {
       return contradiction(number, missing, "lacks", "added");
     }
     if (step.object() != Step.NONE) {
       begin(step.object(), reader);
-      int[] elements = debts[step.object()];
-      for (int at = debtCount[step.object()] - 1; at >= 0; at--) {
+      int[] elements = required[step.object()];
+      for (int at = requiredCount[step.object()] - 1; at >= 0; at--) {
         if (shown[elements[at]] == number + 1) {
           continue;
         }
         if (!index.mayBeGone(elements[at], number)) {
           return contradiction(number, elements[at], "lacks", "added");
         }
-        elements[at] = elements[--debtCount[step.object()]];
+        elements[at] = elements[--requiredCount[step.object()]];
       }
     }
     return null;

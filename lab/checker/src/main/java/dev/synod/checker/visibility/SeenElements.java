@@ -78,14 +78,14 @@ final class SeenElements {
             + BYTES_PER_STEP * index.steps())) {
       return null;
     }
-    SeenElements sightings = new SeenElements(index);
+    SeenElements seenElements = new SeenElements(index);
     for (int step = 0; step < index.steps(); step++) {
       meter.step();
-      if (!meter.take(4L * sightings.look(step))) {
+      if (!meter.take(4L * seenElements.look(step))) {
         return null;
       }
     }
-    return sightings;
+    return seenElements;
   }
 
   /** The elements that a step showed to its session for the first time. */

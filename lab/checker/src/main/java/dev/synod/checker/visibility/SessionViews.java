@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionViews {
 
   private final SessionSteps index;
-  private final SeenElements sightings;
+  private final SeenElements seenElements;
 
   /** The causal order; null if only the order of each session counts. */
   private final @Nullable CausalPast past;
@@ -47,9 +47,9 @@ final class SessionViews {
   private final IntList open = new IntList();
 
   private SessionViews(
-      SessionSteps index, SeenElements sightings, @Nullable CausalPast past, BudgetMeter meter) {
+      SessionSteps index, SeenElements seenElements, @Nullable CausalPast past, BudgetMeter meter) {
     this.index = index;
-    this.sightings = sightings;
+    this.seenElements = seenElements;
     this.past = past;
     this.meter = meter;
     this.inView = new int[index.sessions()];
@@ -68,12 +68,12 @@ final class SessionViews {
   }
 
   static @Nullable Contradiction find(
-      SessionSteps index, SeenElements sightings, @Nullable CausalPast past, BudgetMeter meter) {
+      SessionSteps index, SeenElements seenElements, @Nullable CausalPast past, BudgetMeter meter) {
     long bytes = 16L * index.elements() + 8L * index.objects() + 4L * index.sessions();
     if (!meter.take(bytes)) {
       return null;
     }
-    SessionViews views = new SessionViews(index, sightings, past, meter);
+    SessionViews views = new SessionViews(index, seenElements, past, meter);
     for (int session = 0; session < index.sessions(); session++) {
       if (!views.explain(session)) {
         return views.contradiction(session);
@@ -218,7 +218,7 @@ final class SessionViews {
   private boolean explain(Step answer) {
     for (int element : answer.shown()) {
       for (int removal : removals[element] == 0 ? Step.NOTHING : index.removals(element)) {
-        if (isInView(removal) && sightings.isCertain(removal) && !forbid(removal)) {
+        if (isInView(removal) && seenElements.isCertain(removal) && !forbid(removal)) {
           return false;
         }
       }

@@ -38,14 +38,14 @@ final class ViolationSearch {
   /** An answer that breaks the guarantee; null if there is none, or if the meter is exhausted. */
   @Nullable Contradiction find(ElementHistory history, BudgetMeter meter) {
     SessionSteps index = SessionSteps.of(history, meter);
-    SeenElements sightings = index == null ? null : SeenElements.of(index, meter);
-    if (index == null || sightings == null) {
+    SeenElements seenElements = index == null ? null : SeenElements.of(index, meter);
+    if (index == null || seenElements == null) {
       return null;
     }
-    Contradiction found = ImpossibleAnswers.find(index, sightings, meter);
+    Contradiction found = ImpossibleAnswers.find(index, seenElements, meter);
     for (Part part : parts) {
       if (found == null && meter.exhausted() == null) {
-        found = find(part, index, sightings, meter);
+        found = find(part, index, seenElements, meter);
       }
     }
     return found;
@@ -73,19 +73,19 @@ final class ViolationSearch {
   }
 
   private static @Nullable Contradiction find(
-      Part part, SessionSteps index, SeenElements sightings, BudgetMeter meter) {
+      Part part, SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
     return switch (part) {
-      case OWN_UPDATES -> RequiredUpdates.find(index, sightings, Claim.OWN, meter);
-      case GROWING -> MonotonicReads.find(index, sightings, meter);
-      case EARLIER_UPDATES -> RequiredUpdates.find(index, sightings, Claim.EARLIER, meter);
-      case SEEN_BEFORE -> RequiredUpdates.find(index, sightings, Claim.SEEN_BEFORE, meter);
-      case ORDERED_VIEWS -> SessionViews.find(index, sightings, null, meter);
+      case OWN_UPDATES -> RequiredUpdates.find(index, seenElements, Claim.OWN, meter);
+      case GROWING -> MonotonicReads.find(index, seenElements, meter);
+      case EARLIER_UPDATES -> RequiredUpdates.find(index, seenElements, Claim.EARLIER, meter);
+      case SEEN_BEFORE -> RequiredUpdates.find(index, seenElements, Claim.SEEN_BEFORE, meter);
+      case ORDERED_VIEWS -> SessionViews.find(index, seenElements, null, meter);
       case CAUSAL_VIEWS -> {
-        CausalPast past = CausalPast.of(index, sightings, meter);
+        CausalPast past = CausalPast.of(index, seenElements, meter);
         Contradiction cycle = past == null ? null : past.cycle();
         yield past == null || cycle != null
             ? cycle
-            : SessionViews.find(index, sightings, past, meter);
+            : SessionViews.find(index, seenElements, past, meter);
       }
     };
   }

@@ -38,7 +38,7 @@ class ScheduleSearchPropertyTest {
       Set<Isolation> satisfied = null;
       for (Isolation level : LEVELS) {
         boolean legal =
-            observations.symptoms.first().keySet().stream()
+            observations.anomalies.first().keySet().stream()
                 .noneMatch(anomaly -> anomaly.isForbiddenBy(level));
         if (legal) {
           satisfied = satisfied == null ? new BruteForce(history).satisfied() : satisfied;

@@ -136,7 +136,7 @@ public final class Checker {
   /**
    * The verdict, with a small witness if it is a violation.
    *
-   * @throws IllegalArgumentException if the history has an operation that the data type has not
+   * @throws IllegalArgumentException if the history has an operation that the data type lacks
    */
   public Verdict check(History history, Budget budget) {
     return judge(history, budget).verdict();

@@ -127,7 +127,7 @@ final class ClientViews<S> {
         : call;
   }
 
-  /** A result that no updates explain among which are all that its client had made before. */
+  /** A result that no order of updates explains if it includes the client's earlier ones. */
   private @Nullable Witness readYourWrites() {
     for (Call call : history.calls()) {
       if (!(call.outcome() instanceof Outcome.Ok)) {

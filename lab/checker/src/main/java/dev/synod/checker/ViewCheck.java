@@ -38,7 +38,7 @@ record ViewCheck<S>(Consistency guarantee, Specification<S> type) {
   /**
    * The verdict, with the calls that one client cannot explain if it is a violation.
    *
-   * @throws IllegalArgumentException if the history has an operation that the data type has not
+   * @throws IllegalArgumentException if the history has an operation that the data type lacks
    */
   Judgement judge(History history, Budget budget) {
     Verdict.Effort effort = Verdict.Effort.NONE;

@@ -105,7 +105,7 @@ final class EscapeWatch implements AutoCloseable {
       Thread thread = running;
       if (thread != null && thread.getState() == Thread.State.TIMED_WAITING) {
         List<StackTraceElement> stack = stackOf(thread);
-        // It may have gone on since.
+        // The thread may have woken up since its state was read.
         if (stack.stream().anyMatch(EscapeWatch::waitsForTime) && !own.ignores(stack)) {
           report(Escape.SLEEP.about("the code"), stack, ADVICE);
           thread.interrupt();

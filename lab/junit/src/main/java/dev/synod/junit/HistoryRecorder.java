@@ -50,11 +50,11 @@ public final class HistoryRecorder
   private final Queue<ThreadLog> logs = new ConcurrentLinkedQueue<>();
   private final ThreadLocal<ThreadLog> own = ThreadLocal.withInitial(this::newLog);
 
-  /** Something that returns nothing. */
+  /** An action without a result. */
   @FunctionalInterface
   public interface Action {
 
-    /** Does it. */
+    /** Runs the action. */
     void run() throws Exception;
   }
 
@@ -162,7 +162,7 @@ public final class HistoryRecorder
    * may depend on what was read before.
    *
    * @throws Exception what the transaction throws. Of a type of {@link #withRefusal}, it means that
-   *     the transaction was rolled back; after any other, nobody knows whether it committed.
+   *     the transaction was rolled back; after any other, its outcome is unknown.
    */
   public <T extends @Nullable Object> T transaction(Transaction<T> transaction) throws Exception {
     ThreadLog log = own.get();

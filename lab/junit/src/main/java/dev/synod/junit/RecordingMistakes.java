@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Mistakes in what a test recorded. They are errors of the test: no verdict may blame the service.
+ * Mistakes in what a test recorded. They are errors of the test, and must not be reported as
+ * violations by the service.
  */
 final class RecordingMistakes {
 
@@ -31,7 +32,7 @@ final class RecordingMistakes {
     }
   }
 
-  /** An addition returns true; whoever records its sum means another operation. */
+  /** An add returns true; a test that records the sum means add-and-get. */
   private static void refuseSum(Call call) {
     if (call.operation() instanceof Operation.Apply(String key, String function, Value number)
         && function.equals("add")
@@ -42,7 +43,7 @@ final class RecordingMistakes {
     }
   }
 
-  /** Changes without a key, and reads of a key, are of two objects: nobody means that. */
+  /** Changes without a key and reads of a key concern two objects, which is a mistake. */
   private static void refuseTwoObjects(Specification<?> type, History history) {
     List<Operation> unnamed = new ArrayList<>();
     List<Operation> named = new ArrayList<>();

@@ -236,7 +236,7 @@ final class RunThreads {
     return thrown;
   }
 
-  /** Whether a thread that did not end waits for an instant, which is then too late to come. */
+  /** Whether a thread that did not end waits for an instant after the end of the run. */
   boolean waitsForTime() {
     return alive.stream().anyMatch(runner -> runner.waiting != null && runner.deadline != NEVER);
   }

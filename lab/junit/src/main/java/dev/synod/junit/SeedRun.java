@@ -25,8 +25,8 @@ record SeedRun(long fingerprint, boolean interleaved, @Nullable Failure failure)
   /**
    * Why a test failed.
    *
-   * @param text from the name of the test; it may write a page
-   * @param untilNanos what happened later does not matter
+   * @param text makes the message from the name of the test, and may write a page
+   * @param untilNanos the instant up to which the message shows events
    */
   record Failure(UnaryOperator<String> text, @Nullable Throwable cause, long untilNanos) {
 

@@ -27,7 +27,7 @@
  * <p>With other test frameworks, call {@code assertHolds} at the end of a test.
  *
  * <p>{@link dev.synod.junit.Simulation} runs a test under many seeds in virtual time, with slow and
- * failing remote calls. Its face is that class, {@link dev.synod.junit.SimulatedRun} and {@link
+ * failing remote calls. Its API is that class, {@link dev.synod.junit.SimulatedRun} and {@link
  * dev.synod.junit.Network}; the types of {@code synod-simulator} behind it are no API.
  */
 @NullMarked

@@ -118,7 +118,7 @@ public final class BudgetMeter {
     return new Verdict.Effort(steps, peak);
   }
 
-  /** Counts the steps of work that was measured apart, on some {@link #rest}. */
+  /** Adds the steps of another meter, whose budget came from {@link #rest}. */
   public void add(BudgetMeter part) {
     steps += part.steps;
     peak = Math.max(peak, bytes + part.peak);

@@ -13,12 +13,12 @@ final class Contents {
 
   private final List<Value> awaited = new ArrayList<>();
 
-  /** Something may still be added or removed. */
+  /** Notes a value that may still be added or removed. */
   void awaits(Value value) {
     awaited.add(value);
   }
 
-  /** Whether two reads differ in nothing but that, and in the order of elements. */
+  /** Whether two reads differ only in these values and in the order of elements. */
   boolean mayBecomeEqual(Value one, Value other) {
     boolean counted = one instanceof Value.Int || other instanceof Value.Int;
     return counted ? isAwaited(number(one) - number(other)) : settled(one).equals(settled(other));

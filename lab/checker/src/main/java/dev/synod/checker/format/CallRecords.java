@@ -110,7 +110,7 @@ final class CallRecords {
     Moment completed = calls.moment(returned).asReturnOf(invoked);
     Form input = fields.get(map, RecordFields.INPUT);
     Form answer = fields.get(map, RecordFields.OUTPUT);
-    // A "response" is either.
+    // A "response" is the instant of the return or the output.
     Form output = answer == null || answer.equals(returned) ? null : answer;
     if (input instanceof Form.Mapping request && EtcdRequests.isOne(request)) {
       etcd.add(client, request, output, invoked, completed, map.at());

@@ -18,7 +18,7 @@ final class CharacterSource {
   private final String file;
   private final @Nullable Utf8 rest;
 
-  /** Tokens that were read lately: most come again and again. */
+  /** A cache of recent tokens, since most tokens repeat. */
   private final @Nullable String[] known;
 
   private char[] buffer;
@@ -65,7 +65,7 @@ final class CharacterSource {
     return index < limit ? buffer[index] : peek(0);
   }
 
-  /** The character so many places behind the next, {@link #END} if there is none. */
+  /** The character this many places after the next one, {@link #END} if there is none. */
   int peek(int ahead) throws IOException {
     while (index + ahead >= limit) {
       if (!fill()) {
@@ -108,7 +108,7 @@ final class CharacterSource {
     return character;
   }
 
-  /** What a line has left, which need not be EDN; null if that is nothing. */
+  /** The rest of a line, which need not be EDN; null if it is blank. */
   @Nullable Form rest() throws IOException {
     while (Character.isWhitespace(peek())) {
       next();
@@ -176,7 +176,7 @@ final class CharacterSource {
    * Whether the next token is an integer that fits into 64 bits; if so takes it as {@link #number}.
    *
    * @param parts as for {@link #token}
-   * @return false also if the token may go on behind the characters at hand
+   * @return false also if the token may go on beyond the buffer
    */
   boolean takeInteger(boolean[] parts) throws IOException {
     int sign = peek() == '-' ? 1 : 0;

@@ -73,7 +73,7 @@ final class ClientNumbers {
     return number;
   }
 
-  /** Tells which numbers clients have whose names do not show them. */
+  /** Reports the numbers of clients whose names do not end in them. */
   void explain(Remarks remarks) {
     Map<String, Integer> told = new LinkedHashMap<>(unlike ? named : Map.of());
     displaced.forEach((client, number) -> told.put("client " + client, number));

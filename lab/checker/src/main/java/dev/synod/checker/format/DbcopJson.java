@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * dbcop's histories in JSON: an array of sessions, each an array of transactions with their events,
- * alone or as the {@code data} of an object that tells how it was made.
+ * alone or as the {@code data} of an object with the parameters of the run.
  */
 final class DbcopJson {
 
@@ -67,7 +67,7 @@ final class DbcopJson {
     transactions.add(session, committed, events.stream().map(this::event).toList(), form.at());
   }
 
-  /** An event in the form of today, or in the one before. */
+  /** An event in the current form of dbcop, or in the older one. */
   private DbcopTransactions.Event event(Form form) {
     Form kind = null;
     Form variable = null;

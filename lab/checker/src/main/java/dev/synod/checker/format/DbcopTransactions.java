@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Collects the transactions of dbcop. Version 0 of a variable is what was there before, if nobody
- * writes it.
+ * Collects the transactions of dbcop. Version 0 of a variable is its initial value, unless a
+ * transaction writes it.
  */
 final class DbcopTransactions {
 

@@ -9,10 +9,10 @@ interface Dialect {
   /** The operation that was invoked. */
   Operation operation(Event invocation);
 
-  /** What came of the operation. */
+  /** The outcome of the operation. */
   Outcome outcome(Operation operation, Event completion);
 
-  /** Whether a completion without an invocation tells of a call by itself. */
+  /** Whether a completion without an invocation is a whole call. */
   default boolean standsAlone(Event completion) {
     return false;
   }

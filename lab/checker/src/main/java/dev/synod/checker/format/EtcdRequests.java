@@ -22,10 +22,10 @@ final class EtcdRequests {
   private final RecordedCalls calls;
   private final List<Request> requests = new ArrayList<>();
 
-  /** The values that keys got in revisions, as far as somebody was told. */
+  /** The values that keys got in revisions, as far as responses show them. */
   private final Map<String, Map<Long, Value>> revisions = new HashMap<>();
 
-  /** The values that were written to keys, even if nobody knows whether they were. */
+  /** The values that were written to keys, also by requests of unknown outcome. */
   private final Set<Map.Entry<String, Value>> written = new HashSet<>();
 
   private final Set<String> leased = new HashSet<>();
@@ -99,7 +99,7 @@ final class EtcdRequests {
     revisions.computeIfAbsent(key, each -> new HashMap<>()).put(revision, value);
   }
 
-  /** Whether the client was not told what came of its request. */
+  /** Whether the outcome of a request is unknown. */
   private static boolean isLost(Request request) {
     return request.output == null
         || request.completed.equals(Moment.NEVER)

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a history: a client invoked an operation, or learned what came of it.
+ * One line of a history: a client invoked an operation, or learned its outcome.
  *
  * @param at where the event begins
  * @param process the client

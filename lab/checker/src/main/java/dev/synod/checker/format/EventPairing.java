@@ -10,12 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs invocations with completions as they come; keeps nothing but what is open. Where events say
- * when they happened, that counts; where none does, their order in the file counts.
+ * Pairs invocations with completions as they come; keeps only the open calls. Uses the times of the
+ * events, or their order in the file if they have none.
  */
 final class EventPairing {
 
-  /** How far apart the numbers of clients are that a file gives one number. */
+  /** What is added to the number of a process that goes on after an unknown outcome. */
   private static final int BETWEEN_CLIENTS = 1_000_000;
 
   private final String file;
@@ -69,7 +69,7 @@ final class EventPairing {
       invoke(client, event, instant);
       complete(client, event, instant);
     } else if (client.open == null && isInfo(event) && dialect.replacesProcesses()) {
-      // It completes nothing: a remark.
+      // An info without an open call is only a remark.
       return;
     } else {
       complete(client, event, instant);

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The names in an event of JSON lines. Others are skipped, since recorders add what they know; one
- * that is nearly right is refused, since its value would be missing.
+ * The names in an event of JSON lines. Other names are skipped, since recorders add fields of their
+ * own. A misspelt name is refused, since its value would be missing.
  */
 final class FieldNames {
 
@@ -48,7 +48,7 @@ final class FieldNames {
     }
   }
 
-  /** Whether one letter is missing, too much, another one, or in the place of its neighbour. */
+  /** Whether the names differ by one missing, extra or wrong letter, or by two swapped ones. */
   private static boolean isNear(String found, String name) {
     if (found.equals(name)) {
       return true;

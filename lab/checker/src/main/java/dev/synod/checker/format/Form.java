@@ -3,7 +3,7 @@ package dev.synod.checker.format;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What JSON and EDN consist of, with its place in the file. */
+/** A value of JSON or EDN, with its position in the file. */
 sealed interface Form {
 
   /** The most characters of a form that a message shows. */
@@ -105,7 +105,7 @@ sealed interface Form {
     }
   }
 
-  /** What histories have no use for: decimals, symbols, characters, unknown tags. */
+  /** Values that histories do not use: decimals, symbols, characters, unknown tags. */
   record Other(Position at, String description) implements Form {
     @Override
     public String toString() {
@@ -113,12 +113,12 @@ sealed interface Form {
     }
   }
 
-  /** The form for a message: not too long. */
+  /** The form, shortened for a message. */
   static String show(Form form) {
     return shorten(form.toString());
   }
 
-  /** The text for a message: not too long. */
+  /** The text, shortened for a message. */
   static String shorten(String text) {
     return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
   }

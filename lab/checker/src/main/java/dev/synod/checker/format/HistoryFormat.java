@@ -32,15 +32,15 @@ enum HistoryFormat {
   PLUME_TEXT,
   /** dbcop's text: {@code [x:=1 y==2]}, with hyphens between sessions. */
   DBCOP_TEXT,
-  /** dbcop's histories of today: sessions of transactions in JSON. */
+  /** dbcop's current histories: sessions of transactions in JSON. */
   DBCOP_JSON,
   /** dbcop's older binary histories, also read by PolySI. */
   DBCOP_BINCODE;
 
-  /** How far the content is looked at. */
+  /** The number of bytes by which the format is detected. */
   static final int BYTES = 1 << 18;
 
-  /** What the first operations do not go beyond, mostly. */
+  /** The number of characters that usually hold the first operations. */
   private static final int BEGINNING = 1 << 12;
 
   static final String FORMATS =
@@ -72,7 +72,7 @@ enum HistoryFormat {
               + "[^{}]*\"value\"\\s*:\\s*[-\\d\"\\[]");
 
   /**
-   * The format whose content starts so. Nothing at all is an empty history.
+   * The format of a content with these first bytes. An empty content is an empty history.
    *
    * @throws HistoryFormatException if it is none
    */

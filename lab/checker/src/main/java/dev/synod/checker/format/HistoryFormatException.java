@@ -22,7 +22,7 @@ public final class HistoryFormatException extends RuntimeException {
     this.expected = expected;
   }
 
-  /** The name of the file, as the reader was told. */
+  /** The name of the file. */
   public String file() {
     return file;
   }

@@ -41,7 +41,7 @@ public record HistoryReader(ReadOptions options) {
    * @param name what errors call it
    * @param type the data type of the operations; null for any
    * @throws HistoryFormatException if the content is not a history, or has an operation that the
-   *     type has not
+   *     type lacks
    * @throws IOException if the stream cannot be read
    */
   public History read(String name, InputStream in, @Nullable Specification<?> type)
@@ -63,13 +63,13 @@ public record HistoryReader(ReadOptions options) {
   }
 
   /**
-   * Reads a stream of transactions to its end; operations outside of transactions are some by
-   * themselves.
+   * Reads a stream of transactions to its end; an operation outside of transactions is one by
+   * itself.
    *
    * @param name what errors call it
    * @throws HistoryFormatException if the content is not a history of transactions, or if a value
-   *     is written twice to a key, or a key is used both as a register and as a list: then nobody
-   *     can tell what reads have seen
+   *     is written twice to a key, or a key is used both as a register and as a list: then reads do
+   *     not show which writes they have seen
    * @throws IOException if the stream cannot be read
    */
   public TransactionHistory readTransactions(String name, InputStream in) throws IOException {

@@ -29,7 +29,10 @@ final class JepsenDialect implements Dialect {
     this.bank = new JepsenBank(values);
   }
 
-  /** Looks at the first events to find out where keys are, and what additions are made to. */
+  /**
+   * Detects from the first events whether values are tuples with keys, and whether reads are
+   * counts.
+   */
   void lookAt(List<Event> first) {
     List<Event> invocations =
         first.stream().filter(event -> event.type() == Event.Type.INVOKE).toList();
@@ -47,7 +50,7 @@ final class JepsenDialect implements Dialect {
                         && pair.get(1) instanceof Form.Int));
   }
 
-  /** A write of a pair may be just that; but a read that asks for one names the key. */
+  /** A write may just write a pair, but a read whose argument is a pair names a key. */
   private static boolean mayHaveTuple(Event invocation) {
     if (invocation.key() != null
         || !(invocation.value() instanceof Form.Sequence(var at, List<Form> pair))
@@ -216,7 +219,7 @@ final class JepsenDialect implements Dialect {
     };
   }
 
-  /** A transfer repeats what was asked, or returns nothing that matters. */
+  /** The completion of a transfer repeats its argument, or has a value that is ignored. */
   private Value transferred(Operation.Apply transfer, @Nullable Form answer) {
     Form done = answer == null ? null : answer(transfer, answer);
     if (done instanceof Form.Mapping && !bank.transfer(done).equals(transfer.argument())) {
@@ -225,14 +228,14 @@ final class JepsenDialect implements Dialect {
     return Value.TRUE;
   }
 
-  /** What was done repeats its argument, or has neither argument nor answer. */
+  /** The result of a function. A completion that repeats the argument only reports success. */
   private Value result(Operation.Apply apply, @Nullable Form answer) {
     Value answered = answer == null ? Value.NIL : values.of(answer(apply, answer));
     if (!answered.equals(apply.argument())) {
       return answered;
     }
     return switch (apply.function()) {
-      // Whether a set changed is not told; of a counter there is nothing to tell.
+      // The file does not say whether a set changed. An addition to a counter returns true.
       case "add", "remove" -> readsAreCounts ? Value.TRUE : Value.NIL;
       case "acquire", "release" -> Value.TRUE;
       default -> answered.equals(Value.NIL) ? Value.NIL : Value.TRUE;

@@ -14,7 +14,7 @@ final class JepsenLogLines {
 
   private JepsenLogLines() {}
 
-  /** Whether a text that begins so is one. */
+  /** Whether a text with this beginning is a log of Jepsen. */
   static boolean isOne(String text) {
     int end = text.indexOf('\n');
     String first = end < 0 ? text : text.substring(0, end);

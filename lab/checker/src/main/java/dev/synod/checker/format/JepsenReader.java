@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the events in Jepsen's files: EDN, the same in JSON, and what it prints. */
 final class JepsenReader {
 
-  /** How much is looked at before anything is dialectKnown, in events and in values. */
+  /** The events and values that are buffered to detect the dialect. */
   private static final int EVENTS_LOOKED_AT = 8192;
 
   private static final long VALUES_LOOKED_AT = 1 << 18;
@@ -44,7 +44,7 @@ final class JepsenReader {
     try {
       readAll(reader);
     } finally {
-      // Where the file breaks off, something before may be wrong, too.
+      // A mistake in the buffered events is reported before a later one.
       detectDialect();
     }
   }
@@ -133,7 +133,7 @@ final class JepsenReader {
     return form;
   }
 
-  /** Tells what was assumed of the clients. */
+  /** Reports the numbers that clients with names got. */
   void explain(Remarks remarks) {
     clients.explain(remarks);
   }

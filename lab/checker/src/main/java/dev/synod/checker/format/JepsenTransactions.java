@@ -27,7 +27,7 @@ final class JepsenTransactions {
     this.keys = keys;
   }
 
-  /** Whether a value is one, whatever the function that it belongs to is called. */
+  /** Whether a value is a transaction, whatever the name of its function. */
   static boolean isOne(@Nullable Form value) {
     return value instanceof Form.Sequence(var at, List<Form> micros)
         && !micros.isEmpty()
@@ -40,7 +40,7 @@ final class JepsenTransactions {
         && MICROS.contains(String.valueOf(parts.getFirst().name()));
   }
 
-  /** What was asked; what the invocation says that reads found is passed over. */
+  /** The operations of an invocation. The values of its reads are ignored. */
   Operation.Transaction operation(Form form) {
     List<Operation> operations = new ArrayList<>();
     for (Form micro : elements(form, "a transaction: a vector of " + EXPECTED)) {

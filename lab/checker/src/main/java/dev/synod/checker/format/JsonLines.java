@@ -182,7 +182,7 @@ final class JsonLines implements Dialect {
     };
   }
 
-  /** What a completion repeats of its invocation must be right. */
+  /** A function or key in a completion must be that of the invocation. */
   private void requireSame(Operation operation, Event completion) {
     String name = name(operation);
     if (completion.function() != null

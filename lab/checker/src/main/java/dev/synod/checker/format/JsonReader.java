@@ -228,7 +228,7 @@ final class JsonReader implements FormReader {
     };
   }
 
-  /** Also 3.0 is an integer, which some languages write so. */
+  /** 3.0 is an integer too, since some languages write integers so. */
   private static Form number(Position at, String token) {
     if (token.length() > LONGEST_NUMBER) {
       return new Form.Other(at, token);

@@ -75,7 +75,7 @@ final class PlainText {
         : null;
   }
 
-  /** A stream whose damages are errors of the file's format. */
+  /** An unpacking stream that reports damage as an error of the format. */
   private static final class Unpacked extends FilterInputStream {
     private final String file;
     private final @Nullable ZipInputStream archive;

@@ -132,7 +132,7 @@ final class RecordFields {
     return Stream.of(FOUND, DONE, UNKNOWN, ERROR, STATUS, TYPE).anyMatch(all -> all.contains(name));
   }
 
-  /** Tells which names were never dialectKnown: one of them may be a key or a result. */
+  /** Reports the names that were never used: one of them may be a key or a result. */
   void explain(Remarks remarks) {
     List<String> skipped =
         plainNames.entrySet().stream()

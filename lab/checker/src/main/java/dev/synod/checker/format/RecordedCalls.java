@@ -76,7 +76,7 @@ final class RecordedCalls {
     calls.add(new Recorded(client, operation, outcome, invoked, completed, at));
   }
 
-  /** The point of time that a field tells; {@link Moment#NEVER} if it tells none. */
+  /** The point of time in a field; {@link Moment#NEVER} if it has none. */
   Moment moment(@Nullable Form form) {
     return switch (form) {
       case null -> Moment.NEVER;

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a call that is recorded as one object. Recorders have many words for a failure and
- * few for success, so a call counts as done only if nothing speaks against it. An unknown outcome
- * never causes a violation but may hide one, so their number is told.
+ * The outcome of a call that is recorded as one object. Recorders have many words for a failure and
+ * few for success, so a call counts as done only if no field reports a failure. An unknown outcome
+ * never causes a violation but may hide one, so a remark reports their number.
  */
 final class RecordedOutcomes {
 
-  /** Operations that return nothing, and do what they are asked. */
+  /** Operations for which a missing result means success. */
   private static final List<String> SILENT =
       List.of("enqueue", "push", "insert", "add", "acquire", "release");
 
@@ -186,9 +186,9 @@ final class RecordedOutcomes {
   }
 
   /**
-   * Tells what is not known.
+   * Reports the calls without a known outcome or result.
    *
-   * @throws HistoryFormatException if no read tells its result, so that nothing would be checked
+   * @throws HistoryFormatException if no read has a result, so that nothing would be checked
    */
   void end(Remarks remarks) {
     if (firstUntold != null && !anyTold) {

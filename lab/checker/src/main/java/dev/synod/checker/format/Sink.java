@@ -18,7 +18,7 @@ interface Sink {
    */
   int invoke(Exchange exchange);
 
-  /** A call has an outcome; one that never has any is not told of. */
+  /** A call has an outcome. Not called for a call that the file leaves open. */
   void complete(int call, Exchange exchange, Outcome outcome, long instant);
 
   /**

@@ -22,7 +22,7 @@ final class TransactionSink implements Sink {
     private long[] packed = new long[64];
     private int size;
 
-    /** Puts the operations that have no place yet there, up to this many in all. */
+    /** Gives this position to all operations below this number that have none yet. */
     void add(Position at, int operations) {
       if (operations > packed.length) {
         packed = Arrays.copyOf(packed, operations + (operations >> 1));
@@ -117,7 +117,7 @@ final class TransactionSink implements Sink {
   }
 
   /**
-   * The transactions, those whose outcome never came among them.
+   * The transactions, including those that the file leaves open.
    *
    * @throws HistoryFormatException if a value is written twice to a key, or a key is used as a
    *     register and as a list

@@ -19,7 +19,7 @@ public final class UnfitOperationException extends IllegalArgumentException {
     this.expected = expected;
   }
 
-  /** The number of the operation, in the order in which the builder was told of them. */
+  /** The number of the operation, in the order in which the builder got them. */
   public int operation() {
     return operation;
   }

@@ -1,8 +1,8 @@
 package dev.synod.checker.linearizability;
 
 /**
- * A set of configurations that were visited: the next return, the state, and what became of the
- * open calls.
+ * A set of configurations that were visited: the next return, the state, and which open calls have
+ * taken effect.
  */
 interface Configurations {
 

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 
 /**
  * Visited configurations of a type whose state is replaced by calls such as writes. A configuration
- * need not be visited if another one was that differs only in calls that are free there: whatever
- * explains the rest from the one also does from the other.
+ * need not be visited if another one was that differs only in calls that are free there: an order
+ * that explains the remaining calls from this one also explains them from that one.
  */
 final class FreestConfigurations implements Configurations {
 
@@ -98,7 +98,7 @@ final class FreestConfigurations implements Configurations {
     return (int) ((head * 0x9E3779B97F4A7C15L) >>> 33) & (chains.length - 1);
   }
 
-  /** Doubles the room; false if the budget does not allow it, which the meter knows. */
+  /** Doubles the capacity; false if that exhausts the meter. */
   private boolean grow() {
     int capacity = 2 * nextEntry.length;
     if ((long) capacity * width > Integer.MAX_VALUE - 8 || !meter.take(bytes(capacity) - bytes)) {

@@ -21,7 +21,7 @@ public record Linearizability<S>(Specification<S> specification) {
   /**
    * The verdict, with a small witness if it is a violation.
    *
-   * @throws IllegalArgumentException if the history has an operation that the type has not
+   * @throws IllegalArgumentException if the history has an operation that the type lacks
    */
   public Verdict check(History history, Budget budget) {
     return judge(history, budget).verdict();
@@ -30,7 +30,7 @@ public record Linearizability<S>(Specification<S> specification) {
   /**
    * The judgement: a small witness, or an order that explains the history.
    *
-   * @throws IllegalArgumentException if the history has an operation that the type has not
+   * @throws IllegalArgumentException if the history has an operation that the type lacks
    */
   public Judgement judge(History history, Budget budget) {
     return judge(history, budget, true);
@@ -40,7 +40,7 @@ public record Linearizability<S>(Specification<S> specification) {
    * The verdict, whose witness is all calls on an object: for callers that only ask which verdict
    * it is.
    *
-   * @throws IllegalArgumentException if the history has an operation that the type has not
+   * @throws IllegalArgumentException if the history has an operation that the type lacks
    */
   public Verdict decide(History history, Budget budget) {
     return judge(history, budget, false).verdict();

@@ -35,10 +35,10 @@ final class LinearizabilityWitness<S> {
   private static final long MOST_STEPS_OF_ATTEMPT = 400_000;
   private static final int LARGEST_LIST = 8;
 
-  /** So many calls are reduced from the beginning. */
+  /** Of more calls than this, only the last ones are reduced. */
   private static final int MANY = 256;
 
-  /** So many calls are easy to understand. */
+  /** A witness of this many calls is small enough. */
   private static final int EASY = 4;
 
   private final Specification<S> specification;
@@ -62,7 +62,7 @@ final class LinearizabilityWitness<S> {
   /**
    * Calls that are not linearizable.
    *
-   * @param window from where on they are
+   * @param window the part of the history in which they are not
    */
   private record Impossible<S>(List<Call> calls, Window window, Call call, List<S> statesBefore) {}
 
@@ -131,7 +131,7 @@ final class LinearizabilityWitness<S> {
         high = middle - 1;
       }
     }
-    // Without budget to find the prefix, the whole has to do.
+    // If the budget ran out before a prefix was found, all calls are the witness.
     return shortest != null ? shortest : whole(calls, window, search);
   }
 
@@ -159,7 +159,7 @@ final class LinearizabilityWitness<S> {
     return late.calls.size() < smallest.calls.size() ? late : smallest;
   }
 
-  /** Without what came before the last calls, if these are impossible whatever it was. */
+  /** Only the last calls, if they are impossible from every earlier state. */
   private Impossible<S> late(Impossible<S> found) {
     long[] instants =
         found.calls.stream()
@@ -195,7 +195,7 @@ final class LinearizabilityWitness<S> {
     return latest;
   }
 
-  /** The calls after the return that is so many before the last; null if they may be explained. */
+  /** The calls that complete in this many last returns; null if an order may explain them. */
   private @Nullable Impossible<S> ifLate(Impossible<S> found, long[] instants, int length) {
     Window window = new Window(instants[instants.length - 1 - length]);
     return window.after() <= found.window.after()
@@ -287,7 +287,7 @@ final class LinearizabilityWitness<S> {
     return text.append(".").append(omission()).toString();
   }
 
-  /** That a number was written and a text was read, as from Redis. */
+  /** A sentence if a number was written and its text was read, as from Redis; otherwise empty. */
   private static String typeMismatch(Call read, List<Call> calls) {
     if (read.outcome() instanceof Outcome.Ok(Value.Text(String text)) && !text.isEmpty()) {
       for (Call call : calls) {

@@ -42,7 +42,7 @@ final class LookAhead<S> {
     }
   }
 
-  /** The keys; none if nothing grows, or it is too much to look at. */
+  /** The keys; none if nothing grows, or if the preparation would take too long. */
   private Map<String, Integer> keys(Growing<S> growing) {
     Map<String, Integer> keys = new LinkedHashMap<>();
     long observations = 0;
@@ -138,7 +138,7 @@ final class LookAhead<S> {
     return result == null || growing.mayReturnLater(state, operation(observation), result);
   }
 
-  /** Whether there is anything to look ahead to. */
+  /** Whether the history has calls that this class can prune by. */
   boolean isOpen() {
     return type != null;
   }
@@ -155,7 +155,7 @@ final class LookAhead<S> {
     return next[index][timeline.invokedBy(atReturn)];
   }
 
-  /** Whether a call that takes effect after a configuration at this return is in sight. */
+  /** Whether the state at this return can only grow until the observation. */
   boolean sees(int atReturn, int observation) {
     return observation != NONE && safeAfter[observation] < atReturn;
   }

@@ -109,7 +109,7 @@ final class OrderMerge {
     return waiting.isEmpty();
   }
 
-  /** Takes the call off if it is the first that is left of its process. */
+  /** Removes the call if it is the first remaining one of its process. */
   private boolean takeFirst(Call call, Map<Integer, List<Call>> byProcess) {
     List<Call> calls = byProcess.getOrDefault(call.process(), List.of());
     boolean first = byTime(calls.getFirst(), call) == 0;

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that replace the state whatever it was, such as writes, and those that are equal. What
- * such a call replaces at once, nobody has seen: so other open ones may have taken effect just
- * before, and an order has them there if they took effect nowhere else.
+ * The calls that replace the state whatever it was, such as writes, and those that are equal. No
+ * call sees a state that is replaced at once. So other open calls of this kind may have taken
+ * effect just before such a call; the order puts them there unless they took effect elsewhere.
  */
 final class Overwriting {
 
@@ -54,7 +54,7 @@ final class Overwriting {
     any = found;
   }
 
-  /** Calls of one process that touch have an order, which neither freedom nor exchange respects. */
+  /** Calls of one process that touch keep their order, so they are neither free nor exchanged. */
   private void bind(int call) {
     kinds[call] = SINGLE;
     overwrites[call] = false;

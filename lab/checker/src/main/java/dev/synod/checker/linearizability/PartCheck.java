@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that are checked alone. Few calls are searched first, and only if that takes long a
- * polynomial algorithm is asked; with many calls it is the other way round. So it is with banks,
- * where the algorithm finds smaller contradictions.
+ * Checks one part of a history. A part of few calls is searched first, and goes to a polynomial
+ * algorithm only if the search takes long. A large part goes to the algorithm first. So does a
+ * bank, for which the algorithm finds smaller witnesses.
  */
 final class PartCheck<S> {
 
   private static final int FEW = 256;
 
-  /** Impossible calls that are no more than this need not be fewer to be searched. */
+  /** A violation of at most this many calls is verified without reducing it first. */
   private static final int SMALL_CORE = 64;
 
   /** The fewest calls that are searched alone. */
@@ -82,8 +82,9 @@ final class PartCheck<S> {
   }
 
   /**
-   * Searches only the last calls before the return that the search did not get past. There may be
-   * millions of ways to get there, and none past it whatever was before: then a few calls show it.
+   * Searches only the last calls before the return that the search did not get past. Millions of
+   * orders may reach that return. If none gets past it from any earlier state, these few calls
+   * prove the violation.
    *
    * @return running if that is not so, or takes more than these steps
    */
@@ -149,7 +150,7 @@ final class PartCheck<S> {
     if (verifying == null) {
       return Search.Status.RUNNING;
     }
-    // Much more than this the search for a core never takes, unless the claim is wrong.
+    // If the search takes more steps than this, the finding counts as not verified.
     Search.Status status = verifying.run(100_000L + 1000L * core.size());
     if (status != Search.Status.IMPOSSIBLE) {
       verifying.forget();

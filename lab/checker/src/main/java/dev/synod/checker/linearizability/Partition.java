@@ -11,14 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides calls into those that have to do with each other. Linearizability is local (Herlihy and
- * Wing, theorem 1): a history is linearizable exactly if its part for each object is. Objects are
- * keys where these are independent; and within an object, sets of its parts that no operation ties
- * together.
+ * Divides calls into independent parts. Linearizability is local (Herlihy and Wing, theorem 1): a
+ * history is linearizable exactly if its part for each object is. Objects are keys where these are
+ * independent; and within an object, sets of its parts that no operation ties together.
  */
 final class Partition<S> {
 
-  /** A call, which a history makes anew for each reader, and its place in a list. */
+  /** The memory of a call, which a history creates on each access, and of its entry in a list. */
   private static final long BYTES_PER_CALL = 48;
 
   private final Specification<S> specification;
@@ -33,7 +32,7 @@ final class Partition<S> {
    * The parts, without calls that failed and crashed calls that are pure.
    *
    * @return null if the budget ran out
-   * @throws IllegalArgumentException if there is an operation that the type has not
+   * @throws IllegalArgumentException if there is an operation that the type lacks
    */
   @Nullable List<List<Call>> of(List<Call> history) {
     if (!meter.take(BYTES_PER_CALL * history.size())) {
@@ -43,7 +42,7 @@ final class Partition<S> {
     boolean independent = specification.hasIndependentKeys();
     S initial = specification.initial();
     for (Call call : history) {
-      // Asked for nothing but the error that an unknown operation is.
+      // Throws if the type lacks the operation.
       specification.step(initial, call.operation(), null);
       if (!meter.proceed(16)) {
         return null;

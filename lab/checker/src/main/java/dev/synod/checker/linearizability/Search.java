@@ -158,14 +158,17 @@ final class Search<S> {
     return timeline.calls[timeline.returning[furthest]];
   }
 
-  /** The instant of the return so many before that one; if there is none, one before all calls. */
+  /**
+   * The instant of the return that lies this many returns before the impossible one; if there is
+   * none, one before all calls.
+   */
   long completedBefore(int returns) {
     return furthest < returns
         ? Long.MIN_VALUE
         : timeline.calls[timeline.returning[furthest - returns]].completed();
   }
 
-  /** If impossible: the states in which that return may have found the type, but must not have. */
+  /** If impossible: the states that the impossible call could find, none of which explains it. */
   List<S> statesBefore() {
     return Arrays.stream(visited.statesAt(furthest)).mapToObj(states::state).toList();
   }
@@ -375,7 +378,7 @@ final class Search<S> {
     }
   }
 
-  /** Makes room for so many frames if the budget allows; the meter knows if not. */
+  /** Makes room for this many frames; false if that exhausts the meter. */
   private boolean hasRoomFor(int frames) {
     if (frames <= next.length) {
       return true;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The states of a data type as small numbers, and the steps between them, remembered.
  *
  * <p>Steps are remembered in a table of fixed size, where one displaces another: a call is open for
- * a short while, so the steps that will be asked for again are those asked for lately.
+ * a short while, so only recent steps are needed again.
  */
 final class States<S> {
 

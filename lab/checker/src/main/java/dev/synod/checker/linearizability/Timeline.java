@@ -124,7 +124,7 @@ final class Timeline {
     };
   }
 
-  /** Of no use if the meter is exhausted when it is done: the loops end where they are then. */
+  /** The result is incomplete if the meter is exhausted afterwards. */
   private Timeline(Call[] calls, BudgetMeter meter) {
     this.calls = calls;
     int count = calls.length;

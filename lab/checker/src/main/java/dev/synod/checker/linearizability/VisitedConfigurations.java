@@ -96,7 +96,7 @@ final class VisitedConfigurations implements Configurations {
     return (int) (hash ^ (hash >>> 32));
   }
 
-  /** Doubles the table, if the budget and the length of arrays allow; the meter knows if not. */
+  /** Doubles the table, or exhausts the meter if the budget or the length of arrays forbids it. */
   private void grow() {
     long length = 2L * table.length;
     if (!meter.take(length > Integer.MAX_VALUE - 8 ? Long.MAX_VALUE : 8 * length)) {

@@ -51,7 +51,7 @@ record Window(long after) {
         : new Search<>(timeline, type, meter, states, after);
   }
 
-  /** The call as it looks from within. */
+  /** The call, with an unknown outcome if it was invoked before the window. */
   private Call seen(Call call) {
     return call.invoked() > after ? call : reopened(call, EARLIER);
   }

@@ -37,11 +37,11 @@
  * <p>A long history is violated by few calls. Where the search gets stuck, the last calls before
  * are searched alone, from any state that there may have been before: {@code Window}.
  *
- * <h2>What comes out</h2>
+ * <h2>Witnesses and orders</h2>
  *
- * <p>A violation's witness is cut and thinned out so that it is still a violation by itself; see
- * {@code LinearizabilityWitness} for what may be left out. A history that holds has a
- * linearization, from {@link dev.synod.checker.linearizability.Linearizability#judge}.
+ * <p>A violation's witness is reduced so that it is still a violation by itself; see {@code
+ * LinearizabilityWitness} for what may be left out. A history that holds has a linearization, from
+ * {@link dev.synod.checker.linearizability.Linearizability#judge}.
  *
  * <p>What a polynomial algorithm finds is verified: its order is carried out, and the calls that it
  * calls impossible are searched; if that fails, everything is.

@@ -29,7 +29,7 @@ public final class CausalOrder {
     this.reached = new int[history.sessions()];
   }
 
-  /** Finds it; null if the meter is exhausted. */
+  /** Computes the order; null if the meter is exhausted. */
   public static @Nullable CausalOrder of(RegisterHistory history, BudgetMeter meter) {
     SessionClocks clocks = SessionClocks.ofSessions(history, meter);
     if (clocks == null || !meter.take(4L * history.size())) {
@@ -40,12 +40,12 @@ public final class CausalOrder {
     return meter.exhausted() == null ? order : null;
   }
 
-  /** The order; of use only if it has no cycle. */
+  /** The order; valid only if it has no cycle. */
   public SessionClocks clocks() {
     return clocks;
   }
 
-  /** All operations, each after those before it; of use only if the order has no cycle. */
+  /** All operations, each after its predecessors; valid only if the order has no cycle. */
   int[] order() {
     return order;
   }

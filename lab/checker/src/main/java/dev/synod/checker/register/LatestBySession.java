@@ -15,7 +15,7 @@ final class LatestBySession {
     this.by = new int[places];
   }
 
-  /** Has no places if the meter has not the memory. */
+  /** Has no places if the budget lacks the memory. */
   static LatestBySession of(int places, BudgetMeter meter) {
     return new LatestBySession(meter.take(8L * places) ? places : 0);
   }

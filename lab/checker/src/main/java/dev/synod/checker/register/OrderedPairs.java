@@ -29,7 +29,7 @@ final class OrderedPairs {
     Arrays.fill(firstTo, NONE);
   }
 
-  /** Whether there was memory for it. */
+  /** Adds a pair; false if the budget lacks the memory. */
   boolean add(int one, int other, int reason) {
     if (firstFrom.length == 0 || (size == from.length && !grow())) {
       return false;
@@ -94,7 +94,7 @@ final class OrderedPairs {
     return nextTo[edge];
   }
 
-  /** Leaves none. */
+  /** Removes all pairs. */
   void clear() {
     for (int edge = 0; edge < size; edge++) {
       firstFrom[from[edge]] = NONE;

@@ -96,7 +96,7 @@ public final class Saturation {
   /**
    * The order that each session must see, if it respects the causal order.
    *
-   * @return null if the meter has not the memory
+   * @return null if the budget lacks the memory
    */
   public static @Nullable Saturation causalMemory(
       RegisterHistory history, CausalOrder causal, BudgetMeter meter) {
@@ -110,7 +110,7 @@ public final class Saturation {
   /**
    * The order that each session must see, if it respects the order of each session.
    *
-   * @return null if the meter has not the memory
+   * @return null if the budget lacks the memory
    */
   public static @Nullable Saturation pram(RegisterHistory history, BudgetMeter meter) {
     SessionClocks sessions = SessionClocks.ofSessions(history, meter);
@@ -123,7 +123,7 @@ public final class Saturation {
   /**
    * The common part of all total orders of the operations, as an extension of the causal order.
    *
-   * @return null if the meter has not the memory
+   * @return null if the budget lacks the memory
    */
   public static @Nullable Saturation all(
       RegisterHistory history, CausalOrder causal, BudgetMeter meter) {
@@ -133,9 +133,9 @@ public final class Saturation {
   }
 
   /**
-   * Goes on to the end; whether no cycle was found. Proves nothing if the meter is exhausted.
+   * Saturates the order; false if it finds a cycle. Proves nothing if the meter is exhausted.
    *
-   * @param session the session whose reads count; of no meaning if all do
+   * @param session the session whose reads count; ignored if all do
    */
   public boolean run(int session) {
     if (base != null) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionClocks {
 
-  /** How much is copied between two looks at the meter. */
+  /** The numbers that are copied between two polls of the meter. */
   private static final int BLOCK = 1 << 18;
 
   private final RegisterHistory history;
@@ -23,7 +23,7 @@ public final class SessionClocks {
     this.counts = counts;
   }
 
-  /** The order of the sessions alone; null if the meter has not the memory. */
+  /** The order of the sessions alone; null if the budget lacks the memory. */
   public static @Nullable SessionClocks ofSessions(RegisterHistory history, BudgetMeter meter) {
     long length = (long) history.size() * history.sessions();
     if (!meter.take(length > Integer.MAX_VALUE - 8 ? Long.MAX_VALUE : 4 * length)) {
@@ -37,12 +37,12 @@ public final class SessionClocks {
     return clocks;
   }
 
-  /** Another relation of the same size, to be set; null if the meter has not the memory. */
+  /** Another relation of the same size, to be set; null if the budget lacks the memory. */
   @Nullable SessionClocks another(BudgetMeter meter) {
     return meter.take(bytes()) ? new SessionClocks(history, new int[counts.length]) : null;
   }
 
-  /** Becomes as the other one; of no use if the meter is exhausted when it is done. */
+  /** Copies the other relation; incomplete if the meter is exhausted afterwards. */
   void set(SessionClocks other, BudgetMeter meter) {
     int length;
     for (int at = 0; at < counts.length && meter.proceed(BLOCK); at += length) {

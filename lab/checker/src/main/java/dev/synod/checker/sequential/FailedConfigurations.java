@@ -36,7 +36,7 @@ final class FailedConfigurations {
     return size > 0 && table[find(configuration)] != 0;
   }
 
-  /** Adds a configuration, if there is memory for it; the meter knows if not. */
+  /** Adds a configuration, or exhausts the meter if there is no memory for it. */
   void add(int[] configuration) {
     int at = find(configuration);
     if (table[at] != 0 || (2 * (size + 1) > table.length && !grow())) {

@@ -33,7 +33,7 @@ public record SequentialConsistency<S>(Specification<S> specification) {
   /**
    * The judgement: a small witness, or an order that explains the history.
    *
-   * @throws IllegalArgumentException if the history has an operation that the type has not
+   * @throws IllegalArgumentException if the history has an operation that the type lacks
    */
   public Judgement judge(History history, Budget budget) {
     BudgetMeter meter = new BudgetMeter(budget);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes witnesses small. A pure call may always be left out: an order that explains all calls
  * explains them without it. A write of a register may be left out with all reads that returned its
- * value: the others found another write's value, which stays. Nothing else may go.
+ * value: the others found another write's value, which stays. All other calls must stay.
  */
 final class SequentialWitness<S> {
 

@@ -113,7 +113,7 @@ public record Bank(boolean negativeBalances) implements Specification<Bank.Balan
     return known.size() == state.known.size() ? state : new Balances(known);
   }
 
-  /** A read is not: it may tell balances that were not known. */
+  /** A read with a result is not pure: it may show balances that were not known. */
   @Override
   public boolean isPure(Operation operation, @Nullable Value result) {
     return operation instanceof Operation.Read && result == null;

@@ -15,7 +15,7 @@ public sealed interface Container<S> extends Specification<S> permits Queue, Sta
   /** The elements before the first operation. */
   List<Value> initially();
 
-  /** To find nothing changes nothing. */
+  /** A take that finds the container empty is pure. */
   @Override
   default boolean isPure(Operation operation, @Nullable Value result) {
     return operation instanceof Operation.Apply && Value.NIL.equals(result);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Counter(long initially) implements Specification<Long> {
 
-  /** More starts than this are no use. */
+  /** The most start states for which a search of late calls pays off. */
   private static final int MOST_STATES = 256;
 
   private static final String OPERATIONS =
@@ -61,9 +61,7 @@ public record Counter(long initially) implements Specification<Long> {
         || (operation instanceof Operation.Apply apply && apply.argument().equals(Value.of(0)));
   }
 
-  /**
-   * The counts that the first call that found one may have left before the additions until then.
-   */
+  /** The first count that a call returned, minus the additions that may have come before it. */
   @Override
   public @Nullable List<Long> statesBefore(List<Call> calls) {
     Call first = null;

@@ -7,11 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A data type of which operations are known to add to what is there, such as appends. A checker
  * that knows which of them were seen later need not try others: this makes a great difference where
- * many appends run at once. Operations on different keys must have nothing to do with each other.
+ * many appends run at once. Operations on different keys must are independent of each other.
  *
- * <p>States are at most others in some order in which every growing operation leads to a state that
- * is at least the one before. What a type says here must be true, like everything else; it may say
- * less than it could.
+ * <p>The states have a partial order, in which a growing operation leads to a state that is at
+ * least the one before. A type must not claim a property that it lacks, but it may leave one out.
  */
 public interface Growing<S> extends Specification<S> {
 

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects of one type, one a key, as one object that is not divided: for guarantees that do not
- * hold of a whole because they hold of its parts.
+ * Objects of one type, one a key, as one object that is not divided: for checks in which the
+ * verdicts of single keys do not decide the whole history.
  *
  * @param each the type of each object; one whose keys are independent
  * @param <S> its states
@@ -49,7 +49,7 @@ public record KeyedObjects<S>(Specification<S> each) implements Growing<KeyedObj
     if (after == null || after.equals(before)) {
       return after == null ? null : state;
     }
-    // An object that is as at first is like one that was never used.
+    // An object in its initial state has no entry, so that equal states compare equal.
     return new States<>(
         after.equals(each.initial())
             ? state.entries.without(operation.key())

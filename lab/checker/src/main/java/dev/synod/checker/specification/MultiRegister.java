@@ -73,7 +73,7 @@ public record MultiRegister(Value each) implements Specification<MultiRegister.R
     if (after == null || after.equals(before)) {
       return after == null ? null : state;
     }
-    // A register that was never written is like one that holds the initial value.
+    // A register with the initial value has no entry, so that equal states compare equal.
     return new Registers(
         after.equals(each)
             ? state.values.without(operation.key())

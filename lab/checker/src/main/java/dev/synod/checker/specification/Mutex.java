@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * (Kleppmann, "How to do distributed locking", 2016). An acquisition returns its token, or true if
  * the lock has none, or false if the lock was held. A release names the token that it gives up, or
  * nothing; it returns true, or false if the lock was not held (by that token). An acquisition of
- * unknown outcome was given the least token possible, if it was given one: only who learned its
- * token could name another.
+ * unknown outcome counts as getting the least possible token, since its client never learned the
+ * real one and cannot name it.
  *
  * @param initially the greatest token handed out before the first operation
  */
 public record Mutex(long initially) implements Specification<Mutex.Lock> {
 
-  /** More starts than this are no use. */
+  /** The most start states for which a search of late calls pays off. */
   private static final int MOST_TOKENS = 128;
 
   private static final String OPERATIONS = "acquire() and release(token, or nothing)";
@@ -70,7 +70,7 @@ public record Mutex(long initially) implements Specification<Mutex.Lock> {
     return argument.equals(Value.NIL) || argument instanceof Value.Int;
   }
 
-  /** Whoever did not learn its token was given some greater one; the least leaves the most open. */
+  /** An acquisition of unknown outcome gets the least token, which allows the most later ones. */
   private static @Nullable Lock acquired(Lock state, @Nullable Value result) {
     if (result == null) {
       return state.token() == Long.MAX_VALUE ? null : new Lock(true, state.token() + 1);

@@ -141,7 +141,7 @@ public final class PersistentMap<K, V> {
         : below(node.left, key);
   }
 
-  /** The entries with keys greater than this one, which the node below has not. */
+  /** The entries with keys greater than this one, which is not in the subtree. */
   private @Nullable Node<K, V> above(@Nullable Node<K, V> node, K key) {
     if (node == null) {
       return null;

@@ -84,7 +84,7 @@ public final class PersistentQueue {
 
   /** This sequence without its first element. */
   PersistentQueue withoutFirst() {
-    // Odd numbers can be divided by, modulo a power of two: so the power need not be raised anew.
+    // The factor is odd and so has an inverse modulo 2^32, which lowers the power in one step.
     int lower = power * INVERSE;
     return new PersistentQueue(buffer, from + 1, to, hash - get(0).hashCode() * lower, lower);
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Semaphore(long permits) implements Specification<Long> {
 
-  /** More starts than this are no use. */
+  /** The most start states for which a search of late calls pays off. */
   private static final int MOST_STATES = 256;
 
   private static final String OPERATIONS =

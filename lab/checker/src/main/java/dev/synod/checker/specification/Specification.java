@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * time. A checker asks whether a concurrent history can be explained by such an order.
  *
  * <p>{@link #initial} and {@link #step} are all that a type needs. The other methods tell a checker
- * what it may take advantage of; a type that says nothing is checked rightly, only more slowly.
+ * what it may take advantage of; a type that says nothing is checked correctly, only more slowly.
  * Every method is pure: it depends on its arguments alone, changes nothing, and may be called again
  * with the same arguments or not at all.
  *
@@ -55,9 +55,9 @@ public interface Specification<S> {
   }
 
   /**
-   * Whether operations on different keys have nothing to do with each other. If so, the states are
-   * those of a single key, {@link #initial} is the initial state of every key, and a checker may
-   * check each key alone where the guarantee allows it.
+   * Whether operations on different keys are independent of each other. If so, the states are those
+   * of a single key, {@link #initial} is the initial state of every key, and a checker may check
+   * each key alone where the guarantee allows it.
    */
   default boolean hasIndependentKeys() {
     return false;
@@ -66,8 +66,8 @@ public interface Specification<S> {
   /**
    * The parts of the state that an operation reads or changes, such as its elements of a set, as
    * objects that compare by content; null if it may be all of them. Operations without a part in
-   * common have nothing to do with each other: each set of parts could be an object of its own,
-   * whose states are those of the whole, and {@link #initial} its initial state. Where keys are
+   * common are independent of each other: each set of parts could be an object of its own, whose
+   * states are those of the whole, and {@link #initial} its initial state. Where keys are
    * independent, these are parts of one key.
    */
   default @Nullable List<?> touched(Operation operation) {

@@ -67,8 +67,8 @@
  * <p>The first three are of {@link dev.synod.checker.specification.RegisterType}; queues, stacks
  * and priority queues are {@link dev.synod.checker.specification.Container}s.
  *
- * <p>An operation that a type has not is an {@code IllegalArgumentException} that names the type,
- * the operation, and what the type has.
+ * <p>An operation that a type lacks is an {@code IllegalArgumentException} that names the type, the
+ * operation, and what the type has.
  */
 @NullMarked
 package dev.synod.checker.specification;

@@ -29,7 +29,7 @@ final class CausalPast {
     this.done = new int[sessions];
   }
 
-  /** Finds it; null if the meter is exhausted. */
+  /** Computes the order; null if the meter is exhausted. */
   static @Nullable CausalPast of(SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
     long length = (long) index.steps() * index.sessions();
     if (!meter.take(length > Integer.MAX_VALUE - 8 ? Long.MAX_VALUE : 4 * length)) {

@@ -36,7 +36,7 @@ final class CounterConversion {
   /**
    * The elements; null if the meter is exhausted.
    *
-   * @throws IllegalArgumentException if a call is of an operation that counters have not
+   * @throws IllegalArgumentException if a call is of an operation that counters lack
    */
   static @Nullable ElementHistory of(History history, Counter type, BudgetMeter meter) {
     if (!meter.take(BYTES_PER_CALL * history.size())) {

@@ -48,7 +48,10 @@ final class DistinctSums {
     return number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
   }
 
-  /** The elements that make up a sum; null if none do. Of use if they are in order. */
+  /**
+   * The elements that make up a sum; null if none do. Valid only after {@link #order} returned
+   * true.
+   */
   int @Nullable [] of(long sum) {
     int[] elements = new int[summands.size()];
     int count = 0;

@@ -17,8 +17,8 @@ final class SeenElements {
   private final int[][] vanished;
   private final BitSet certain = new BitSet();
 
-  // Sessions are looked at one after the other. Where an element or object has the number of one,
-  // from 1, something is true of it in that session.
+  // Sessions are looked at one after the other. An entry of these arrays is set for the current
+  // session if it holds that session's number, from 1.
   private final int[] seen;
   private final int[] there;
   private final int[] lookedAt;
@@ -57,7 +57,7 @@ final class SeenElements {
     }
   }
 
-  /** Leaves arrays alone that others have too: these are full. */
+  /** Adds a candidate. A shared array is always full, so it is copied before the change. */
   private void add(int object, int candidate) {
     int count = candidateCounts[object]++;
     if (count == candidates[object].length) {

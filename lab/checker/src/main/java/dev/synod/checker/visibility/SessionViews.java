@@ -170,7 +170,7 @@ final class SessionViews {
     placeOf[element] = 0;
   }
 
-  /** Leaves so many steps of a session in view. */
+  /** Shrinks the view to this many steps of a session. */
   private void takeOut(int session, int left) {
     while (inView[session] > left) {
       meter.proceed(1);
@@ -227,7 +227,7 @@ final class SessionViews {
       open.add(answer.missing());
     }
     if (answer.object() != Step.NONE) {
-      // The last is taken first: the oldest, mostly, with which the others go.
+      // The stack returns the oldest element first, whose removal mostly removes the others too.
       for (int at = countOf[answer.object()] - 1; at >= 0; at--) {
         int element = there[firstOf[answer.object()] + at];
         if (shown[element] != step + 1) {

@@ -47,7 +47,7 @@ final class SetConversion {
   /**
    * The elements; null if the meter is exhausted.
    *
-   * @throws IllegalArgumentException if a call is of an operation that sets have not
+   * @throws IllegalArgumentException if a call is of an operation that sets lack
    */
   static @Nullable ElementHistory of(History history, SetOfValues type, BudgetMeter meter) {
     SetConversion conversion = new SetConversion(type, meter);

@@ -34,7 +34,7 @@ record Step(
 
   static final int[] NOTHING = {};
 
-  /** The most values of a set that are told in words. */
+  /** The most values of a set that a message lists. */
   private static final int MOST_VALUES = 12;
 
   /** An update whose answer shows no elements. */
@@ -42,7 +42,7 @@ record Step(
     return new Step(call, added, removed, NONE, NOTHING, NONE, null);
   }
 
-  /** An answer that nothing can have given. */
+  /** An answer that no state explains. */
   static Step impossible(Call call, String flaw) {
     return new Step(call, NONE, NONE, NONE, NOTHING, NONE, flaw);
   }
@@ -60,13 +60,13 @@ record Step(
     return object != NONE || shown.length > 0 || missing != NONE || flaw != null;
   }
 
-  /** Whether it did something. */
+  /** Whether it adds or removes an element. */
   boolean updates() {
     return added != NONE || removed != NONE;
   }
 
   /**
-   * The same about fewer elements.
+   * This step without some elements.
    *
    * @param numbers the new number of each element, or {@link #NONE} if it is left out
    */

@@ -53,13 +53,13 @@
  *
  * <p>Each value may be added to a key once. What was added more than once is left out: a violation
  * that is found without it is one, and if there is none the verdict is unknown. An addition that
- * found its value there, and says so, is none. Nil counts as an empty set.
+ * returned false added nothing. Nil counts as an empty set.
  *
  * <h2>Counters</h2>
  *
  * <p>A count shows the additions that make it up, if each number that was added to its key is
  * greater than all smaller ones together, signs aside: different powers of two, for instance. Then
- * a counter is a set of additions. Of other counters bounds tell something if nothing negative is
+ * a counter is a set of additions. Other counters are checked by bounds if nothing negative is
  * added: a count is not less than what its session had added, or had been told before. If all
  * additions are of one number, that decides read-your-writes and monotonic reads; otherwise the
  * verdict is unknown unless a bound is broken.
@@ -69,7 +69,7 @@
  * <p>With n operations and k sessions, besides the time to read the answers once: read-your-writes
  * and monotonic reads take O(n); monotonic writes and writes-follow-reads O(n k); PRAM O(n k), from
  * the greatest views that the answers allow; the causal models O(n k²) at worst, and 4 n k bytes.
- * Witnesses are thinned out: without any of their values or answers, the rest is no violation.
+ * Witnesses are minimal: without any of their values or answers, the rest is no violation.
  *
  * <h2>Sources</h2>
  *

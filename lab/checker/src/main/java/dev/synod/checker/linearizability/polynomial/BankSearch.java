@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BankSearch {
 
-  /** What is known so far. */
+  /** The result of the search. */
   enum Status {
     FOUND,
     IMPOSSIBLE,

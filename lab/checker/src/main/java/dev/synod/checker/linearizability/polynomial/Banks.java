@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Banks: which transfers lie between two reads is told by the difference of their balances, nearly
- * always.
+ * Banks: the difference of the balances of two reads nearly always shows which transfers lie
+ * between them.
  *
- * <p>{@link BankSearch} looks for an order. Where it does not get on, a few reads before that point
- * are looked at alone, and only one account: a contradiction that can be seen there is small. It is
- * one of the whole history, too, because what is left out changes nothing about these reads, or
- * took effect before all of them, when the balances were not known.
+ * <p>{@link BankSearch} looks for an order. Where it gets stuck, this class checks the few reads
+ * before that point alone, first for single accounts, so a contradiction among them is small. It
+ * also contradicts the whole history, because what is left out changes nothing about these reads,
+ * or took effect before all of them, when the balances were not known.
  */
 final class Banks {
 

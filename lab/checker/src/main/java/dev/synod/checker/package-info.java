@@ -11,8 +11,9 @@
  * }
  * }</pre>
  *
- * <p>{@link dev.synod.checker.MutualExclusion} checks logs of who held which lock when. The
- * subpackages, each with its own documentation:
+ * <p>{@link dev.synod.checker.MutualExclusion} checks logs of who held which lock when. {@code
+ * docs/guides/consistency-models.md} shows each guarantee by examples. The subpackages have the
+ * definitions and algorithms:
  *
  * <ul>
  *   <li>{@code specification}: data types, and how to write your own;

@@ -122,6 +122,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     recovery.forEach(SagaRecovery::close);
     if (member.number() == 0) {
       useIdsAgain(agency);
+      new ScriptedGuards(world, member).start();
     } else if (member.number() == 1) {
       // In a thread of its own, since this one may still be interrupted.
       member.start("script", new ScriptedSaga(world, member)::run);

@@ -1,4 +1,7 @@
-/** Tests sagas and semantic locks, with participants that check the order of their effects. */
+/**
+ * Tests sagas, semantic locks and step guards, with participants that check the order of their
+ * effects.
+ */
 @NullMarked
 package dev.synod.prover.pattern.saga;
 

@@ -1,0 +1,122 @@
+package dev.synod.prover.pattern.saga;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.saga.StepGuard;
+import dev.synod.patterns.saga.StepKey;
+import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.prover.coordination.StoreWorld;
+import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.simulator.random.Prng;
+import java.sql.SQLException;
+
+/**
+ * Actions and compensations that reach a participant with {@link StepGuard} twice, at the same time
+ * and in the wrong order, as they do after timeouts and take-overs.
+ */
+final class ScriptedGuards {
+
+  private static final int STEPS = 3;
+  private static final int MOST_ATTEMPTS = 100;
+
+  /** The calls for a step arrive within the time of a few transactions. */
+  private static final long SPREAD_NANOS = 12_000_000;
+
+  private final StoreWorld world;
+  private final Member member;
+  private final Prng random;
+  private final SimulatedDatabase database;
+
+  ScriptedGuards(StoreWorld world, Member member) {
+    this.world = world;
+    this.member = member;
+    random = world.random("guards");
+    database = new SimulatedDatabase(member, random.split("database"));
+  }
+
+  /** Starts two actions for each step, and up to two compensations, each in a thread. */
+  void start() {
+    for (int number = 0; number < STEPS; number++) {
+      Step step = new Step(new StepKey("guarded", Long.toString(world.seed()), "step-" + number));
+      member.start("action", () -> repeat(step, step::act));
+      member.start("action", () -> repeat(step, step::act));
+      for (long left = random.between(0, 2); left > 0; left--) {
+        member.start("compensation", () -> repeat(step, step::compensate));
+      }
+    }
+  }
+
+  private interface Call {
+    void on(SimulatedDatabase.Session session) throws Exception;
+  }
+
+  /** Makes a call until the database does not fail. */
+  private void repeat(Step step, Call call) {
+    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+      member.sleep(random.between(0, SPREAD_NANOS));
+      try {
+        call.on(database.connect());
+        return;
+      } catch (SQLException failure) {
+        step.note("fails: " + failure.getMessage());
+      } catch (Exception unexpected) {
+        throw new IllegalStateException(unexpected);
+      }
+    }
+    step.require(false, StoreWorld.PROGRESS, "has failed %d times".formatted(MOST_ATTEMPTS));
+  }
+
+  /** A step, and its committed effects. */
+  private final class Step {
+    private final StepKey key;
+    private int actions;
+    private int compensations;
+
+    /** Whether a compensation has begun, and whether one has returned. */
+    private boolean compensating;
+
+    private boolean compensated;
+
+    Step(StepKey key) {
+      this.key = key;
+    }
+
+    void act(SimulatedDatabase.Session session) throws Exception {
+      try {
+        StepGuard.once(session::connection, key, connection -> session.change(this::acted));
+        require(actions > 0, SagaScenario.ONE_END, "was reported as done without its effect");
+      } catch (StepRefusedException refused) {
+        note("is refused");
+        require(compensating, SagaScenario.ONE_END, "was refused without a compensation");
+      }
+    }
+
+    void compensate(SimulatedDatabase.Session session) throws Exception {
+      compensating = true;
+      StepGuard.undo(session::connection, key, connection -> session.change(this::undone));
+      compensated = true;
+      note("is reported as compensated");
+      require(actions <= compensations, SagaScenario.ONE_END, "kept its effect when compensated");
+    }
+
+    private void acted() {
+      note("takes effect");
+      require(++actions == 1, SagaScenario.ONE_EFFECT, "had its effect a second time");
+      require(!compensated, SagaScenario.ONE_END, "had an effect after its compensation");
+    }
+
+    private void undone() {
+      note("is undone");
+      require(++compensations <= actions, SagaScenario.ONE_END, "was undone more often than done");
+    }
+
+    private void note(String what) {
+      world.trace().note("database", () -> key + " " + what);
+    }
+
+    private void require(boolean holds, Guarantee guarantee, String otherwise) {
+      if (!holds) {
+        world.violations().broke(guarantee, "database", key + " " + otherwise);
+      }
+    }
+  }
+}

@@ -88,6 +88,11 @@ public final class StoreEngine {
     clock = clock();
   }
 
+  /** Sets the counter of revisions, before the first write. */
+  void countFrom(long revision) {
+    lastRevision = revision;
+  }
+
   /** The least virtual time that a span of the store's clock takes, since that clock drifts. */
   public static long atLeast(long spanNanos) {
     return spanNanos - spanNanos / 1_000;

@@ -5,6 +5,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.Limits;
+import dev.synod.simulator.random.Prng;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -38,6 +39,12 @@ public enum StoreModel {
    */
   SYNC(Replication.LINEARIZABLE, Revisions.CLOCK_SEEDED);
 
+  /** The bits of the limits of an int, of an unsigned int, and of whole numbers in a double. */
+  private static final int[] LIMIT_BITS = {31, 32, 53};
+
+  private static final int NEAR_LIMIT_PER_MILLION = 250_000;
+  private static final int MOST_BELOW_LIMIT = 50;
+
   private final Replication replication;
   private final Revisions revisions;
 
@@ -49,6 +56,15 @@ public enum StoreModel {
   /** The capabilities that the store declares. */
   public Capabilities capabilities() {
     return new Capabilities(replication, revisions, Durability.POWER_LOSS, Limits.STANDARD);
+  }
+
+  /** Draws where a counter of revisions begins: mostly at 0, at times just below a limit. */
+  long revisionAtStart(Prng random) {
+    if (revisions != Revisions.STORE_COUNTER || !random.chance(NEAR_LIMIT_PER_MILLION)) {
+      return 0;
+    }
+    int bits = LIMIT_BITS[(int) random.between(0, LIMIT_BITS.length - 1)];
+    return (1L << bits) - random.between(1, MOST_BELOW_LIMIT);
   }
 
   /** The name on the command line. */

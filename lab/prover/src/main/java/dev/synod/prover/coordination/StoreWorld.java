@@ -144,6 +144,7 @@ public final class StoreWorld {
             trace,
             random.split("store"),
             key -> watches.changed(key, network()));
+    engine.countFrom(setting.store().revisionAtStart(random.split("revisions")));
     members = new Member[PROCESSES];
     workload = setting.workload().apply(this);
   }

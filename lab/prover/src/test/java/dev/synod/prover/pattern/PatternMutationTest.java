@@ -34,6 +34,8 @@ class PatternMutationTest {
     "lock, counter-over-fail-over, async, tokens-rise, 200",
     "lock, counter-over-fail-over, async, guarded-exclusion, 400",
     "lock, token-changes-on-re-entry, linearizable, token-stays, 100",
+    "lock, token-of-32-bits, linearizable, tokens-rise, 100",
+    "lock, token-as-double, linearizable, tokens-rise, 100",
     "lock, claim-not-forced, linearizable, one-holder, 400",
     "lock, one-start-for-ever, linearizable, kept, 100",
     "lock, released-before-the-commit, linearizable, one-holder, 50",

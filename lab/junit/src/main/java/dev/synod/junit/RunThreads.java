@@ -1,7 +1,7 @@
 package dev.synod.junit;
 
-import dev.synod.simulator.threads.Crashed;
 import dev.synod.simulator.threads.Outcome;
+import dev.synod.simulator.threads.ProcessCrashedError;
 import dev.synod.simulator.threads.RunLimits;
 import dev.synod.simulator.threads.Scheduler;
 import dev.synod.simulator.threads.SimulatedProcess;
@@ -90,7 +90,7 @@ final class RunThreads {
     watch.begin();
     try {
       work.call();
-    } catch (Crashed over) {
+    } catch (ProcessCrashedError over) {
       throw over;
     } catch (Throwable failure) { // also an assertion, which is an error
       // Throws if the run has ended: then this failure is only a result of that.

@@ -40,7 +40,7 @@ public final class StoreEngine {
   private final Consumer<String> changed;
   private final Prng random;
   private final long longestLagNanos;
-  private final Standby standby = new Standby();
+  private final StoreStandby standby = new StoreStandby();
 
   /** The keys with commits that wait for the synchronous standby. Nobody sees these commits. */
   private final Map<String, Runnable> waiting = new LinkedHashMap<>();

@@ -36,7 +36,7 @@ public final class Repetition {
 
   private static final class Effects implements Steps.Observer {
     private final List<Emitted> all = new ArrayList<>();
-    private final Digests digests = new Digests();
+    private final EffectDigests digests = new EffectDigests();
     private NodeId node = new NodeId(0);
     private long atNanos;
     private Event event = new Event.Flushed(0);

@@ -202,7 +202,7 @@ public final class Run {
     if (failure == null) {
       failure = readAll();
     }
-    return failure == null ? CatchUp.await(spec, world, stop) : failure;
+    return failure == null ? FinalCatchUp.await(spec, world, stop) : failure;
   }
 
   /** Runs until the healing. Fails if no client was served during an episode. */

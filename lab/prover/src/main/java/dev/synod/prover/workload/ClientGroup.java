@@ -35,8 +35,8 @@ public final class ClientGroup implements Client {
   private final WeightedOperations shares;
   private final RecoveryProgress service;
   private final Prng random;
-  private final List<Session> sessions = new ArrayList<>();
-  private final Deque<Session> idle = new ArrayDeque<>();
+  private final List<ClientSession> sessions = new ArrayList<>();
+  private final Deque<ClientSession> idle = new ArrayDeque<>();
   private final Deque<Long> waiting = new ArrayDeque<>();
   private boolean stopped;
 
@@ -107,7 +107,7 @@ public final class ClientGroup implements Client {
 
   /** Gives up all operations in progress. Their outcome is unknown. */
   public void giveUp() {
-    for (Session session : sessions) {
+    for (ClientSession session : sessions) {
       if (session.operation != null) {
         finish(session, new Outcome.Unknown("the run ended"), Long.MAX_VALUE);
         recorder.gaveUp();
@@ -131,7 +131,7 @@ public final class ClientGroup implements Client {
       arrive(port);
       return;
     }
-    Session session = sessions.get((timer - 1) / 2);
+    ClientSession session = sessions.get((timer - 1) / 2);
     if ((timer - 1) % 2 == 0) {
       attemptTimedOut(session, port);
     } else if (session.operation != null || !session.open()) {
@@ -143,7 +143,7 @@ public final class ClientGroup implements Client {
 
   @Override
   public void answered(NodeId from, long ticket, Response response, ClientPort port) {
-    Session session = sessions.get((int) (ticket >>> 32));
+    ClientSession session = sessions.get((int) (ticket >>> 32));
     int attempt = (int) ticket;
     boolean current = attempt == session.attempts;
     if (attempt <= session.attempts - session.attemptsOfOperation) {
@@ -164,13 +164,15 @@ public final class ClientGroup implements Client {
     }
   }
 
-  private void redirected(Session session, NodeId from, @Nullable NodeId hint, ClientPort port) {
+  private void redirected(
+      ClientSession session, NodeId from, @Nullable NodeId hint, ClientPort port) {
     session.target = nodes.after(from, hint);
     refused(session, true, port);
   }
 
   private void openAnother(ClientPort port) {
-    Session session = new Session(sessions.size(), recorder.newProcess(), nodes.first());
+    ClientSession session =
+        new ClientSession(sessions.size(), recorder.newProcess(), nodes.first());
     sessions.add(session);
     attempt(session, port);
   }
@@ -186,7 +188,7 @@ public final class ClientGroup implements Client {
     }
     awaitArrival(open, port);
     service.wanted(port.now());
-    Session session = idle.poll();
+    ClientSession session = idle.poll();
     if (session != null) {
       begin(session, port.now(), port);
     } else {
@@ -197,7 +199,7 @@ public final class ClientGroup implements Client {
     }
   }
 
-  private void opened(Session session, long id, NodeId from, ClientPort port) {
+  private void opened(ClientSession session, long id, NodeId from, ClientPort port) {
     if (session.open()) {
       return;
     }
@@ -208,7 +210,7 @@ public final class ClientGroup implements Client {
   }
 
   /** The session is idle: it takes a waiting request, or thinks. */
-  private void rest(Session session, ClientPort port) {
+  private void rest(ClientSession session, ClientPort port) {
     session.attemptsOfOperation = 0;
     switch (group.arrival()) {
       case Arrival.Closed(long minimum, long maximum) ->
@@ -224,7 +226,7 @@ public final class ClientGroup implements Client {
     }
   }
 
-  private void begin(Session session, long arrivedNanos, ClientPort port) {
+  private void begin(ClientSession session, long arrivedNanos, ClientPort port) {
     if (!stopped) {
       session.mustWrite = owesWrite(port.now());
       Operations source = session.mustWrite ? shares.writing() : shares.drawn(random.unit());
@@ -249,7 +251,8 @@ public final class ClientGroup implements Client {
         && sessions.stream().noneMatch(any -> any.mustWrite && any.operation != null);
   }
 
-  private void invoke(Session session, Operation operation, long arrivedNanos, ClientPort port) {
+  private void invoke(
+      ClientSession session, Operation operation, long arrivedNanos, ClientPort port) {
     session.operation = operation;
     session.arrivedNanos = arrivedNanos;
     session.invokedNanos = port.now();
@@ -259,7 +262,7 @@ public final class ClientGroup implements Client {
     attempt(session, port);
   }
 
-  private void attempt(Session session, ClientPort port) {
+  private void attempt(ClientSession session, ClientPort port) {
     Operation operation = session.operation;
     if (operation != null && port.now() - session.invokedNanos >= patience.totalNanos()) {
       loseOperation(session, "no answer in time", port);
@@ -284,7 +287,7 @@ public final class ClientGroup implements Client {
                 level.maximumAgeNanos()));
   }
 
-  private void attemptTimedOut(Session session, ClientPort port) {
+  private void attemptTimedOut(ClientSession session, ClientPort port) {
     if (session.operation == null && session.open()) {
       return;
     }
@@ -292,7 +295,7 @@ public final class ClientGroup implements Client {
     attempt(session, port);
   }
 
-  private void refused(Session session, boolean current, ClientPort port) {
+  private void refused(ClientSession session, boolean current, ClientPort port) {
     boolean first = session.operation != null && session.attemptsOfOperation == 1;
     if (current && first && patience.believesRefusals()) {
       fail(session, "refused", port);
@@ -302,13 +305,13 @@ public final class ClientGroup implements Client {
     }
   }
 
-  private void fail(Session session, String reason, ClientPort port) {
+  private void fail(ClientSession session, String reason, ClientPort port) {
     Outcome failed = new Outcome.Failed(reason);
     port.completed(session.process, failed);
     finish(session, failed, port.now());
   }
 
-  private void askAgainSoon(Session session, ClientPort port) {
+  private void askAgainSoon(ClientSession session, ClientPort port) {
     if (session.operation != null || !session.open()) {
       port.wake(session.attemptTimer(), patience.attemptNanos() + patience.pauseNanos());
       port.wake(session.nextTimer(), random.between(1, patience.pauseNanos()));
@@ -316,7 +319,7 @@ public final class ClientGroup implements Client {
   }
 
   private void answered(
-      Session session, NodeId from, Value result, SessionToken seen, ClientPort port) {
+      ClientSession session, NodeId from, Value result, SessionToken seen, ClientPort port) {
     Operation operation = session.operation;
     if (operation == null) {
       return;
@@ -348,7 +351,7 @@ public final class ClientGroup implements Client {
    * The store forgot the session. This attempt had no effect, but an earlier one or a duplicate may
    * have had one.
    */
-  private void expired(Session session, ClientPort port) {
+  private void expired(ClientSession session, ClientPort port) {
     if (session.operation == null) {
       return;
     }
@@ -360,7 +363,7 @@ public final class ClientGroup implements Client {
     }
   }
 
-  private void loseOperation(Session session, String reason, ClientPort port) {
+  private void loseOperation(ClientSession session, String reason, ClientPort port) {
     Outcome unknown = new Outcome.Unknown(reason);
     port.completed(session.process, unknown);
     finish(session, unknown, Long.MAX_VALUE);
@@ -368,14 +371,14 @@ public final class ClientGroup implements Client {
     reopen(session, port);
   }
 
-  private void reopen(Session session, ClientPort port) {
+  private void reopen(ClientSession session, ClientPort port) {
     session.close(recorder.newProcess());
     session.attemptsOfOperation = 0;
     session.target = nodes.another(session.target);
     attempt(session, port);
   }
 
-  private void finish(Session session, Outcome outcome, long completedNanos) {
+  private void finish(ClientSession session, Outcome outcome, long completedNanos) {
     Operation operation = session.operation;
     if (operation != null) {
       recorder.completed(session.process, operation, outcome, session.invokedNanos, completedNanos);

@@ -150,7 +150,7 @@ public final class Scheduler {
     try {
       resumed(me);
       work.run();
-    } catch (Crashed crashed) {
+    } catch (ProcessCrashedError crashed) {
       // It has been unwound.
     } catch (Throwable failure) { // whatever it is, the run has to be told, and to go on
       if (running == me) {
@@ -221,7 +221,7 @@ public final class Scheduler {
         LockSupport.park(this);
       }
     }
-    throw new Crashed(me.process.name());
+    throw new ProcessCrashedError(me.process.name());
   }
 
   void await(List<SimulatedThread> waiters, String what, SimulatedProcess process, long deadline)

@@ -82,7 +82,7 @@ public final class SimulatedProcess {
    * A point at which other threads may run, and at which a crash of the process takes effect. Every
    * port starts with it; additional ports must call it too.
    *
-   * @throws Crashed if the process has crashed
+   * @throws ProcessCrashedError if the process has crashed
    */
   public void enter() {
     scheduler.enter(this);
@@ -92,7 +92,7 @@ public final class SimulatedProcess {
    * Crashes it. Each of its threads is unwound before any other thread runs. Does nothing if it has
    * crashed before.
    *
-   * @throws Crashed if the thread that calls is one of its own
+   * @throws ProcessCrashedError if the thread that calls is one of its own
    */
   public void crash() {
     if (!crashed) {

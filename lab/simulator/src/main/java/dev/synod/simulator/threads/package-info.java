@@ -26,10 +26,10 @@
  * <h2>Faults</h2>
  *
  * <p>A process crashes at any instant: each of its threads is unwound by {@link
- * dev.synod.simulator.threads.Crashed}, thrown from the port that it waits in, and every port that
- * it calls while it unwinds throws it again, so that nothing has an effect any more. A paused
- * process runs none of its threads while time goes on: a collection of garbage, or a virtual
- * machine that is moved. A busy process runs only its platform threads. Each process has a
+ * dev.synod.simulator.threads.ProcessCrashedError}, thrown from the port that it waits in, and
+ * every port that it calls while it unwinds throws it again, so that nothing has an effect any
+ * more. A paused process runs none of its threads while time goes on: a collection of garbage, or a
+ * virtual machine that is moved. A busy process runs only its platform threads. Each process has a
  * monotonic clock with an offset and a rate of its own; the offset may be such that the reading
  * overflows, as that of the JVM may.
  *

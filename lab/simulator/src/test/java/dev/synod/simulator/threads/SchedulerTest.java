@@ -239,7 +239,7 @@ class SchedulerTest {
         });
 
     assertThat(scheduler.run()).isEqualTo(new Outcome.Ended());
-    assertThat(log).containsExactlyInAnyOrder("Crashed", "killed", "woken false");
+    assertThat(log).containsExactlyInAnyOrder("ProcessCrashedError", "killed", "woken false");
     assertThat(waiting.describe()).isEqualTo("victim/waiting has ended");
   }
 
@@ -434,7 +434,7 @@ class SchedulerTest {
           while (true) {
             try {
               sleep(process, SECOND);
-            } catch (Crashed swallowed) {
+            } catch (ProcessCrashedError swallowed) {
               log.add("swallowed");
             }
           }

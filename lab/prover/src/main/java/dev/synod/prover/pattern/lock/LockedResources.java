@@ -33,8 +33,8 @@ final class LockedResources {
   private static final long MILLI = 1_000_000;
 
   private final StoreWorld world;
-  private final Resource guarded;
-  private final Resource unguarded;
+  private final RemoteCounter guarded;
+  private final RemoteCounter unguarded;
 
   /** The resource rejected a token, since a newer holder has used it. */
   static final class StaleTokenException extends RuntimeException {
@@ -44,9 +44,10 @@ final class LockedResources {
   LockedResources(StoreWorld world, String name) {
     this.world = world;
     guarded =
-        new Resource("guarded-" + name, true, GUARDED_EXCLUSION, world.violations(), world.trace());
+        new RemoteCounter(
+            "guarded-" + name, true, GUARDED_EXCLUSION, world.violations(), world.trace());
     unguarded =
-        new Resource(
+        new RemoteCounter(
             "unguarded-" + name, false, UNGUARDED_EXCLUSION, world.violations(), world.trace());
   }
 
@@ -82,7 +83,7 @@ final class LockedResources {
     member.process().signal().awaitUntil(end);
   }
 
-  private long read(Member member, Resource resource, Holding holding, long token) {
+  private long read(Member member, RemoteCounter resource, Holding holding, long token) {
     String holder = holding.holder();
     return world
         .network()
@@ -90,7 +91,8 @@ final class LockedResources {
         .orElse(-1L);
   }
 
-  private boolean write(Member member, Resource resource, Holding holding, long token, long next) {
+  private boolean write(
+      Member member, RemoteCounter resource, Holding holding, long token, long next) {
     String holder = holding.holder();
     long number = holding.nextWrite();
     return world

@@ -6,7 +6,7 @@ import dev.synod.core.protocol.SessionToken;
 import org.jspecify.annotations.Nullable;
 
 /** One session of a group of clients, with at most one operation at a time. */
-final class Session {
+final class ClientSession {
 
   /** The session's number in the group. Its timers and tickets derive from it. */
   final int index;
@@ -47,7 +47,7 @@ final class Session {
   /** When the current operation was first sent. */
   long invokedNanos;
 
-  Session(int index, int process, NodeId target) {
+  ClientSession(int index, int process, NodeId target) {
     this.index = index;
     this.process = process;
     this.target = target;

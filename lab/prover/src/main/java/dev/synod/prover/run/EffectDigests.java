@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Hashes of the content of effects, comparable within one process. Neither {@code equals} nor
  * {@code toString} would do: for arrays and many classes, they differ between equal runs.
  */
-final class Digests {
+final class EffectDigests {
 
   /** Deeper content is left out, since it may be a cycle or a long chain. */
   private static final int DEPTH = 12;
@@ -87,7 +87,7 @@ final class Digests {
 
   private List<@Nullable Object> components(Record record) {
     List<@Nullable Object> components = new ArrayList<>();
-    for (Method accessor : accessors.computeIfAbsent(record.getClass(), Digests::accessors)) {
+    for (Method accessor : accessors.computeIfAbsent(record.getClass(), EffectDigests::accessors)) {
       try {
         components.add(accessor.invoke(record));
       } catch (ReflectiveOperationException unreadable) {

@@ -13,11 +13,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Waits at the end of a run until the members have finished their work. */
-final class CatchUp {
+final class FinalCatchUp {
 
   private static final int SLICES = 64;
 
-  private CatchUp() {}
+  private FinalCatchUp() {}
 
   /**
    * Runs until nothing is left.

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What the standby of a simulated store has, and the changes that it has not received. */
-final class Standby {
+final class StoreStandby {
 
   private final Map<String, Stored> rows = new TreeMap<>();
   private final ArrayDeque<Change> underWay = new ArrayDeque<>();

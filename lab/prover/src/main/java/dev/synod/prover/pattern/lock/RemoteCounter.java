@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * reads were free, an earlier holder could write between the read and the write of the next. The
  * writes of one holder are numbered, so that late ones are recognized.
  */
-final class Resource {
+final class RemoteCounter {
 
   private static final long UNDEFINED = -1;
 
@@ -33,7 +33,8 @@ final class Resource {
    *
    * @param exclusion violated if two holders use the resource at once
    */
-  Resource(String name, boolean guarded, Guarantee exclusion, Violations violations, Trace trace) {
+  RemoteCounter(
+      String name, boolean guarded, Guarantee exclusion, Violations violations, Trace trace) {
     this.name = name;
     this.guarded = guarded;
     this.exclusion = exclusion;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How the invariants of a data class are put to the test under a load. */
+/** The requests and checks that test the invariants of a data class. */
 record DesignInvariants(DesignLoad load) {
 
   private static final String SOURCE =

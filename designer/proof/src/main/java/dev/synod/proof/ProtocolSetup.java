@@ -49,7 +49,7 @@ record ProtocolSetup(
 
   private static final double ROUND_TRIPS = 10;
 
-  /** As many as the machinery of engines has. */
+  /** The number of coordinators that engines use to choose a leader. */
   private static final int DECIDING = 3;
 
   /** The protocol for the replication of a class; empty if there is none. */
@@ -113,7 +113,7 @@ record ProtocolSetup(
         values.put(
             "failover", replication.promotion() == Promotion.AUTOMATIC ? "lease" : "operator");
         if (replication.promotion() == Promotion.AUTOMATIC && replication.replicas().size() == 2) {
-          values.put("when-alone", "agree"); // a provider lets the one that is left go on
+          values.put("when-alone", "agree"); // a provider lets the remaining copy continue
         }
       }
       case MULTI_LEADER -> quorums(replication, values);
@@ -123,7 +123,7 @@ record ProtocolSetup(
       }
       case ABD -> {
         quorums(replication, values);
-        values.put("write-back", "always"); // predictions have no read that leaves it out
+        values.put("write-back", "always"); // as the predictions assume
       }
       case LEADERLESS_CONSENSUS, BYZANTINE -> {}
     }
@@ -176,7 +176,7 @@ record ProtocolSetup(
     return with(values, deciding);
   }
 
-  /** Where three decide who leads: on machines of their own, and beside the first copies. */
+  /** The places of the three coordinators: on machines of their own, or beside copies. */
   private List<Place> deciding(Design design) {
     List<Place> deciding = new ArrayList<>(places(design, Role.COORDINATOR));
     for (Replica replica : subject.replication().replicas()) {

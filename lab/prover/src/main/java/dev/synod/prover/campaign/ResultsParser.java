@@ -147,7 +147,7 @@ final class ResultsParser {
         return HexFormat.fromHexDigitsToLong(line.value());
       }
     } catch (IllegalArgumentException bad) {
-      // said below
+      // The error below reports it.
     }
     throw bad(line.number(), line.value(), "16 hexadecimal digits");
   }
@@ -167,7 +167,7 @@ final class ResultsParser {
         return number;
       }
     } catch (NumberFormatException notANumber) {
-      // said below
+      // The error below reports it.
     }
     throw bad(line.number(), line.value(), "a number from " + least + " to " + most);
   }

@@ -37,7 +37,7 @@ public record Shard(int number, int count) {
         return new Shard(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
       }
     } catch (NumberFormatException notNumbers) {
-      // said below
+      // The error below reports it.
     }
     throw bad(text);
   }

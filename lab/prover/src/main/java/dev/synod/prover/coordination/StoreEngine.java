@@ -262,7 +262,7 @@ public final class StoreEngine {
 
   // ---- faults
 
-  /** An entry is gone. Only after the faults, when nothing brings it back. */
+  /** Deletes an entry. Call it only after the faults, when no failover can restore it. */
   public void lose(String key) {
     trace.note(NAME, () -> "loses " + key);
     rows.remove(key);

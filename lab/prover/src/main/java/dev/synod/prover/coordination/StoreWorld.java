@@ -73,7 +73,7 @@ public final class StoreWorld {
     void live(Member member);
 
     /** Injects faults after the healing, for patterns that need them. */
-    void afterFaults(ProcessControl control);
+    default void afterFaults(ProcessControl control) {}
   }
 
   /** Work after the faults. */

@@ -31,7 +31,7 @@ public record Waste(Map<String, Long> before) {
     before = Collections.unmodifiableMap(new TreeMap<>(before));
   }
 
-  /** Any change of the code shifts all later events, so counts vary: few more than many. */
+  /** Any change of the code shifts later events, so counts vary, small ones most. */
   private static long allowed(long count) {
     return count + count / 4 + Math.round(10 * Math.sqrt(count + 1.0));
   }
@@ -73,7 +73,7 @@ public record Waste(Map<String, Long> before) {
       long earlier = before.getOrDefault(name, 0L);
       long count = now.getOrDefault(name, 0L);
       if (count > allowed(earlier) && !before.containsKey(name)) {
-        // It had none of them, or an older version did not count them.
+        // The baseline had none, or its version did not count them.
         return new Verdict.Unknown(
             "%s: %,d, which the baseline does not count".formatted(name, count),
             Verdict.Effort.NONE);

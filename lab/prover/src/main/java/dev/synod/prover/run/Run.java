@@ -290,7 +290,7 @@ public final class Run {
     for (HistoryProperty property : spec.properties()) {
       boolean last = property.guarantee() == Consistency.EVENTUAL;
       if (last && spec.schedule().lastingDelayNanos() > 0) {
-        continue; // nobody knows when the members should agree
+        continue; // on a slow network, convergence has no bound
       }
       switch (property.judge(last ? Convergence.since(agreedNanos, history) : history, stop)) {
         case Verdict.Holds holds -> {

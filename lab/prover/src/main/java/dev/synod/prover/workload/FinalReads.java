@@ -170,7 +170,7 @@ public final class FinalReads implements Client {
     Reader reader = readers.get((int) (ticket >>> Integer.SIZE));
     int attempt = (int) ticket;
     if (attempt <= reader.attemptsBefore || reader.keys.isEmpty()) {
-      return; // an answer to what was answered already
+      return; // a second answer to a read
     }
     switch (response) {
       case Response.SessionOpened(long session) -> {

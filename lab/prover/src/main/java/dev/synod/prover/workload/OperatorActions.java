@@ -29,7 +29,7 @@ public final class OperatorActions {
     if (request instanceof Request.Reconfigure) {
       reconfigurations++;
     } else if (request instanceof Request.TransferLeadership(NodeId to) && !to.equals(from)) {
-      transfers++; // from a leader to itself is none
+      transfers++; // a transfer to the leader itself does not count
     }
   }
 

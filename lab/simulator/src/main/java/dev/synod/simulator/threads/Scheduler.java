@@ -116,7 +116,7 @@ public final class Scheduler {
     resume(choose());
     boolean interrupted = false;
     while (!finished) {
-      // With the status set, parking would not wait, and the watchdog would lose its patience.
+      // With the status set, parking would not wait, and the watchdog would fire early.
       interrupted |= Thread.interrupted();
       LockSupport.parkNanos(this, Watchdog.LOOK_NANOS);
       if (!finished) {
@@ -152,7 +152,7 @@ public final class Scheduler {
       work.run();
     } catch (ProcessCrashedError crashed) {
       // It has been unwound.
-    } catch (Throwable failure) { // whatever it is, the run has to be told, and to go on
+    } catch (Throwable failure) { // any failure ends the run, and the next thread must resume
       if (running == me) {
         end(new Outcome.Threw(me.name, failure));
       }
@@ -217,7 +217,7 @@ public final class Scheduler {
       end(new Outcome.Blocked(me.name, Watchdog.stack(me.thread)));
       roster.ended(me);
       resume(choose());
-      while (true) { // it swallows every error: there is no other way to stop it
+      while (true) { // the thread catches every error, so only parking stops it
         LockSupport.park(this);
       }
     }

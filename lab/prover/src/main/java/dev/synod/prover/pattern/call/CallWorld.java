@@ -69,7 +69,7 @@ final class CallWorld {
     pause = new Pause((int) random.between(0, CLIENTS - 1), random.between(0, CALM_NANOS), length);
   }
 
-  /** One of these, chosen at random. */
+  /** A random element. */
   static <T> T drawn(Prng random, T[] all) {
     return all[(int) random.between(0, all.length - 1)];
   }

@@ -124,13 +124,7 @@ final class CommitWorkload implements StoreWorld.Workload {
     }
   }
 
-  /** No transaction is ended by an operator here. */
   private void broke(Member member, String explanation) {
     world.violations().broke(CommitScenario.ONE_END, member.name(), explanation);
-  }
-
-  @Override
-  public void afterFaults(StoreWorld.ProcessControl control) {
-    // Whatever is in doubt has to end, and that is all.
   }
 }

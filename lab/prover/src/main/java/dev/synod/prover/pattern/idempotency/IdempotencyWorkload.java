@@ -94,7 +94,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     }
   }
 
-  /** After the retention, nobody has decided about them. */
+  /** Repeats the requests with an unknown outcome after the retention. They must stay open. */
   private void repeatOpenCases(Member member) {
     member.sleep(IdempotencyScenario.RETENTION_NANOS + LEASE_NANOS);
     idempotency(member, 0).cleanUp(IdempotencyScenario.REQUESTS);
@@ -233,10 +233,5 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
 
   private void broke(Guarantee guarantee, Member member, String explanation) {
     world.violations().broke(guarantee, member.name(), explanation);
-  }
-
-  @Override
-  public void afterFaults(StoreWorld.ProcessControl control) {
-    // Every request has to be answered to everybody, and that is all.
   }
 }

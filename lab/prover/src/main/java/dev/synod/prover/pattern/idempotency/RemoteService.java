@@ -18,7 +18,7 @@ final class RemoteService {
 
   /** How retries are recognized. */
   enum Kind {
-    /** They are not: after a crash there is no retry. */
+    /** Not at all, so a request must not be retried after a crash. */
     PLAIN,
     /** By a key that is derived for the service: a retry gets the same receipt. */
     KEYED,

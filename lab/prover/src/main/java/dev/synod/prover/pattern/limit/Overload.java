@@ -246,7 +246,7 @@ public final class Overload {
         begun.useful.merge(criticality, 1L, Long::sum);
       }
     } catch (CallRefusedException | InterruptedException refused) {
-      // Its caller has been told at once, and may do something else.
+      // The caller has got its refusal at once.
     }
   }
 }

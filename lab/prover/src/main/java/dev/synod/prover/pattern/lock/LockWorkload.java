@@ -34,7 +34,7 @@ final class LockWorkload implements StoreWorld.Workload {
   private final StoreWorld world;
   private final ExclusionChecker holdings;
 
-  /** When the call began that ran the scheduled job last. */
+  /** The start of the last call that ran the scheduled job. */
   private long lastAskedNanos;
 
   LockWorkload(StoreWorld world) {
@@ -125,11 +125,6 @@ final class LockWorkload implements StoreWorld.Workload {
     } catch (InterruptedException unexpected) {
       throw new IllegalStateException(unexpected);
     }
-  }
-
-  @Override
-  public void afterFaults(StoreWorld.ProcessControl control) {
-    // Every process has to get every lock, and that is all.
   }
 
   /** Whether the work was done under the lock, and accepted by the guarded resource. */
@@ -233,7 +228,7 @@ final class LockWorkload implements StoreWorld.Workload {
       return true;
     } finally {
       holding.over();
-      if (member.random().chance(900_000)) { // some forget it, and the lease has to end
+      if (member.random().chance(900_000)) { // otherwise the lease has to expire
         handle.release();
       }
     }

@@ -56,11 +56,6 @@ final class SharedLockWorkload implements StoreWorld.Workload {
     }
   }
 
-  @Override
-  public void afterFaults(StoreWorld.ProcessControl control) {
-    // Every process has to do everything, and that is all.
-  }
-
   /** The locks of a process. */
   private final class Client {
     private final Member member;
@@ -112,7 +107,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
       boolean isLong = member.random().chance(50_000);
       member.sleep(member.random().between(0, isLong ? 2 * LEASE.toNanos() : 200 * MILLI));
       holding.over();
-      if (member.random().chance(900_000)) { // some forget it, and the lease has to end
+      if (member.random().chance(900_000)) { // otherwise the lease has to expire
         handle.release();
       }
     }

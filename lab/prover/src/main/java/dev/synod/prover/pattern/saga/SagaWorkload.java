@@ -377,9 +377,4 @@ final class SagaWorkload implements StoreWorld.Workload {
   private void broke(Guarantee guarantee, Member member, int number, String what) {
     world.violations().broke(guarantee, member.name(), SagaParticipants.name(number) + ": " + what);
   }
-
-  @Override
-  public void afterFaults(StoreWorld.ProcessControl control) {
-    // Every saga has to come to its end, and that is all.
-  }
 }

@@ -29,7 +29,7 @@ final class SagaWriters {
     this.world = world;
   }
 
-  /** Another program writes something that is no saga, and that recovery comes to first. */
+  /** Writes an entry that is no saga, and that recovery reads before all sagas. */
   void writeUnreadable() {
     Operation claim =
         Operation.claim(

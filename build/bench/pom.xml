@@ -58,10 +58,6 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-report</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-cli</artifactId>
     </dependency>
     <dependency>

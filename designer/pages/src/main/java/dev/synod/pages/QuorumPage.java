@@ -99,10 +99,10 @@ public final class QuorumPage {
                 Column.names("Best for " + summary.goal()),
                 Column.numbers("Value"),
                 Column.words("Unit"))
-            .row("load", number(measures.load()), "of the busiest node, for an operation a second")
-            .row("capacity", number(measures.capacity()), "operations a second")
-            .row("network", number(measures.network()), "nodes for an operation")
-            .row("latency", number(measures.latencyMillis()), "ms");
+            .row("load", cell(measures.load()), "of the busiest node, for an operation a second")
+            .row("capacity", cell(measures.capacity()), "operations a second")
+            .row("network", cell(measures.network()), "nodes for an operation")
+            .row("latency", cell(measures.latencyMillis()), "ms");
     return new Page.Section(
         "strategy",
         "Strategy",
@@ -150,7 +150,7 @@ public final class QuorumPage {
       table.row(
           node.name(),
           percent(node.utilisation()),
-          number(node.perSecond()),
+          cell(node.perSecond()),
           Bars.share(node.utilisation(), 1, 1));
     }
     return new Page.Section("nodes", "Nodes", List.of(table.block()));
@@ -215,9 +215,7 @@ public final class QuorumPage {
         .filter(each -> TABULATED.contains(each.nodeDown()))
         .forEach(each ->
             table.row(
-                number(each.nodeDown()),
-                number(each.noReadQuorum()),
-                number(each.noWriteQuorum())));
+                cell(each.nodeDown()), cell(each.noReadQuorum()), cell(each.noWriteQuorum())));
     return new Page.Section("failure", "Failure probability", List.of(plot, table.block()));
   }
 
@@ -233,7 +231,7 @@ public final class QuorumPage {
     Table table =
         Table.narrow(
             "The next best systems", Column.words("Next best"), Column.numbers(summary.goal()));
-    summary.search().runnersUp().forEach(each -> table.row(each.reads(), number(each.value())));
+    summary.search().runnersUp().forEach(each -> table.row(each.reads(), cell(each.value())));
     String considered =
         "%s considered, %s"
             .formatted(
@@ -244,10 +242,26 @@ public final class QuorumPage {
     return new Page.Section("search", "Search", List.of(Block.sentence(considered), table.block()));
   }
 
+  /** A terminal aligns the decimal points, so it keeps trailing zeros. */
+  private static Table.Cell cell(double value) {
+    String format = isExtreme(value) ? "%.3e" : Math.abs(value) >= 1000 ? "%,.1f" : "%.4f";
+    return new Table.Cell(String.format(Locale.ROOT, format, value), number(value));
+  }
+
   private static String number(double value) {
+    if (isExtreme(value)) {
+      return String.format(Locale.ROOT, "%.3e", value).replaceAll("e([-+])0", "e$1");
+    }
+    if (Math.abs(value) >= 1000) {
+      return String.format(Locale.ROOT, "%,.0f", value);
+    }
+    String digits = String.format(Locale.ROOT, "%.4g", value);
+    return digits.replaceAll("(\\.\\d*?)0+$", "$1").replaceAll("\\.$", "");
+  }
+
+  private static boolean isExtreme(double value) {
     double size = Math.abs(value);
-    boolean extreme = size != 0 && (size < 1e-3 || size >= 1e9);
-    return String.format(Locale.ROOT, extreme ? "%.3e" : size >= 1000 ? "%,.1f" : "%.4f", value);
+    return size != 0 && (size < 1e-3 || size >= 1e9);
   }
 
   private static String percent(double share) {

@@ -36,22 +36,22 @@ class QuorumReportTest {
     assertThat(PAGE.texts("//header/p"))
         .containsExactly(
             "Synod, quorums",
-            "With the best strategy for load, the capacity is 5,455.0 operations a second.",
+            "With the best strategy for load, the capacity is 5,455 operations a second.",
             "Reads: a + b",
             "Writes: a*b",
             "2 minimal read quorums, 1 minimal write quorum.",
             "Reads survive the loss of any node, writes the loss of no node.");
     assertThat(PAGE.texts("(//section[@id='strategy']//tbody)[1]/tr/td[1]"))
-        .containsExactly("1.833e-04", "5,455.0", "2.5000", "3.1000");
+        .containsExactly("1.833e-4", "5,455", "2.5", "3.1");
   }
 
   @Test
-  void numbersHaveTheDigitsOfTheTerminal() {
+  void numbersHaveNoTrailingZeros() {
     assertThat(PAGE.texts("//section[@id='nodes']//tbody/tr/td[2]"))
-        .containsExactly("999.9600", "12.3400");
+        .containsExactly("1000", "12.34");
     assertThat(PAGE.texts("//section[@id='search']//thead//th"))
         .containsExactly("Next best", "load");
-    assertThat(PAGE.texts("//section[@id='search']//td")).containsExactly("2.000e-04");
+    assertThat(PAGE.texts("//section[@id='search']//td")).containsExactly("2.000e-4");
   }
 
   @Test

@@ -59,6 +59,9 @@ public final class Table {
     }
   }
 
+  /** A cell whose text in a terminal differs from that on the page. */
+  public record Cell(String printed, String drawn) {}
+
   private Table(String caption, String form, List<Column> columns) {
     this.caption = caption;
     this.form = form;
@@ -88,7 +91,9 @@ public final class Table {
     return new Table(caption, STACKING, List.of(columns));
   }
 
-  /** Adds a row, with a cell for each column: {@link Markup}, a string or a number. */
+  /**
+   * Adds a row, with a cell for each column: {@link Markup}, a {@link Cell}, a string or a number.
+   */
   public Table row(Object... cells) {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(
@@ -104,10 +109,12 @@ public final class Table {
         IntStream.range(0, columns.size()).filter(i -> columns.get(i).printed).boxed().toList();
     return new Block.Rows(
         printed.stream().map(columns::get).toList(),
-        rows.stream()
-            .map(row -> printed.stream().map(i -> row.get(i).toString()).toList())
-            .toList(),
+        rows.stream().map(row -> printed.stream().map(i -> printed(row.get(i))).toList()).toList(),
         drawn());
+  }
+
+  private static String printed(Object cell) {
+    return cell instanceof Cell both ? both.printed() : cell.toString();
   }
 
   /** The table for the page alone. */
@@ -130,7 +137,11 @@ public final class Table {
     List<Markup> row = new ArrayList<>();
     for (int i = 0; i < cells.size(); i++) {
       Markup content =
-          cells.get(i) instanceof Markup markup ? markup : Markup.text(cells.get(i).toString());
+          switch (cells.get(i)) {
+            case Markup markup -> markup;
+            case Cell cell -> Markup.text(cell.drawn());
+            case Object other -> Markup.text(other.toString());
+          };
       Element cell =
           i == 0
               ? Element.of("th", content).with("scope", "row")

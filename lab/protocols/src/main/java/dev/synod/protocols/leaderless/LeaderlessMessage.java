@@ -86,6 +86,12 @@ sealed interface LeaderlessMessage extends Message {
     public int bytes() {
       return Long.BYTES * digests.length;
     }
+
+    /** An array would print its identity, which differs between runs of one seed. */
+    @Override
+    public String toString() {
+      return "Compare[partition=" + partition + ", " + digests.length + " digests]";
+    }
   }
 
   /** The sender's keys in a range, with the digests of their versions. */

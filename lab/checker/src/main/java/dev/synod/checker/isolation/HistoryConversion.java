@@ -6,6 +6,7 @@ import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -86,46 +87,68 @@ final class HistoryConversion {
     return new IllegalArgumentException("found " + operation + "; expected " + expected);
   }
 
-  /** A history of some transactions, with a function applied to each value that was read. */
-  static TransactionHistory copy(
-      TransactionHistory history, IntStream transactions, UnaryOperator<Value> reads) {
+  /** The history with a function applied to each value that was read. */
+  static TransactionHistory withReads(TransactionHistory history, UnaryOperator<Value> reads) {
     TransactionHistoryBuilder builder = TransactionHistory.builder();
     builder.initially(builder.value(history.value(history.initialValue)));
+    IntConsumer operations =
+        i -> {
+          int key = history.keys[i];
+          switch (history.kinds[i]) {
+            case TransactionHistory.WRITE ->
+                builder.write(key, builder.value(history.value(history.values[i])));
+            case TransactionHistory.APPEND ->
+                builder.append(key, builder.value(history.value(history.values[i])));
+            default -> addRead(builder, key, reads.apply(result(history, i)));
+          }
+        };
+    return copy(history, IntStream.range(0, history.size()), builder, operations);
+  }
+
+  /**
+   * Some of the transactions, for a check alone: values keep their numbers and lose their names.
+   */
+  static TransactionHistory part(TransactionHistory history, IntStream transactions) {
+    TransactionHistoryBuilder builder = TransactionHistory.builder();
+    builder.initially(history.initialValue);
+    IntConsumer operations =
+        i -> {
+          int key = history.keys[i];
+          switch (history.kinds[i]) {
+            case TransactionHistory.READ -> builder.read(key, history.values[i]);
+            case TransactionHistory.WRITE -> builder.write(key, history.values[i]);
+            case TransactionHistory.APPEND -> builder.append(key, history.values[i]);
+            default -> builder.readList(key, history.list(i));
+          }
+        };
+    return copy(history, transactions, builder, operations);
+  }
+
+  private static TransactionHistory copy(
+      TransactionHistory history,
+      IntStream transactions,
+      TransactionHistoryBuilder builder,
+      IntConsumer operations) {
     if (history.initiallyAsRead) {
       builder.initiallyAsRead();
     }
     history.keyNames.forEach(builder::key);
-    transactions.forEach(transaction -> copy(history, transaction, reads, builder));
-    return builder.build();
-  }
-
-  private static void copy(
-      TransactionHistory history,
-      int transaction,
-      UnaryOperator<Value> reads,
-      TransactionHistoryBuilder builder) {
-    builder.begin(history.sessions[transaction], history.invoked[transaction]);
-    for (int i = history.firstOperations[transaction];
-        i < history.firstOperations[transaction + 1];
-        i++) {
-      int key = history.keys[i];
-      switch (history.kinds[i]) {
-        case TransactionHistory.WRITE ->
-            builder.write(key, builder.value(history.value(history.values[i])));
-        case TransactionHistory.APPEND ->
-            builder.append(key, builder.value(history.value(history.values[i])));
-        default -> addRead(builder, key, reads.apply(result(history, i)));
+    for (int transaction : transactions.toArray()) {
+      builder.begin(history.sessions[transaction], history.invoked[transaction]);
+      IntStream.range(
+              history.firstOperations[transaction], history.firstOperations[transaction + 1])
+          .forEach(operations);
+      if (history.isAborted(transaction)) {
+        builder.abort();
+      } else if (history.isIndeterminate(transaction)) {
+        builder.indeterminate();
+      } else if (history.completed[transaction] == Long.MAX_VALUE) {
+        builder.commit();
+      } else {
+        builder.commit(history.completed[transaction]);
       }
     }
-    if (history.isAborted(transaction)) {
-      builder.abort();
-    } else if (history.isIndeterminate(transaction)) {
-      builder.indeterminate();
-    } else if (history.completed[transaction] == Long.MAX_VALUE) {
-      builder.commit();
-    } else {
-      builder.commit(history.completed[transaction]);
-    }
+    return builder.build();
   }
 
   /** Replaces unknown instants by ones that keep the order of the transactions. */

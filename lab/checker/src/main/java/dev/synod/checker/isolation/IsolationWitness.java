@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +85,7 @@ final class IsolationWitness {
 
   private boolean isViolated(BitSet kept) {
     attempts++;
-    TransactionHistory part =
-        HistoryConversion.copy(history, kept.stream(), UnaryOperator.identity());
+    TransactionHistory part = HistoryConversion.part(history, kept.stream());
     Budget budget = Budget.STANDARD.withSteps(STEPS_OF_ATTEMPT);
     return LevelCheck.of(part, level, budget, false).judgement().verdict()
         instanceof Verdict.Violated;

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,7 +132,7 @@ public final class TransactionHistory {
 
   /** The same transactions, with a function applied to each value or list that was read. */
   public TransactionHistory withReads(UnaryOperator<Value> reads) {
-    return HistoryConversion.copy(this, IntStream.range(0, size()), reads);
+    return HistoryConversion.withReads(this, reads);
   }
 
   /** The number of transactions. */

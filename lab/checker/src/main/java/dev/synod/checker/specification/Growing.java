@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A data type of which operations are known to add to what is there, such as appends. A checker
  * that knows which of them were seen later need not try others: this makes a great difference where
- * many appends run at once. Operations on different keys must are independent of each other.
+ * many appends run at once. Operations on different keys must be independent of each other.
  *
  * <p>The states have a partial order, in which a growing operation leads to a state that is at
  * least the one before. A type must not claim a property that it lacks, but it may leave one out.

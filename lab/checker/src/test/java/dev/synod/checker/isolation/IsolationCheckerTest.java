@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class IsolationCheckerTest {
@@ -328,5 +329,18 @@ class IsolationCheckerTest {
                   .check(builder.build(), Budget.STANDARD))
           .isInstanceOf(Verdict.Violated.class);
     }
+  }
+
+  @Test
+  void aRegisterThatHoldsASequenceStaysARegisterInAPartOfTheHistory() {
+    TransactionHistoryBuilder builder = TransactionHistory.builder();
+    int key = builder.key("x");
+    long pair = builder.value(new Value.Sequence(List.of(Value.of(1), Value.of(2))));
+    builder.begin(0).write(key, pair).commit();
+    builder.begin(1).read(key, pair).commit();
+
+    TransactionHistory part = HistoryConversion.part(builder.build(), IntStream.of(0, 1));
+
+    assertThat(part.kinds).startsWith(TransactionHistory.WRITE, TransactionHistory.READ);
   }
 }

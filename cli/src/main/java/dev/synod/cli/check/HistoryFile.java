@@ -55,6 +55,7 @@ record HistoryFile(String name, List<Path> parts, @Nullable JepsenRun run) {
           new HistorySource(name, options.reading(), in, isPipe() ? null : content);
       CheckableHistory history = read(source, options);
       progress.clear();
+      refuseIfCutOff(interrupt);
       source.remarks().forEach(remark -> terminal.error("%s: %s".formatted(name, remark)));
       return history;
     } catch (IOException broken) {
@@ -62,13 +63,18 @@ record HistoryFile(String name, List<Path> parts, @Nullable JepsenRun run) {
           ? new BadInputException(
               "%s: found %s, expected a history".formatted(name, ErrorMessage.reason(broken)))
           : OutputFiles.unreadable(parts.getFirst(), broken);
-    } catch (HistoryFormatException cutOff) {
-      if (interrupt.requested()) {
-        throw new BadInputException(name + ": interrupted while it was read");
-      }
-      throw cutOff;
+    } catch (HistoryFormatException malformed) {
+      refuseIfCutOff(interrupt);
+      throw malformed;
     } finally {
       progress.clear();
+    }
+  }
+
+  /** An interrupt ends the input, and the part before it may look like a whole history. */
+  private void refuseIfCutOff(Interrupt interrupt) {
+    if (interrupt.requested()) {
+      throw new BadInputException(name + ": interrupted while it was read");
     }
   }
 

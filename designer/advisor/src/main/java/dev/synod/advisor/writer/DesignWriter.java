@@ -52,6 +52,8 @@ public final class DesignWriter {
     List<ClassDesign> classes = classes();
     DeploymentWriter writer = new DeploymentWriter(choice);
     List<Deployment> deployments = writer.all(progress);
+    // Before the header, whose status depends on the transactions that stay undecided.
+    List<TransactionDesign> transactions = transactions(classes, deployments, writer);
     return new Design(
         Design.API_VERSION,
         header(toolVersion),
@@ -63,7 +65,7 @@ public final class DesignWriter {
         Assumptions.of(requirements, choice, deployments, progress, sensitivityWork),
         HandoffConditions.of(requirements, classes, deployments, environment),
         deployments,
-        transactions(classes, deployments, writer),
+        transactions,
         totals(deployments));
   }
 

@@ -44,6 +44,7 @@ final class Guides {
     PAGES.put("stores", "How to open a store for the libraries on each engine.");
     PAGES.put("production", "The rights, pools and timeouts that a store needs on each engine.");
     PAGES.put("from-shedlock", "How to move from ShedLock and Resilience4j without downtime.");
+    PAGES.put("library-tests", "How the libraries are tested, and what a failover does to each.");
   }
 
   private static final String REQUIREMENTS = "requirements";

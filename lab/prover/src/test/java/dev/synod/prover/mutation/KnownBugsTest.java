@@ -6,6 +6,7 @@ import dev.synod.core.protocol.Family;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.prover.scenario.Families;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +27,18 @@ class KnownBugsTest {
 
   @Test
   void eachKnownBugIsMeasured() {
-    assertThat(KnownBugs.measured().stringPropertyNames())
-        .containsExactlyInAnyOrderElementsOf(
-            targets().stream()
-                .flatMap(target -> bugs(target).stream().map(bug -> target + "." + bug.id()))
-                .toList());
+    Set<String> measured = KnownBugs.measured().stringPropertyNames();
+    List<String> known =
+        targets().stream()
+            .flatMap(target -> bugs(target).stream().map(bug -> target + "." + bug.id()))
+            .toList();
+
+    assertThat(known.stream().filter(bug -> !measured.contains(bug)))
+        .as("bugs to measure; see \"Known bugs\" in docs/guides/add-a-protocol.md")
+        .isEmpty();
+    assertThat(measured.stream().filter(bug -> !known.contains(bug)))
+        .as("measured bugs that no longer exist")
+        .isEmpty();
   }
 
   @Test

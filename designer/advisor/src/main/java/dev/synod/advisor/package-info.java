@@ -13,7 +13,7 @@
  * search           the best deployments, and their figures   latency, staleness, replication
  * choice           repeats the search; budget and conflicts
  * assumption       defaults, and where they change the design
- * writer           the entries of design.yaml                load, transaction
+ * writer           the entries of design.yaml, and the bill  load, transaction
  *                       |
  *                     design
  * </pre>

@@ -205,8 +205,8 @@ public final class ComparisonPage {
             .orElse(1);
     Table table =
         Table.narrow(
-            "Median time without an acknowledged write for some clients; the mark is the worst of %s"
-                .formatted(Numbers.count(conditions.seeds(), "seed", "seeds")),
+            "Median time without an acknowledged write for some clients; the mark is the worst of "
+                + Numbers.count(conditions.seeds(), "seed", "seeds"),
             Column.names("After a crash"),
             Column.numbers("No writes for"),
             Column.numbers("At worst"),

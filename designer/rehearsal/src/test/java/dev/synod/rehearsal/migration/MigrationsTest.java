@@ -27,7 +27,7 @@ class MigrationsTest {
   @ParameterizedTest
   @EnumSource
   @Timeout(1_800)
-  void noAcknowledgedWriteIsLostOnTheMigrationTextOrBack(Scenario scenario) throws Exception {
+  void noAcknowledgedWriteIsLostOnTheWayThereOrBack(Scenario scenario) throws Exception {
     // Machines have no network from which packages could come.
     Site.machines(scenario);
     Path work = Enclosure.folder();

@@ -27,6 +27,9 @@ final class ByzantineSender {
   private final NodeId self;
   private final Lies lies;
   private final Prng random;
+  private final List<Fault.Lie> begun = new ArrayList<>();
+
+  /** The earliest of each kind. Several would multiply the messages, by forging forged ones. */
   private final List<Fault.Lie> active = new ArrayList<>();
 
   /** Messages that the node has sent, for replays. */
@@ -40,11 +43,22 @@ final class ByzantineSender {
   }
 
   void begin(Fault.Lie lie) {
-    active.add(lie);
+    begun.add(lie);
+    activate();
   }
 
   void end(Fault.Lie lie) {
-    active.remove(lie);
+    begun.remove(lie);
+    activate();
+  }
+
+  private void activate() {
+    active.clear();
+    for (Fault.Lie lie : begun) {
+      if (active.stream().noneMatch(earlier -> earlier.kind() == lie.kind())) {
+        active.add(lie);
+      }
+    }
   }
 
   /** Sends a faulty message in place of the correct one. */

@@ -22,6 +22,7 @@ final class FaultInjector {
   private final FaultSchedule schedule;
   private final boolean[] active;
   private final Map<Integer, List<CutLink>> cutting = new HashMap<>();
+  private final Map<Integer, Fault.Lie> lying = new HashMap<>();
   private final List<Trigger> armed = new ArrayList<>();
 
   FaultInjector(World world, FaultSchedule schedule) {
@@ -90,6 +91,7 @@ final class FaultInjector {
           case MilestoneFault.PartitionAt partition -> partition.others().forEach(world::machine);
           case MilestoneFault.HoldAt hold -> hold.others().forEach(world::machine);
           case MilestoneFault.PauseAt pause -> {}
+          case MilestoneFault.LieAt lie -> world.machine(lie.liar()).byzantine();
         }
       }
       case Fault.Crash crash -> world.machine(crash.node());
@@ -114,7 +116,9 @@ final class FaultInjector {
   void begin(int index) {
     Fault fault = schedule.faults().get(index);
     active[index] = true;
-    record(fault);
+    if (!(fault instanceof MilestoneFault.LieAt)) {
+      record(fault);
+    }
     switch (fault) {
       case Fault.Partition partition -> {
         cut(index, partition.cuts(), partition.kind());
@@ -148,6 +152,7 @@ final class FaultInjector {
       case MilestoneFault trigger -> {
         armed.removeIf(waiting -> waiting.index == index);
         mend(index);
+        stopLying(index);
       }
       case Fault.SlowNode slow -> slowNode(slow.node());
       case Fault.SlowDisk slow -> slowDisk(slow.node());
@@ -311,6 +316,24 @@ final class FaultInjector {
       case MilestoneFault.PartitionAt partition -> cutOff(trigger.index, partition, machine.id());
       case MilestoneFault.HoldAt hold -> holdBack(hold, machine.id());
       case MilestoneFault.PauseAt pause -> machine.pause(FaultKind.PAUSE_AT, pause.nanos());
+      case MilestoneFault.LieAt lie -> startLying(trigger.index, lie);
+    }
+  }
+
+  private void startLying(int index, MilestoneFault.LieAt fault) {
+    Fault.Lie lie = fault.begunAt(world.now());
+    record(lie);
+    world.machine(lie.node()).byzantine().begin(lie);
+    if (!fault.isForGood()) {
+      lying.put(index, lie);
+      world.schedule(lie.untilNanos(), EventKind.FAULT_ENDS.of(0, 0), index);
+    }
+  }
+
+  private void stopLying(int index) {
+    Fault.Lie lie = lying.remove(index);
+    if (lie != null) {
+      world.machine(lie.node()).byzantine().end(lie);
     }
   }
 

@@ -4,6 +4,7 @@ import static dev.synod.simulator.ScriptedProtocol.MILLI;
 import static dev.synod.simulator.ScriptedProtocol.N0;
 import static dev.synod.simulator.ScriptedProtocol.N1;
 import static dev.synod.simulator.ScriptedProtocol.N2;
+import static dev.synod.simulator.ScriptedProtocol.announce;
 import static dev.synod.simulator.ScriptedProtocol.send;
 import static dev.synod.simulator.ScriptedProtocol.timer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,8 @@ import dev.synod.simulator.ScriptedProtocol.Rooms;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultSchedule;
+import dev.synod.simulator.fault.MilestoneFault.LieAt;
+import dev.synod.simulator.fault.Shrinker;
 import dev.synod.simulator.network.Network;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +35,7 @@ class WorldLiesTest {
     int[] next = {first};
     return new ScriptedProtocol((self, event, effects) -> {
       if (self.equals(N0) && !(event instanceof Event.Received)) {
+        effects.accept(announce("counted"));
         effects.accept(send(N0, next[0]));
         effects.accept(send(N1, next[0]++));
         effects.accept(timer(Alarm.FIRST, 10 * MILLI));
@@ -51,6 +55,15 @@ class WorldLiesTest {
     assertThat(protocol.received(N0)).containsExactly(1, 2, 3, 4);
     assertThat(protocol.received(N1)).containsExactly(1, 102, 103, 4);
     assertThat(world.faultCounts().of(FaultKind.EQUIVOCATION)).isEqualTo(2);
+  }
+
+  @Test
+  void liesOfOneKindThatOverlapCountAsOne() {
+    ScriptedProtocol protocol = counting(1);
+    Fault first = lie(N0, FaultKind.EQUIVOCATION, 5 * MILLI, 25 * MILLI);
+    Fault second = lie(N0, FaultKind.EQUIVOCATION, 15 * MILLI, 35 * MILLI);
+    protocol.world(2, first, second).runUntil(45 * MILLI);
+    assertThat(protocol.received(N1)).containsExactly(1, 102, 103, 104, 5);
   }
 
   @Test
@@ -89,6 +102,65 @@ class WorldLiesTest {
     World lying = counting(1313).world(2, lie(N0, FaultKind.EQUIVOCATION, 0, Fault.UNTIL_HEALED));
     lying.runUntil(5 * MILLI);
     assertThat(lying.violation()).isNull();
+  }
+
+  /** A lie from n0's third number on, which it sends at 20 ms. */
+  private static LieAt atThird(NodeId liar, FaultKind kind, long spanNanos, long armedUntil) {
+    return new LieAt("counted", 3, N0, liar, kind, 1_000_000, spanNanos, 0, armedUntil);
+  }
+
+  /** What n1 receives of six numbers. */
+  private static List<Integer> received(FaultSchedule schedule) {
+    ScriptedProtocol protocol = counting(1);
+    protocol.world(2, Network.CALM, schedule).runUntil(55 * MILLI);
+    return protocol.received(N1);
+  }
+
+  private static List<Integer> received(LieAt lie, long healNanos) {
+    return received(new FaultSchedule(List.of(lie), healNanos));
+  }
+
+  @Test
+  void aLieAtAMilestoneBeginsInThatStepAndLastsForItsSpan() {
+    long late = 100 * MILLI;
+    assertThat(received(atThird(N0, FaultKind.EQUIVOCATION, 0, late), late))
+        .containsExactly(1, 2, 103, 4, 5, 6);
+    assertThat(received(atThird(N0, FaultKind.EQUIVOCATION, 15 * MILLI, late), late))
+        .containsExactly(1, 2, 103, 104, 5, 6);
+  }
+
+  @Test
+  void aMemberMayBeginToLieAtTheMilestoneOfAnother() {
+    assertThat(received(atThird(N1, FaultKind.CENSORSHIP, 15 * MILLI, 100 * MILLI), 100 * MILLI))
+        .containsExactly(1, 2, 5, 6);
+  }
+
+  @Test
+  void onlyALieForGoodThatHasBegunOutlastsTheHealing() {
+    LieAt forGood = atThird(N0, FaultKind.WITHHOLDING, LieAt.FOR_GOOD, 100 * MILLI);
+    assertThat(received(forGood, 25 * MILLI)).containsExactly(1, 2);
+    assertThat(received(forGood, 15 * MILLI)).containsExactly(1, 2, 3, 4, 5, 6);
+    assertThat(received(atThird(N0, FaultKind.WITHHOLDING, 50 * MILLI, 100 * MILLI), 25 * MILLI))
+        .containsExactly(1, 2, 4, 5, 6);
+  }
+
+  @Test
+  void aLieAtAMilestoneShrinksAndIsDescribed() {
+    LieAt forGood = atThird(N0, FaultKind.EQUIVOCATION, LieAt.FOR_GOOD, 100 * MILLI);
+    Fault needless = atThird(N0, FaultKind.REPLAY, 0, 100 * MILLI);
+    FaultSchedule shrunk =
+        Shrinker.shrink(
+            new FaultSchedule(List.of(needless, forGood), 100 * MILLI),
+            candidate -> received(candidate).contains(103),
+            100);
+
+    assertThat(forGood.describe())
+        .isEqualTo(
+            "n0 lies by equivocation, 100 % of the time, for good from counted number 3 (counted"
+                + " from 0 ns to 100 ms) of n0");
+    assertThat(shrunk.faults())
+        .containsExactly(atThird(N0, FaultKind.EQUIVOCATION, 25 * MILLI, 25 * MILLI));
+    assertThat(received(shrunk)).containsExactly(1, 2, 103, 4, 5, 6);
   }
 
   /** Asks once, and keeps what it is told. */

@@ -6,7 +6,6 @@ import dev.synod.core.protocol.NodeId;
 import dev.synod.prover.run.Result.Failure;
 import dev.synod.simulator.World;
 import dev.synod.simulator.WorldSpec.Member;
-import dev.synod.simulator.fault.Fault;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -57,10 +56,8 @@ final class FinalCatchUp {
         running.put(member.id(), node);
       }
     }
-    for (Fault fault : spec.schedule().faults()) {
-      if (fault instanceof Fault.Lie lie) {
-        running.remove(lie.node());
-      }
+    for (NodeId liar : spec.schedule().liars()) {
+      running.remove(liar);
     }
     return spec.protocol().unfinished(running);
   }

@@ -15,6 +15,7 @@ import dev.synod.core.topology.Place;
 import dev.synod.core.topology.Topology;
 import dev.synod.protocols.pbft.PbftFamily;
 import dev.synod.prover.run.Run;
+import dev.synod.prover.run.RunSpec;
 import dev.synod.simulator.Client;
 import dev.synod.simulator.ClientPort;
 import dev.synod.simulator.World;
@@ -23,11 +24,14 @@ import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.simulator.fault.FaultSchedule;
+import dev.synod.simulator.fault.MilestoneFault;
 import dev.synod.simulator.network.Network;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,6 +60,29 @@ class PbftSimulationTest {
       names = {"EQUIVOCATION", "FALSE_ANSWER"})
   void moreThanFLiarsBreakWhatIsPromised(FaultKind kind) {
     assertThat(breaks(twoLiars(FaultMix.parse(kind.label() + "=100")))).isTrue();
+  }
+
+  /** The first runs in which so many members are honest until a milestone. */
+  private static Stream<RunSpec> lyingAtMilestones(SwarmScenario scenario, int liars) {
+    return LongStream.range(0, 1_000)
+        .mapToObj(scenario::spec)
+        .filter(spec -> spec.schedule().liars().size() == liars)
+        .filter(spec ->
+            spec.schedule().faults().stream().anyMatch(MilestoneFault.LieAt.class::isInstance))
+        .limit(SEEDS);
+  }
+
+  @Test
+  void oneMemberThatLiesAtMilestonesBreaksNothing() {
+    assertThat(lyingAtMilestones(new SwarmScenario(PBFT, 4, FaultMix.all()), 1))
+        .hasSize(SEEDS)
+        .allMatch(spec -> Run.of(spec).failure() == null);
+  }
+
+  @Test
+  void twoMembersThatLieAtMilestonesBreakWhatIsPromised() {
+    Stream<RunSpec> runs = lyingAtMilestones(twoLiars(FaultMix.parse("equivocation=100")), 2);
+    assertThat(runs.anyMatch(spec -> Run.of(spec).failure() != null)).isTrue();
   }
 
   /** Whoever signs for itself alone gains nothing by speaking for others. */

@@ -257,8 +257,8 @@ public sealed interface Fault
 
   /**
    * A Byzantine fault: a node lies in one way, to other nodes or to clients, with this probability
-   * at each opportunity. It ends with the healing at the latest. The guarantees exempt a node that
-   * lies at any time of the run.
+   * at each opportunity. The healing does not end it. The guarantees exempt a node that lies at any
+   * time of the run.
    */
   record Lie(long fromNanos, long untilNanos, NodeId node, FaultKind kind, int perMillion)
       implements Fault {

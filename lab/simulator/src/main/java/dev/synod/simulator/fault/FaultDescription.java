@@ -93,6 +93,7 @@ final class FaultDescription {
       case MilestoneFault.CrashAt trigger -> crashAt(trigger);
       case MilestoneFault.PartitionAt trigger -> partitionAt(trigger);
       case MilestoneFault.HoldAt trigger -> holdAt(trigger);
+      case MilestoneFault.LieAt trigger -> lieAt(trigger);
       case MilestoneFault.PauseAt trigger ->
           "%s pauses for %s at %s"
               .formatted(watched(trigger), Spans.text(trigger.nanos()), milestone(trigger));
@@ -119,7 +120,7 @@ final class FaultDescription {
             alone ? watched(trigger) + " crashes" : listed(trigger.victims()) + " crash",
             Spans.text(trigger.downNanos()),
             milestone(trigger),
-            alone ? "" : " of " + (trigger.node() == null ? "any node" : trigger.node()),
+            alone ? "" : " of " + announcer(trigger),
             moment);
   }
 
@@ -152,6 +153,22 @@ final class FaultDescription {
             Spans.text(trigger.spanNanos()),
             milestone(trigger),
             Spans.text(trigger.holdNanos()));
+  }
+
+  private static String lieAt(MilestoneFault.LieAt trigger) {
+    return "%s lies by %s, %s of the time, for %s from %s of %s"
+        .formatted(
+            trigger.liar(),
+            trigger.label(),
+            Spans.percent(trigger.perMillion()),
+            trigger.isForGood() ? "good" : Spans.text(trigger.spanNanos()),
+            milestone(trigger),
+            announcer(trigger));
+  }
+
+  private static String announcer(MilestoneFault trigger) {
+    NodeId node = trigger.node();
+    return node == null ? "any node" : node.toString();
   }
 
   private static String milestone(MilestoneFault trigger) {

@@ -1,6 +1,9 @@
 package dev.synod.simulator.fault;
 
+import dev.synod.core.protocol.NodeId;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The faults of a run.
@@ -29,6 +32,19 @@ public record FaultSchedule(List<Fault> faults, long healNanos) {
       sum += fault instanceof Fault.SlowNetwork slow ? slow.maximumNanos() : 0;
     }
     return sum;
+  }
+
+  /** The nodes that may lie at some time of the run. */
+  public SortedSet<NodeId> liars() {
+    SortedSet<NodeId> liars = new TreeSet<>();
+    for (Fault fault : faults) {
+      if (fault instanceof Fault.Lie lie) {
+        liars.add(lie.node());
+      } else if (fault instanceof MilestoneFault.LieAt lie) {
+        liars.add(lie.liar());
+      }
+    }
+    return liars;
   }
 
   /** A schedule with other faults and the same healing. */

@@ -148,4 +148,51 @@ public sealed interface MilestoneFault extends Fault {
       return FaultKind.PAUSE_AT;
     }
   }
+
+  /**
+   * A member begins to lie when a node reaches a milestone; see {@link Fault.Lie}. If the milestone
+   * is its own, it lies in the rest of that step too. The guarantees exempt the member even if the
+   * milestone is never reached.
+   *
+   * @param liar the member
+   * @param kind the way in which it lies
+   * @param perMillion the probability of a lie at each opportunity
+   * @param spanNanos the duration, 0 for that instant only; it ends at {@code armedUntil} at the
+   *     latest, unless it is {@link #FOR_GOOD}
+   */
+  record LieAt(
+      String milestone,
+      int nth,
+      @Nullable NodeId node,
+      NodeId liar,
+      FaultKind kind,
+      int perMillion,
+      long spanNanos,
+      long armedFrom,
+      long armedUntil)
+      implements MilestoneFault {
+
+    /** The span of lies that go on after the healing. */
+    public static final long FOR_GOOD = Long.MAX_VALUE;
+
+    public LieAt {
+      Spans.requireArmed("lie at " + milestone, nth, armedFrom, armedUntil);
+      Spans.require("lie", 0, spanNanos);
+      Spans.requirePerMillion("lie", perMillion);
+      if (!kind.isLie()) {
+        throw new IllegalArgumentException(kind.label() + " is no way to lie");
+      }
+    }
+
+    /** Whether the lies go on after the healing. */
+    public boolean isForGood() {
+      return spanNanos == FOR_GOOD;
+    }
+
+    /** The lie that follows if the milestone is reached at this instant. */
+    public Lie begunAt(long instant) {
+      long until = isForGood() ? UNTIL_HEALED : Math.min(Spans.sum(instant, spanNanos), armedUntil);
+      return new Lie(instant, until, liar, kind, perMillion);
+    }
+  }
 }

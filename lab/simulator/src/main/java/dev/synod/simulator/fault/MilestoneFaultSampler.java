@@ -60,6 +60,31 @@ final class MilestoneFaultSampler {
     return draw(6, this::pause);
   }
 
+  /** Lies of one member. Half of them wait for its own milestones. */
+  List<Fault> lies(FaultKind kind, NodeId liar, int perMillion) {
+    return draw(
+        6,
+        trigger ->
+            new MilestoneFault.LieAt(
+                trigger.milestone,
+                trigger.nth,
+                sampler.chance(500_000) ? liar : trigger.node,
+                liar,
+                kind,
+                perMillion,
+                lyingSpan(),
+                trigger.from,
+                sampler.target().faultNanos()));
+  }
+
+  /** Some lies never end, and some change only the messages of that instant. */
+  private long lyingSpan() {
+    if (sampler.chance(250_000)) {
+      return MilestoneFault.LieAt.FOR_GOOD;
+    }
+    return sampler.chance(300_000) ? 0 : sampler.span(0.1, 10);
+  }
+
   private interface TriggeredFault {
     Fault at(Trigger trigger);
   }

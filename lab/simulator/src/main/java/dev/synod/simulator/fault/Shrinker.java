@@ -161,16 +161,8 @@ public final class Shrinker {
           new MilestoneFault.PauseAt(
               it.milestone(), it.nth(), it.node(), it.nanos(), it.armedFrom(), until);
       case MilestoneFault.HoldAt it -> armedUntil(it, until);
-      case MilestoneFault.PartitionAt it ->
-          new MilestoneFault.PartitionAt(
-              it.milestone(),
-              it.nth(),
-              it.node(),
-              it.direction(),
-              it.others(),
-              it.spanNanos(),
-              it.armedFrom(),
-              until);
+      case MilestoneFault.PartitionAt it -> armedUntil(it, until);
+      case MilestoneFault.LieAt it -> armedUntil(it, until);
       case Fault.BitRot it -> it;
       case Fault.ClockDrift it -> it;
       case Fault.ClockSkew it -> it;
@@ -189,6 +181,32 @@ public final class Shrinker {
         hold.spanNanos(),
         hold.holdNanos(),
         hold.armedFrom(),
+        until);
+  }
+
+  private static Fault armedUntil(MilestoneFault.PartitionAt partition, long until) {
+    return new MilestoneFault.PartitionAt(
+        partition.milestone(),
+        partition.nth(),
+        partition.node(),
+        partition.direction(),
+        partition.others(),
+        partition.spanNanos(),
+        partition.armedFrom(),
+        until);
+  }
+
+  /** A lie for good ends then too. */
+  private static Fault armedUntil(MilestoneFault.LieAt lie, long until) {
+    return new MilestoneFault.LieAt(
+        lie.milestone(),
+        lie.nth(),
+        lie.node(),
+        lie.liar(),
+        lie.kind(),
+        lie.perMillion(),
+        Math.min(lie.spanNanos(), until - lie.armedFrom()),
+        lie.armedFrom(),
         until);
   }
 }

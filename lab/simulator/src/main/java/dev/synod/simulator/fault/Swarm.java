@@ -16,24 +16,30 @@ public final class Swarm {
   private static final List<Fault.Shape> SHAPES = List.of(Fault.Shape.values());
   private static final int FASTEST_CLOCK_PER_MILLION = 300_000;
   private static final int ALWAYS = 1_000_000;
+  private static final int LIES_AT_MILESTONES_PER_MILLION = 100_000;
   private static final long GREATEST_SKEW_NANOS = 3_600_000_000_000L;
 
   private final Prng random;
   private final Target target;
   private final FaultSampler draws;
-  private final MilestoneFaultSampler ambushes;
-
-  /** The nodes that may lie. If there are some, no other node fails for good. */
-  private final List<NodeId> liars;
-
+  private final List<MilestoneFaultSampler.Trigger> shared;
+  private final Liars liars;
   private final List<Fault> faults = new ArrayList<>();
 
+  /**
+   * The Byzantine members of a seed.
+   *
+   * @param nodes the nodes that may lie. If there are some, no other node fails for good.
+   * @param atMilestones whether they are honest until a milestone is reached
+   */
+  private record Liars(List<NodeId> nodes, boolean atMilestones) {}
+
   private Swarm(
-      Prng random, Target target, List<MilestoneFaultSampler.Trigger> shared, List<NodeId> liars) {
+      Prng random, Target target, List<MilestoneFaultSampler.Trigger> shared, Liars liars) {
     this.random = random;
     this.target = target;
     draws = new FaultSampler(random, target);
-    ambushes = new MilestoneFaultSampler(draws, shared);
+    this.shared = shared;
     this.liars = liars;
   }
 
@@ -78,7 +84,7 @@ public final class Swarm {
     List<Fault> faults = new ArrayList<>();
     List<MilestoneFaultSampler.Trigger> shared =
         MilestoneFaultSampler.shared(new FaultSampler(random.split("triggers"), target));
-    List<NodeId> liars = liars(random.split("liars"), target);
+    Liars liars = liars(random.split("liars"), target);
     for (FaultKind kind : mix.percent().keySet()) {
       Prng stream = random.split(kind.label());
       if (stream.chance(mix.percentOf(kind) * 10_000)) {
@@ -90,9 +96,12 @@ public final class Swarm {
     return new FaultSchedule(faults, target.faultNanos());
   }
 
-  private static List<NodeId> liars(Prng random, Target target) {
+  private static Liars liars(Prng random, Target target) {
     int count = (int) random.between(Math.min(1, target.liars()), target.liars());
-    return new FaultSampler(random, target).shuffled().subList(0, count);
+    return new Liars(
+        new FaultSampler(random, target).shuffled().subList(0, count),
+        !target.milestones().isEmpty()
+            && random.split("milestones").chance(LIES_AT_MILESTONES_PER_MILLION));
   }
 
   private void add(FaultKind kind) {
@@ -107,14 +116,14 @@ public final class Swarm {
       case DELAY_SPIKE -> draws.times(2, this::delaySpike);
       case SLOW_NETWORK -> slowNetwork();
       case CRASH -> draws.timesInAll(10, this::crashes);
-      case CRASH_AT -> faults.addAll(ambushes.crashes());
-      case PARTITION_AT -> faults.addAll(ambushes.partitions());
-      case HOLD_AT -> faults.addAll(ambushes.holds());
+      case CRASH_AT -> faults.addAll(atMilestones().crashes());
+      case PARTITION_AT -> faults.addAll(atMilestones().partitions());
+      case HOLD_AT -> faults.addAll(atMilestones().holds());
       case PAUSE ->
           draws.timesInAll(
               5,
               () -> faults.add(new Fault.Pause(draws.instant(), draws.node(), draws.span(0.1, 6))));
-      case PAUSE_AT -> faults.addAll(ambushes.pauses());
+      case PAUSE_AT -> faults.addAll(atMilestones().pauses());
       case SLOW_NODE -> draws.times(2, this::slowNode);
       case SLOW_DISK -> draws.timesInAll(4, this::slowDisk);
       case FULL_DISK -> draws.times(2, this::fullDisk);
@@ -124,11 +133,16 @@ public final class Swarm {
       case CLOCK_JUMP -> ifClocksMayJump(() -> draws.times(3, this::clockJump));
       case CLOCK_TIE ->
           ifClocksMayJump(() -> faults.add(new Fault.ClockTie(draws.span(0.002, 0.06))));
-      case EQUIVOCATION, FORGERY, CENSORSHIP -> liars.forEach(liar -> lie(kind, liar, ALWAYS));
+      case EQUIVOCATION, FORGERY, CENSORSHIP ->
+          liars.nodes().forEach(liar -> lie(kind, liar, ALWAYS));
       case WITHHOLDING, REPLAY, FALSE_ANSWER ->
-          liars.forEach(liar -> lie(kind, liar, draws.perMillion(20_000, ALWAYS)));
+          liars.nodes().forEach(liar -> lie(kind, liar, draws.perMillion(20_000, ALWAYS)));
       case TORN_WRITE, LOST_WRITE -> {}
     }
+  }
+
+  private MilestoneFaultSampler atMilestones() {
+    return new MilestoneFaultSampler(draws, shared);
   }
 
   // ---- the network
@@ -261,7 +275,7 @@ public final class Swarm {
   /** Bit rot is found when a node reads its disk, so a crash follows it. */
   private void bitRot() {
     int rotted = (int) random.between(0, target.tolerated());
-    List<NodeId> nodes = liars.isEmpty() ? draws.shuffled() : liars;
+    List<NodeId> nodes = liars.nodes().isEmpty() ? draws.shuffled() : liars.nodes();
     for (NodeId node : nodes.subList(0, Math.min(rotted, nodes.size()))) {
       long instant = draws.instant();
       faults.add(new Fault.BitRot(instant, node));
@@ -271,8 +285,12 @@ public final class Swarm {
 
   // ---- lies
 
-  /** Half of the lies end at the healing, the others never. */
+  /** Of the lies that wait for no milestone, half last for the whole run. */
   private void lie(FaultKind kind, NodeId liar, int perMillion) {
+    if (liars.atMilestones()) {
+      faults.addAll(atMilestones().lies(kind, liar, perMillion));
+      return;
+    }
     long from = draws.windowStart();
     long until = from == 0 ? Fault.UNTIL_HEALED : draws.windowEnd(from);
     faults.add(new Fault.Lie(from, until, liar, kind, perMillion));

@@ -69,6 +69,20 @@ class SwarmPropertyTest {
   }
 
   @Test
+  void inATenthOfTheSeedsTheToleratedLiarsAreHonestUntilAMilestone() {
+    int atMilestones = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      FaultSchedule schedule = draw(seed, FaultMix.parse("equivocation=100,withholding=100"));
+      assertThat(schedule.liars()).as("seed %d", seed).hasSize(1);
+      if (schedule.faults().stream().anyMatch(MilestoneFault.LieAt.class::isInstance)) {
+        assertThat(schedule.faults()).hasOnlyElementsOfType(MilestoneFault.LieAt.class);
+        atMilestones++;
+      }
+    }
+    assertThat(atMilestones).isBetween(SEEDS * 8 / 100, SEEDS * 12 / 100);
+  }
+
+  @Test
   void faultsBeginBeforeAllHeals() {
     for (long seed = 0; seed < SEEDS; seed++) {
       FaultSchedule schedule = draw(seed, FaultMix.all());

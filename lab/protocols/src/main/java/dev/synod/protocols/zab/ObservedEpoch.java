@@ -17,12 +17,14 @@ final class ObservedEpoch {
   /** The last transaction of the initial history. */
   final long initial;
 
+  private final long firstCounter;
   private @Nullable Transaction[] broadcast = new Transaction[64];
   private long count;
 
-  ObservedEpoch(NodeId leader, long initial) {
+  ObservedEpoch(NodeId leader, long initial, long firstCounter) {
     this.leader = leader;
     this.initial = initial;
+    this.firstCounter = firstCounter;
   }
 
   /** The number of broadcast transactions. */
@@ -38,16 +40,21 @@ final class ObservedEpoch {
     broadcast[slot(count)] = transaction;
   }
 
-  private int slot(long counter) {
-    return (int) ((counter - 1) & (broadcast.length - 1));
+  /** The position of a transaction in the epoch, from 1. */
+  long position(Transaction transaction) {
+    return Zxid.counter(transaction.zxid()) - firstCounter + 1;
+  }
+
+  private int slot(long position) {
+    return (int) ((position - 1) & (broadcast.length - 1));
   }
 
   /** Whether this transaction was broadcast. True for transactions that are forgotten. */
   boolean hasBroadcast(Transaction transaction) {
-    long counter = Zxid.counter(transaction.zxid());
-    if (counter < 1 || counter > count) {
+    long position = position(transaction);
+    if (position < 1 || position > count) {
       return false;
     }
-    return counter <= count - broadcast.length || transaction.equals(broadcast[slot(counter)]);
+    return position <= count - broadcast.length || transaction.equals(broadcast[slot(position)]);
   }
 }

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  *     that a follower slightly behind needs no snapshot. Usual: 500, as in ZooKeeper.
  * @param outstandingTransactions the maximum number of uncommitted transactions, from 1; more are
  *     refused. Usual: 1,000, as in ZooKeeper.
+ * @param firstCounter the counter of each epoch's first transaction, from 1 to {@link
+ *     #HIGHEST_FIRST_COUNTER}. Usual: 1. With a high one, a short run uses up the counter.
  * @param sessions the limits of the store
  */
 record ZabConfig(
@@ -32,7 +34,11 @@ record ZabConfig(
     int compactionTransactions,
     int retainedTransactions,
     int outstandingTransactions,
+    long firstCounter,
     SessionLimits sessions) {
+
+  /** Leaves 32 transactions to an epoch, so that clients are served between elections. */
+  static final long HIGHEST_FIRST_COUNTER = Zxid.LAST_COUNTER - 31;
 
   /** The maximum number of waiting reads at a peer; it refuses others. */
   static final int WAITING_READS = 10_000;
@@ -54,6 +60,7 @@ record ZabConfig(
     ConfigChecks.atLeast("compactionTransactions", compactionTransactions, 1);
     ConfigChecks.atLeast("retainedTransactions", retainedTransactions, 0);
     ConfigChecks.atLeast("outstandingTransactions", outstandingTransactions, 1);
+    ConfigChecks.between("firstCounter", firstCounter, 1, HIGHEST_FIRST_COUNTER);
   }
 
   List<NodeId> voters() {

@@ -169,9 +169,11 @@ final class ZabFollower {
   /** Appends the transactions after the last one, and keeps those that arrived too early. */
   private void add(List<Transaction> transactions) {
     long epoch = state.currentEpoch();
+    long firstCounter = state.config.firstCounter();
     boolean next =
         transactions.size() == 1
-            && transactions.getFirst().zxid() == Zxid.next(epoch, state.history.last());
+            && transactions.getFirst().zxid()
+                == Zxid.next(epoch, state.history.last(), firstCounter);
     if (next && early.isEmpty()) {
       state.history.append(transactions);
       return;
@@ -184,7 +186,7 @@ final class ZabFollower {
     }
     List<Transaction> following = new ArrayList<>();
     long last = state.history.last();
-    while (!early.isEmpty() && early.firstKey() <= Zxid.next(epoch, last)) {
+    while (!early.isEmpty() && early.firstKey() <= Zxid.next(epoch, last, firstCounter)) {
       Transaction first = early.pollFirstEntry().getValue();
       if (first.zxid() > last) {
         following.add(first);

@@ -175,7 +175,7 @@ final class ZabInvariants implements Invariants {
             "leads epoch %d, but only %d voters have their promise on disk"
                 .formatted(epoch, followers));
       }
-      epochs.put(epoch, new ObservedEpoch(view.node, state.history.last()));
+      epochs.put(epoch, new ObservedEpoch(view.node, state.history.last(), config.firstCounter()));
       return checkInitial(view, epoch);
     }
     return observed == null || view.has(observed.initial)
@@ -233,12 +233,12 @@ final class ZabInvariants implements Invariants {
     if (observed == null) {
       return view.breach(INTEGRITY, "has " + transaction + ", but its epoch had no leader");
     }
-    boolean first = Zxid.counter(transaction.zxid()) == 1;
+    boolean first = observed.position(transaction) == 1;
     boolean broadcasts =
         state.leads()
             && state.serves()
             && epoch == state.acceptedEpoch()
-            && Zxid.counter(transaction.zxid()) == observed.count() + 1;
+            && observed.position(transaction) == observed.count() + 1;
     if (broadcasts) {
       if (first && view.delivered < observed.initial) {
         return view.breach(
@@ -307,7 +307,7 @@ final class ZabInvariants implements Invariants {
       return view.breach(
           GLOBAL_PRIMARY_ORDER, "delivered " + next + " after " + Zxid.text(view.delivered));
     }
-    if (next.zxid() != (sameEpoch ? view.delivered + 1 : Zxid.of(epoch, 1))) {
+    if (next.zxid() != (sameEpoch ? view.delivered + 1 : Zxid.of(epoch, config.firstCounter()))) {
       return view.breach(
           LOCAL_PRIMARY_ORDER, "delivered " + next + " after " + Zxid.text(view.delivered));
     }

@@ -226,16 +226,15 @@ final class ZabLeader {
 
   // Broadcast
 
-  /** Whether too many transactions wait to be committed. */
+  /** Whether too many transactions wait to be committed, or the last one of the epoch does. */
   boolean isFull() {
-    long done = Zxid.epoch(committed) == epoch ? Zxid.counter(committed) : 0;
     long last = state.history.last();
-    return Zxid.epoch(last) == epoch
-        && Zxid.counter(last) - done >= state.config.outstandingTransactions();
+    long done = Math.max(committed, Zxid.of(epoch, state.config.firstCounter() - 1));
+    return last - done >= state.config.outstandingTransactions() || Zxid.endsEpoch(epoch, last);
   }
 
   void propose(RequestOrigin caller, Command command) {
-    long zxid = Zxid.next(epoch, state.history.last());
+    long zxid = Zxid.next(epoch, state.history.last(), state.config.firstCounter());
     List<Transaction> next = List.of(new Transaction(zxid, caller, command));
     state.history.append(next);
     for (Learner learner : learners) {
@@ -276,6 +275,9 @@ final class ZabLeader {
     }
     state.outbox.announce(new ZabMilestone.Committed(committed));
     delivery.commit(committed);
+    if (Zxid.endsEpoch(epoch, committed)) {
+      over = true; // the next epoch has a new counter (ZOOKEEPER-1277)
+    }
   }
 
   // Pings

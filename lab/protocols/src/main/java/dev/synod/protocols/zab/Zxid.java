@@ -2,7 +2,8 @@ package dev.synod.protocols.zab;
 
 /**
  * Transaction ids. A zxid has the epoch in the upper half of a long and a counter in the lower
- * half; the transactions of an epoch count from 1. Zxids compare as numbers (DSN 2011, section 3).
+ * half; the transactions of an epoch count from 1, or from {@link ZabConfig#firstCounter}. Zxids
+ * compare as numbers (DSN 2011, section 3).
  */
 final class Zxid {
 
@@ -11,6 +12,9 @@ final class Zxid {
 
   /** Stands for a missing transaction. */
   static final long UNKNOWN = -1;
+
+  /** The greatest counter. One more would change the epoch. */
+  static final long LAST_COUNTER = 0xffff_ffffL;
 
   private Zxid() {}
 
@@ -23,12 +27,17 @@ final class Zxid {
   }
 
   static long counter(long zxid) {
-    return zxid & 0xffff_ffffL;
+    return zxid & LAST_COUNTER;
   }
 
-  /** The zxid of the next transaction that the leader of an epoch broadcasts. */
-  static long next(long epoch, long last) {
-    return epoch(last) == epoch ? last + 1 : of(epoch, 1);
+  /** The zxid that follows in an epoch. A leader must not use one after {@link #endsEpoch}. */
+  static long next(long epoch, long last, long firstCounter) {
+    return epoch(last) == epoch ? last + 1 : of(epoch, firstCounter);
+  }
+
+  /** Whether the epoch has no zxid after this one. */
+  static boolean endsEpoch(long epoch, long zxid) {
+    return zxid == of(epoch, LAST_COUNTER);
   }
 
   static String text(long zxid) {

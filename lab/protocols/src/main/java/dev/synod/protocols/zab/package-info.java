@@ -24,6 +24,9 @@
  *       and commits each that a quorum has on disk. All peers deliver it to their stores.
  * </ol>
  *
+ * <p>The counter has 32 bits. A leader that has used it up refuses writes, and steps down when its
+ * last transaction is committed, so that a new epoch begins [5].
+ *
  * <p>Each peer serves clients in the last phase. Writes go to the leader; the client's peer answers
  * when it delivers the transaction. <b>Reads</b> are answered from the peer's own store, once that
  * contains what the session has seen; eventual reads immediately. A linearizable read, or one with
@@ -90,6 +93,8 @@
  *       is pending; but that may have been acknowledged by followers who have left since.
  *   <li>A leader gives up when a follower has accepted a later epoch, which could not join
  *       otherwise.
+ *   <li>ZooKeeper's leader steps down at the write that finds the counter used up, without waiting
+ *       for the commit of earlier ones.
  * </ul>
  *
  * <h2>Sources</h2>
@@ -102,6 +107,7 @@
  *       ATC 2010.
  *   <li>ZOOKEEPER-4643, 4646 and 3911: committed transactions that are lost since a follower
  *       entered the epoch, or acknowledged it, before their disk had the history.
+ *   <li>ZOOKEEPER-1277: servers stop serving when the lower 32 bits of the zxid roll over.
  * </ol>
  */
 @NullMarked

@@ -82,6 +82,11 @@ final class Ensemble {
 
   /** So many voters that have not started, with a history of so many transactions in memory. */
   static Ensemble of(int voters, int observers, int compaction, int retained) {
+    return of(voters, observers, compaction, retained, 1);
+  }
+
+  /** The same, with the counter of each epoch's first transaction. */
+  static Ensemble of(int voters, int observers, int compaction, int retained, long firstCounter) {
     Deployment deployment =
         new Deployment(
             IntStream.range(0, voters).mapToObj(NodeId::new).toList(),
@@ -96,6 +101,7 @@ final class Ensemble {
             compaction,
             retained,
             100,
+            firstCounter,
             new SessionLimits(100, 10)));
   }
 

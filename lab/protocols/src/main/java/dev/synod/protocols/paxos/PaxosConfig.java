@@ -23,6 +23,8 @@ import dev.synod.protocols.store.SessionLimits;
  * @param compactionSlots the number of slots between snapshots, from 1. Usual: 10,000.
  * @param retainedSlots how many slots before the snapshot stay in memory, from 0, so that a node
  *     slightly behind needs no snapshot. Usual: 1,000.
+ * @param firstRound the round of the first ballot, from 1. Usual: 1. With a high one, a short run
+ *     shows what happens to a cluster that has had many ballots.
  * @param sessions the limits of the store
  */
 public record PaxosConfig(
@@ -35,6 +37,7 @@ public record PaxosConfig(
     int queuedCommands,
     int compactionSlots,
     int retainedSlots,
+    long firstRound,
     SessionLimits sessions) {
 
   /** The maximum number of waiting reads at a node; it refuses others. */
@@ -53,6 +56,7 @@ public record PaxosConfig(
     ConfigChecks.atLeast("queuedCommands", queuedCommands, 1);
     ConfigChecks.atLeast("compactionSlots", compactionSlots, 1);
     ConfigChecks.atLeast("retainedSlots", retainedSlots, 0);
+    ConfigChecks.between("firstRound", firstRound, 1, ConfigChecks.HIGHEST_FIRST_VALUE);
   }
 
   /** The usual configuration for a deployment. */
@@ -67,6 +71,7 @@ public record PaxosConfig(
         10_000,
         10_000,
         1_000,
+        1,
         SessionLimits.USUAL);
   }
 

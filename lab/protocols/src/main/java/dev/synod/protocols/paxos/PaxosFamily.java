@@ -3,6 +3,7 @@ package dev.synod.protocols.paxos;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class PaxosFamily implements Family {
             (int) choices.between("queued-commands", 64, 512, usual.queuedCommands()),
             (int) choices.between("compaction-slots", 4, 128, usual.compactionSlots()),
             (int) choices.between("retained-slots", 0, 64, usual.retainedSlots()),
+            choices.number("first-round", 1, ConfigChecks.HIGHEST_FIRST_VALUE, usual.firstRound()),
             SessionLimits.chosen(choices)));
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /** Restores a node's state from its journal. */
 final class Recovery {
 
-  Ballot tried = Ballot.NONE;
+  Ballot tried;
   Ballot promised = Ballot.NONE;
   PaxosSnapshot snapshot;
 
@@ -26,6 +26,7 @@ final class Recovery {
    * @throws IllegalStateException if a record is not of Paxos
    */
   Recovery(PaxosConfig config, List<JournalRecord> journal) {
+    tried = new Ballot(config.firstRound() - 1, Ballot.NONE.proposer());
     SlotConfiguration first =
         new SlotConfiguration(config.deployment().voters(), config.deployment().learners());
     snapshot =

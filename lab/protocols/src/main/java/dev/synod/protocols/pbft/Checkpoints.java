@@ -124,7 +124,7 @@ final class Checkpoints {
     List<JournalRecord> journal = new ArrayList<>();
     saved.values().forEach(each -> journal.add(new PbftRecord.Saved(each.snapshot())));
     journal.add(new PbftRecord.Stable(proof));
-    if (replica.view > 0) {
+    if (replica.view > replica.config.firstView()) {
       journal.add(new PbftRecord.View(replica.view, replica.begun));
     }
     for (Slot slot : replica.log.all()) {

@@ -14,6 +14,7 @@ import java.util.List;
  * @param checkpointInterval the number of sequence numbers between checkpoints
  * @param timeoutNanos how long a backup waits for the execution of a request before a view change;
  *     it doubles after each view without progress
+ * @param firstView the view in which the members start, usually 0
  * @param sessions the limits of the store
  */
 record PbftConfig(
@@ -22,6 +23,7 @@ record PbftConfig(
     int parallelBatches,
     int checkpointInterval,
     long timeoutNanos,
+    long firstView,
     SessionLimits sessions) {
 
   PbftConfig {

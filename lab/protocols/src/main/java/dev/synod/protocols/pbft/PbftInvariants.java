@@ -47,7 +47,7 @@ final class PbftInvariants implements Invariants {
   private final Map<Long, Long> states = new HashMap<>();
 
   private final NodeRecords<PbftNode, Seen> seen =
-      new NodeRecords<>((id, member, before) -> before == null ? new Seen() : before);
+      new NodeRecords<>((id, member, before) -> before == null ? new Seen(member) : before);
 
   private long messages;
   private long syncs;
@@ -58,6 +58,10 @@ final class PbftInvariants implements Invariants {
     private long executed;
     private long checkpoint;
     private long view;
+
+    private Seen(PbftNode member) {
+      view = member.replica().config.firstView();
+    }
   }
 
   /** The messages that honest members received, their syncs, and their view changes. */

@@ -35,6 +35,7 @@ final class PbftState {
   PbftState(NodeId self, PbftConfig config) {
     this.self = self;
     this.config = config;
+    view = config.firstView();
     outbox = new Outbox();
     signature = Signature.of(self);
     certificates = new Certificates(config);

@@ -29,6 +29,8 @@ import dev.synod.protocols.store.SessionLimits;
  *     Too few: copying; too many: memory, and slow restarts.
  * @param retainedEntries how many entries before the snapshot stay in memory, from 0, so that a
  *     follower slightly behind needs no snapshot. Usual: 1,000.
+ * @param firstTerm the term of the first election, from 1. Usual: 1. With a high one, a short run
+ *     shows what happens to a cluster that has had many elections.
  * @param sessions the limits of the store
  */
 public record RaftConfig(
@@ -41,6 +43,7 @@ public record RaftConfig(
     int uncommittedEntries,
     int compactionEntries,
     int retainedEntries,
+    long firstTerm,
     SessionLimits sessions) {
 
   /**
@@ -61,6 +64,7 @@ public record RaftConfig(
     ConfigChecks.atLeast("compactionEntries", compactionEntries, 1);
     ConfigChecks.atLeast("retainedEntries", retainedEntries, 0);
     ConfigChecks.atLeast("uncommittedEntries", uncommittedEntries, 1);
+    ConfigChecks.between("firstTerm", firstTerm, 1, ConfigChecks.HIGHEST_FIRST_VALUE);
   }
 
   /** The usual configuration for a deployment. */
@@ -75,6 +79,7 @@ public record RaftConfig(
         10_000,
         10_000,
         1_000,
+        1,
         SessionLimits.USUAL);
   }
 
@@ -90,6 +95,7 @@ public record RaftConfig(
         uncommittedEntries,
         compactionEntries,
         retainedEntries,
+        firstTerm,
         sessions);
   }
 
@@ -105,6 +111,7 @@ public record RaftConfig(
         uncommittedEntries,
         compactionEntries,
         retainedEntries,
+        firstTerm,
         sessions);
   }
 
@@ -120,6 +127,7 @@ public record RaftConfig(
         uncommittedEntries,
         compactionEntries,
         retainedEntries,
+        firstTerm,
         sessions);
   }
 
@@ -135,6 +143,7 @@ public record RaftConfig(
         uncommitted,
         compactionEntries,
         retainedEntries,
+        firstTerm,
         sessions);
   }
 
@@ -150,6 +159,7 @@ public record RaftConfig(
         uncommittedEntries,
         every,
         retained,
+        firstTerm,
         sessions);
   }
 
@@ -165,6 +175,7 @@ public record RaftConfig(
         uncommittedEntries,
         compactionEntries,
         retainedEntries,
+        firstTerm,
         new SessionLimits(sessionLimit, answerLimit));
   }
 

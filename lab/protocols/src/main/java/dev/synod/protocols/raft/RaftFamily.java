@@ -3,6 +3,7 @@ package dev.synod.protocols.raft;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class RaftFamily implements Family {
             (int) choices.between("uncommitted-entries", 64, 512, usual.uncommittedEntries()),
             (int) choices.between("compaction-entries", 4, 128, usual.compactionEntries()),
             (int) choices.between("retained-entries", 0, 64, usual.retainedEntries()),
+            choices.number("first-term", 1, ConfigChecks.HIGHEST_FIRST_VALUE, usual.firstTerm()),
             SessionLimits.chosen(choices)));
   }
 }

@@ -24,6 +24,7 @@ final class Recovery {
    * @throws IllegalStateException if a record is not one of Raft
    */
   Recovery(RaftConfig config, List<JournalRecord> journal) {
+    term = config.firstTerm() - 1;
     snapshot =
         new RaftSnapshot(
             0,

@@ -11,6 +11,9 @@ public final class ConfigChecks {
 
   private static final long HOUR_NANOS = 3_600_000_000_000L;
 
+  /** The highest first value of a counter of 64 bits. No run counts from there to the limit. */
+  public static final long HIGHEST_FIRST_VALUE = 1L << 62;
+
   private ConfigChecks() {}
 
   /** Checks that a field is between two bounds, both included. */

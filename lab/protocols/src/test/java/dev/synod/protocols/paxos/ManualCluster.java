@@ -73,6 +73,7 @@ final class ManualCluster {
         usual.queuedCommands(),
         compaction,
         0,
+        usual.firstRound(),
         usual.sessions());
   }
 

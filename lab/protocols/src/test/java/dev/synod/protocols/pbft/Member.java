@@ -46,7 +46,7 @@ final class Member {
 
   static PbftConfig config() {
     List<NodeId> members = IntStream.range(0, 4).mapToObj(NodeId::new).toList();
-    return new PbftConfig(members, 8, 4, INTERVAL, 100, new SessionLimits(16, 16));
+    return new PbftConfig(members, 8, 4, INTERVAL, 100, 0, new SessionLimits(16, 16));
   }
 
   static Signature by(int member) {

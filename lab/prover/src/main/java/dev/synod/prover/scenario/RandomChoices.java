@@ -6,8 +6,15 @@ import dev.synod.simulator.random.Prng;
 /**
  * Random options. The usual value has a probability of at least a quarter, and a third for options
  * with two values, since bugs are more likely in what is tested less.
+ *
+ * <p>A number whose name begins with {@code first-} is the first value of a counter. In a few seeds
+ * it is just below 2^31 or 2^32, or below its maximum if that is less.
  */
 record RandomChoices(Prng random) implements Family.Choices {
+
+  private static final String FIRST_VALUE = "first-";
+  private static final int NEAR_LIMIT_PER_MILLION = 50_000;
+  private static final int GREATEST_DISTANCE = 4;
 
   @Override
   public long between(String what, long low, long high, long usual) {
@@ -18,5 +25,15 @@ record RandomChoices(Prng random) implements Family.Choices {
   @Override
   public boolean either(String what, boolean usual) {
     return random.split(what).chance(333_000) == usual;
+  }
+
+  @Override
+  public long number(String what, long low, long high, long usual) {
+    Prng stream = random.split(what);
+    if (!what.startsWith(FIRST_VALUE) || !stream.chance(NEAR_LIMIT_PER_MILLION)) {
+      return usual;
+    }
+    long last = Math.min((1L << stream.between(31, 32)) - 1, high);
+    return Math.max(low, last - stream.between(0, GREATEST_DISTANCE - 1));
   }
 }

@@ -1,0 +1,38 @@
+package dev.synod.prover.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.simulator.random.Prng;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class RandomChoicesTest {
+
+  /** The values of an option in 2,000 seeds, without the usual one. */
+  private static List<Long> unusual(String option, long high) {
+    return LongStream.range(0, 2_000)
+        .map(seed -> new RandomChoices(new Prng(seed)).number(option, 1, high, 1))
+        .filter(value -> value != 1)
+        .boxed()
+        .toList();
+  }
+
+  @Test
+  void inAFewSeedsACounterStartsJustBelowALimit() {
+    assertThat(unusual("first-term", Long.MAX_VALUE))
+        .hasSizeBetween(70, 130)
+        .contains((1L << 31) - 1, (1L << 32) - 1)
+        .allMatch(value -> (1L << 31) - value % (1L << 31) <= 4);
+  }
+
+  @Test
+  void itStartsNoHigherThanTheProtocolAllows() {
+    assertThat(unusual("first-term", 100)).containsOnly(97L, 98L, 99L, 100L);
+  }
+
+  @Test
+  void otherNumbersAreNotDrawn() {
+    assertThat(unusual("heartbeat-nanos", Long.MAX_VALUE)).isEmpty();
+  }
+}

@@ -7,8 +7,8 @@ import dev.synod.simulator.random.Prng;
  * Random options. The usual value has a probability of at least a quarter, and a third for options
  * with two values, since bugs are more likely in what is tested less.
  *
- * <p>A number whose name begins with {@code first-} is the first value of a counter. In a few seeds
- * it is just below 2^31 or 2^32, or below its maximum if that is less.
+ * <p>A number whose name begins with {@code first-} and whose range reaches 2^31 is the first value
+ * of a counter. In a few seeds it is just below 2^31 or 2^32, or below its maximum if that is less.
  */
 record RandomChoices(Prng random) implements Family.Choices {
 
@@ -30,7 +30,8 @@ record RandomChoices(Prng random) implements Family.Choices {
   @Override
   public long number(String what, long low, long high, long usual) {
     Prng stream = random.split(what);
-    if (!what.startsWith(FIRST_VALUE) || !stream.chance(NEAR_LIMIT_PER_MILLION)) {
+    boolean counter = what.startsWith(FIRST_VALUE) && high >= Integer.MAX_VALUE;
+    if (!counter || !stream.chance(NEAR_LIMIT_PER_MILLION)) {
       return usual;
     }
     long last = Math.min((1L << stream.between(31, 32)) - 1, high);

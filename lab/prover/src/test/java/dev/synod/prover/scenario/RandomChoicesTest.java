@@ -28,11 +28,14 @@ class RandomChoicesTest {
 
   @Test
   void itStartsNoHigherThanTheProtocolAllows() {
-    assertThat(unusual("first-term", 100)).containsOnly(97L, 98L, 99L, 100L);
+    long high = 3_000_000_000L;
+
+    assertThat(unusual("first-term", high)).contains(high).allMatch(value -> value <= high);
   }
 
   @Test
   void otherNumbersAreNotDrawn() {
     assertThat(unusual("heartbeat-nanos", Long.MAX_VALUE)).isEmpty();
+    assertThat(unusual("first-phase-quorum", 3)).isEmpty();
   }
 }

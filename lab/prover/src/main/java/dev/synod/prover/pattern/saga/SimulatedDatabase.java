@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Transactions run as PostgreSQL's do at read committed: they see committed rows, wait for locked
  * ones, and accept nothing but a rollback after an error. Each statement takes time. Connections
  * break before a statement, or after a commit that their client then does not learn of.
+ *
+ * <p>Unlike in PostgreSQL, an insert that finds a duplicate key keeps that row locked until its
+ * transaction ends.
  */
 final class SimulatedDatabase {
 

@@ -52,7 +52,14 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
 
   private static boolean isLostRace(SQLException failure) {
     return failure.getErrorCode() == CONCURRENT_UPDATE
-        || SERIALIZATION_FAILURE.equals(failure.getSQLState());
+        || SERIALIZATION_FAILURE.equals(failure.getSQLState())
+        || isDriversRace(failure);
+  }
+
+  /** At a server, the driver lists the sessions to learn the isolation level of a connection. */
+  private static boolean isDriversRace(SQLException failure) {
+    return H2Rows.isRaceOfSessions(failure)
+        && String.valueOf(failure.getMessage()).contains("INFORMATION_SCHEMA.SESSIONS");
   }
 
   /** Whether an error means a wrong schema or missing rights. */

@@ -120,7 +120,7 @@ final class H2Rows {
   }
 
   /** Looks at the message, since a server does not send the cause. */
-  private static boolean isRaceOfSessions(SQLException failure) {
+  static boolean isRaceOfSessions(SQLException failure) {
     return failure.getErrorCode() == GENERAL_ERROR
         && String.valueOf(failure.getMessage()).contains("NullPointerException");
   }

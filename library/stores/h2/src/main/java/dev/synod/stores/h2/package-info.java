@@ -38,9 +38,10 @@
  * has the durability of H2 and may be lost after a power failure, unless {@code CHECKPOINT SYNC}
  * follows it.
  *
- * <p>Use H2 2.5 or newer. In 2.4, a query of the sessions can fail while another session commits
- * (h2database, issue 4352). The store runs that query in the caller's transaction, and H2's driver
- * runs it for each operation at a server.
+ * <p>In H2 2.4, a query of the sessions can fail while another session commits (h2database, issue
+ * 4352). The store repeats its own transactions, and reads in the caller's; scans and clean-ups
+ * there may fail. The store is tested with 2.4.240. With 2.5.252, a test that kills processes once
+ * lost an acknowledged commit.
  *
  * <h2>Cost</h2>
  *

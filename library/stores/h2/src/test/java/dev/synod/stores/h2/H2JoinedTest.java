@@ -206,6 +206,17 @@ class H2JoinedTest implements StoreUnderTest {
         .isThrownBy(() -> store.joining(failing(Integer.MAX_VALUE)).read("key"));
   }
 
+  @Test
+  void theDriversQueryOfTheSessionsCountsAsALostRace() {
+    String error = "General error: java.lang.NullPointerException; SQL statement: ";
+    SQLException race =
+        new SQLException(error + "SELECT ... FROM INFORMATION_SCHEMA.SESSIONS", "HY000", 50000);
+
+    assertThat(H2Dialect.ERRORS.lostRace())
+        .accepts(race)
+        .rejects(new SQLException(error + "COMMIT", "HY000", 50000));
+  }
+
   /** The connection, on which so many statements fail as in H2's race. */
   private Connection failing(int statements) {
     AtomicInteger left = new AtomicInteger(statements);

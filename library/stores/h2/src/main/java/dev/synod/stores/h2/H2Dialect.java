@@ -145,8 +145,8 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
       if (!joined) {
         // H2 has locked the row without a write. Release it, so that others do not wait while this
         // thread forces. It commits, because if the other transaction ended at the moment of the
-        // lock, H2
-        // may remember the row as it was before, and a rollback would undo the other's commit.
+        // lock, H2 may remember the row as it was before, and a rollback would undo the other's
+        // commit.
         connection.commit();
       }
     }

@@ -105,7 +105,7 @@ public final class H2Store
     return of(new BorrowedSessions(connections), durability);
   }
 
-  /** {@inheritDoc} The result has the durability {@code PROCESS_CRASH}. */
+  /** {@inheritDoc} The result has at most the durability {@code PROCESS_CRASH}. */
   @Override
   public H2Store unforced() {
     Durability kept = capabilities().durability();

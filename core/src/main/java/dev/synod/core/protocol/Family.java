@@ -65,8 +65,8 @@ public interface Family {
 
     /**
      * A number on which the guarantees depend: {@code usual}, unless a user sets it or a seed draws
-     * one of the variants. A name that begins with {@code first-}, with a range that reaches 2^31,
-     * marks the start of a counter, which some seeds set near its limit.
+     * one of the variants. A name that begins with {@code first-}, with a range that reaches 2^31 -
+     * 1, marks the start of a counter, which some seeds set near its limit.
      */
     default long number(String what, long low, long high, long usual) {
       return usual;

@@ -242,7 +242,7 @@ public final class QuorumPage {
     return new Page.Section("search", "Search", List.of(Block.sentence(considered), table.block()));
   }
 
-  /** A terminal aligns the decimal points, so it keeps trailing zeros. */
+  /** The terminal prints a fixed number of decimals; the page leaves out trailing zeros. */
   private static Table.Cell cell(double value) {
     String format = isExtreme(value) ? "%.3e" : Math.abs(value) >= 1000 ? "%,.1f" : "%.4f";
     return new Table.Cell(String.format(Locale.ROOT, format, value), number(value));

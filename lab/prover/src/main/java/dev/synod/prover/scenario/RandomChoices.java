@@ -7,8 +7,9 @@ import dev.synod.simulator.random.Prng;
  * Random options. The usual value has a probability of at least a quarter, and a third for options
  * with two values, since bugs are more likely in what is tested less.
  *
- * <p>A number whose name begins with {@code first-} and whose range reaches 2^31 is the first value
- * of a counter. In a few seeds it is just below 2^31 or 2^32, or below its maximum if that is less.
+ * <p>A number whose name begins with {@code first-} and whose range reaches 2^31 - 1 is the first
+ * value of a counter. In a few seeds it is just below 2^31 or 2^32, or below its maximum if that is
+ * less.
  */
 record RandomChoices(Prng random) implements Family.Choices {
 

@@ -2,14 +2,13 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.deployment.Cluster.StoredClass;
-import dev.synod.design.document.Resources;
 import dev.synod.design.requirements.DataClass.Operation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** BFT-SMaRt: a library that runs the user's service on machines of which some may be Byzantine. */
-record Bftsmart(Cluster cluster) implements EngineFiles {
+record Bftsmart(Cluster cluster) implements EngineFiles, Runbook {
 
   private static final int CLIENTS = 11_000;
   private static final int REPLICAS = 11_001;
@@ -17,136 +16,33 @@ record Bftsmart(Cluster cluster) implements EngineFiles {
   /** The number of a client, which no replica has. */
   private static final int CLIENT = 1_001;
 
-  private static final String UNIT =
-      """
-      [Unit]
-      Description=Replica of a service on BFT-SMaRt
-      Wants=network-online.target
-      After=network-online.target
-
-      [Service]
-      User=bftsmart
-      WorkingDirectory=/var/lib/bftsmart
-      EnvironmentFile=/var/lib/bftsmart/replica
-      ExecStart=/usr/bin/java -Djava.security.properties=config/java.security \\
-        -Dlogback.configurationFile=config/logback.xml -cp service:lib/* Service $ID
-      SuccessExitStatus=143
-      Restart=always
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
-  private static final String LOG =
-      """
-      <configuration>
-        <appender name="journal" class="ch.qos.logback.core.ConsoleAppender">
-          <encoder><pattern>%-5level %msg%n</pattern></encoder>
-        </appender>
-        <root level="INFO"><appender-ref ref="journal"/></root>
-      </configuration>
-      """;
-
   @Override
   public List<BuildFile> files() {
-    return List.of(
-        cluster.file("hosts.config", hosts()),
-        cluster.file("system.config", settings()),
-        cluster.file("keys.sh", keys()),
-        cluster.file(
+    int copies = cluster.copies().size();
+    return new Templates(cluster, "bftsmart")
+        .with("hosts", hosts())
+        .with("replicas", copies)
+        .with("liars", (copies - 1) / 3)
+        .with(
+            "view",
+            String.join(",", IntStream.range(0, copies).mapToObj(Integer::toString).toList()))
+        .with("machines", names())
+        .with("client", CLIENT)
+        .files(
+            "hosts.config",
+            "system.config",
+            "keys.sh",
             "java.security",
-            "security.provider.10=org.bouncycastle.jce.provider.BouncyCastleProvider\n"),
-        cluster.file("logback.xml", LOG),
-        cluster.file("bftsmart.service", UNIT),
-        cluster.file("Service.java", Resources.text(Bftsmart.class, "Service.java")));
+            "logback.xml",
+            "bftsmart.service",
+            "Service.java");
   }
 
   private String hosts() {
     List<Machine> machines = cluster.copies();
     return IntStream.range(0, machines.size())
         .mapToObj(id -> "%d %s %d %d\n".formatted(id, machines.get(id).name(), CLIENTS, REPLICAS))
-        .collect(
-            Collectors.joining("", "# replica, address, ports for clients and replicas\n", ""));
-  }
-
-  private String settings() {
-    int copies = cluster.copies().size();
-    return """
-    # The settings of every replica and client, in place of the file that the library brings along.
-    system.servers.num = %d
-    system.servers.f = %d
-    system.initial.view = %s
-    system.bft = true
-
-    # Each replica and each client has a key of its own, and requests are signed.
-    system.communication.defaultkeys = false
-    system.communication.useSignatures = 1
-    system.ssltls.key_store_file = replicas.pkcs12
-    system.ssltls.protocol_version = TLSv1.2
-    system.ssltls.enabled_ciphers = TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,
-
-    # Requests are on the disk of a replica before it answers.
-    system.totalordermulticast.log = true
-    system.totalordermulticast.log_to_disk = true
-    system.totalordermulticast.sync_log = true
-    system.totalordermulticast.checkpoint_to_disk = true
-    system.totalordermulticast.sync_ckp = true
-    system.totalordermulticast.checkpoint_period = 1024
-
-    # A replica that was away gets the state from the others.
-    system.totalordermulticast.state_transfer = true
-
-    # Milliseconds that a request waits before the replicas replace the leader.
-    system.totalordermulticast.timeout = 2000
-
-    system.totalordermulticast.maxbatchsize = 1024
-    system.totalordermulticast.nonces = 10
-    system.communication.useSenderThread = true
-    system.communication.inQueueSize = 500000
-    system.communication.outQueueSize = 500000
-    system.communication.maxRequestSize = 100000
-    system.communication.useControlFlow = 60
-    system.numrepliers = 16
-    system.optimizations.readonly_requests = false
-    """
-        .formatted(
-            copies,
-            (copies - 1) / 3,
-            IntStream.range(0, copies)
-                .mapToObj(Integer::toString)
-                .collect(Collectors.joining(",")));
-  }
-
-  /** Turns the certificates of {@code copy.sh} into the files that the library reads. */
-  private String keys() {
-    return """
-    #!/bin/sh
-    # Writes the keys of this machine's replica, and the public ones of the others, into a folder.
-    #
-    #   sh keys.sh FOLDER
-    set -e
-    store=$1/keysSSL_TLS/replicas.pkcs12
-    mkdir -p "$1/keysSSL_TLS" "$1/keysECDSA"
-    # The password is in the code of the library. The file itself has to be secret.
-    openssl pkcs12 -export -name replica -inkey server.key -in server.crt -out "$store" \\
-      -passout pass:MySeCreT_2hMOygBwY
-    id=0
-    for machine in %s; do
-      openssl x509 -in "certificates/$machine.crt" -noout -pubkey |
-        grep -v -e ----- > "$1/keysECDSA/publickey$id"
-      if [ "$machine" = "$(hostname)" ]; then
-        grep -v -e ----- server.key > "$1/keysECDSA/privatekey$id"
-        echo "ID=$id" > replica
-      else
-        keytool -importcert -noprompt -alias "$machine" -file "certificates/$machine.crt" \\
-          -keystore "$store" -storepass MySeCreT_2hMOygBwY
-      fi
-      id=$((id + 1))
-    done
-    openssl x509 -in certificates/service.crt -noout -pubkey |
-      grep -v -e ----- > "$1/keysECDSA/publickey%d"
-    """
-        .formatted(names(), CLIENT);
+        .collect(Collectors.joining());
   }
 
   @Override

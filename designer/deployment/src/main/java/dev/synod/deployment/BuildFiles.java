@@ -22,10 +22,11 @@ public final class BuildFiles {
    */
   public static List<BuildFile> of(Design design, Requirements requirements) {
     List<BuildFile> files = new ArrayList<>();
-    List<ReadmeWriter.Section> sections = new ArrayList<>();
+    List<Section> sections = new ArrayList<>();
     for (Cluster cluster : Cluster.of(design, requirements)) {
-      EngineFiles engine = engine(cluster);
-      sections.add(new ReadmeWriter.Section(cluster, engine));
+      Section section = section(cluster);
+      EngineFiles engine = section.engine();
+      sections.add(section);
       files.addAll(engine.files());
       files.add(new OperationsPage(cluster, engine).file());
       for (StoredClass stored : cluster.classes()) {
@@ -75,30 +76,32 @@ public final class BuildFiles {
         .toList();
   }
 
-  private static EngineFiles engine(Cluster cluster) {
+  private static Section section(Cluster cluster) {
     String id = cluster.engine();
     if (id.contains("patroni")) {
-      return new Patroni(cluster);
+      return Section.of(cluster, new Patroni(cluster));
     }
     return switch (id.replaceAll("-.*", "")) {
-      case "postgresql" -> new Postgresql(cluster);
-      case "mariadb" -> new Mariadb(cluster, false);
-      case "mysql" -> new Mariadb(cluster, true);
-      case "cockroachdb" -> new Cockroachdb(cluster);
-      case "yugabytedb" -> new Yugabytedb(cluster);
-      case "cassandra" -> new Cassandra(cluster);
-      case "redis" -> new Redis(cluster);
-      case "etcd" -> new Etcd(cluster);
-      case "zookeeper" -> new Zookeeper(cluster);
-      case "mongodb" -> new Mongodb(cluster);
-      case "dynamodb" -> new Dynamodb(cluster);
+      case "postgresql" -> Section.of(cluster, new Postgresql(cluster));
+      case "mariadb" -> Section.of(cluster, new Mariadb(cluster, false));
+      case "mysql" -> Section.of(cluster, new Mariadb(cluster, true));
+      case "cockroachdb" ->
+          new Section(cluster, new Cockroachdb(cluster), new CockroachdbSteps(cluster));
+      case "yugabytedb" ->
+          new Section(cluster, new Yugabytedb(cluster), new YugabytedbSteps(cluster));
+      case "cassandra" -> new Section(cluster, new Cassandra(cluster), new CassandraSteps(cluster));
+      case "redis" -> new Section(cluster, new Redis(cluster), RedisServers.of(cluster));
+      case "etcd" -> Section.of(cluster, new Etcd(cluster));
+      case "zookeeper" -> Section.of(cluster, new Zookeeper(cluster));
+      case "mongodb" -> new Section(cluster, new Mongodb(cluster), new MongodbSteps(cluster));
+      case "dynamodb" -> Section.of(cluster, new Dynamodb(cluster));
       case "rds", "aurora", "cloud", "azure" ->
-          CloudSql.of(cluster, id.endsWith("mysql") ? Dialect.MARIADB : Dialect.POSTGRESQL);
-      case "elasticache", "memorystore", "managed" -> CloudRedis.of(cluster);
-      case "spanner" -> new Spanner(cluster);
-      case "cosmos" -> new Cosmosdb(cluster);
-      case "bftsmart" -> new Bftsmart(cluster);
-      default -> new UnknownEngine(cluster);
+          CloudSql.section(cluster, id.endsWith("mysql") ? Dialect.MARIADB : Dialect.POSTGRESQL);
+      case "elasticache", "memorystore", "managed" -> CloudRedis.section(cluster);
+      case "spanner" -> Section.of(cluster, new Spanner(cluster));
+      case "cosmos" -> Section.of(cluster, new Cosmosdb(cluster));
+      case "bftsmart" -> Section.of(cluster, new Bftsmart(cluster));
+      default -> Section.of(cluster, new UnknownEngine(cluster));
     };
   }
 }

@@ -12,155 +12,37 @@ record Cassandra(Cluster cluster) implements EngineFiles {
 
   private static final int SEEDS_OF_A_REGION = 2;
 
-  private static final String SERVICE =
-      """
-      [Unit]
-      Description=Cassandra
-      Wants=network-online.target
-      After=network-online.target
-
-      [Service]
-      User=cassandra
-      StateDirectory=cassandra
-      LogsDirectory=cassandra
-      Environment=CASSANDRA_LOG_DIR=/var/log/cassandra
-      EnvironmentFile=-/etc/default/cassandra
-      ExecStart=/opt/cassandra/bin/cassandra -f
-      SuccessExitStatus=143
-      Restart=on-failure
-      LimitNOFILE=100000
-      LimitMEMLOCK=infinity
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
-
-  private static final String REPAIR =
-      """
-      [Unit]
-      Description=Compares the copies of this node with the others
-
-      [Service]
-      Type=oneshot
-      User=cassandra
-      Environment=CASSANDRA_LOG_DIR=/var/log/cassandra
-      ExecStart=/opt/cassandra/bin/nodetool repair --full -pr
-      """;
-
-  /** More often than gc_grace_seconds, which is ten days. */
-  private static final String WEEKLY =
-      """
-      # Deleted data may come back if a node is not repaired within ten days (gc_grace_seconds).
-      [Timer]
-      OnCalendar=weekly
-      RandomizedDelaySec=6d
-      FixedRandomDelay=true
-      Persistent=true
-
-      [Install]
-      WantedBy=timers.target
-      """;
-
-  private static final String SHELL =
-      """
-      # For cqlsh, which root calls. The password stands beside it in the file credentials.
-      [connection]
-      ssl = true
-
-      [ssl]
-      certfile = /opt/cassandra/conf/ca.crt
-
-      [authentication]
-      credentials = ~/.cassandra/credentials
-
-      [auth_provider]
-      module = cassandra.auth
-      classname = PlainTextAuthProvider
-      username = admin
-      """;
-
   @Override
   public List<BuildFile> files() {
+    CqlSchema schema = new CqlSchema(cluster);
+    List<String> snapshots =
+        schema.keyspaces().stream().map("%s/*/snapshots/\"$name\""::formatted).toList();
+    Templates templates =
+        new Templates(cluster, "cassandra")
+            .with("copies", copiesOfARegion())
+            .with("seeds", seeds())
+            .with("commitlog", commitLog())
+            .with(
+                "places",
+                String.join("\n", cluster.copies().stream().map(Cassandra::place).toList()))
+            .with("keyspaces", String.join(" ", schema.keyspaces()))
+            .with("snapshots", String.join(" ", snapshots));
     return List.of(
-        cluster.file("cassandra.yaml", settings()),
-        cluster.file("rackdc.sh", rack()),
-        cluster.file("schema.cql", new CqlSchema(cluster).text()),
-        cluster.file("cassandra.service", SERVICE),
-        cluster.file("cassandra-repair.service", REPAIR),
-        cluster.file("cassandra-repair.timer", WEEKLY),
-        cluster.file("backup.sh", new CassandraSteps(cluster).backupScript()),
-        cluster.file("load.sh", CassandraSteps.LOAD_SCRIPT),
-        cluster.file("cqlshrc", SHELL));
-  }
-
-  private String rack() {
-    return """
-    #!/bin/sh
-    # Says where this machine is: sh rackdc.sh > /opt/cassandra/conf/cassandra-rackdc.properties
-    case "$(hostname)" in
-    %s
-      *) echo "$(hostname) is no machine of %s" >&2; exit 1 ;;
-    esac
-    echo "dc=$region"
-    echo "rack=$zone"
-    """
-        .formatted(
-            cluster.copies().stream().map(Cassandra::place).collect(Collectors.joining("\n")),
-            cluster.name());
+        templates.file("cassandra.yaml"),
+        templates.file("rackdc.sh"),
+        cluster.file("schema.cql", schema.text()),
+        templates.file("cassandra.service"),
+        templates.file("cassandra-repair.service"),
+        templates.file("cassandra-repair.timer"),
+        templates.file("backup.sh"),
+        templates.file("load.sh"),
+        templates.file("cqlshrc"));
   }
 
   /** A line of a shell's case statement. */
   private static String place(Machine machine) {
     return "  %s) region=%s zone=%s ;;"
         .formatted(machine.name(), Escape.shell(machine.region()), Escape.shell(machine.zone()));
-  }
-
-  private String settings() {
-    return """
-    # The settings of every node of %1$s, in place of the file that Cassandra brings along.
-    cluster_name: %1$s
-    num_tokens: 16
-    allocate_tokens_for_local_replication_factor: %2$d
-    partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-    endpoint_snitch: GossipingPropertyFileSnitch
-    seed_provider:
-      - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-        parameters:
-          - seeds: "%3$s"
-
-    data_file_directories: [/var/lib/cassandra/data]
-    commitlog_directory: /var/lib/cassandra/commitlog
-    hints_directory: /var/lib/cassandra/hints
-    saved_caches_directory: /var/lib/cassandra/saved_caches
-    storage_compatibility_mode: NONE
-
-    # After an error of its disk, a node leaves the service.
-    disk_failure_policy: stop
-
-    %4$s
-
-    # Statements with IF are linearizable also while nodes join or are replaced.
-    paxos_variant: v2
-
-    authenticator: PasswordAuthenticator
-    authorizer: CassandraAuthorizer
-
-    # Between nodes, both sides need a certificate. Clients need a password.
-    server_encryption_options:
-      internode_encryption: all
-      require_client_auth: true
-      ssl_context_factory:
-        class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
-      keystore: /opt/cassandra/conf/server.pem
-      truststore: /opt/cassandra/conf/ca.crt
-    client_encryption_options:
-      enabled: true
-      ssl_context_factory:
-        class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
-      keystore: /opt/cassandra/conf/server.pem
-      truststore: /opt/cassandra/conf/ca.crt
-    """
-        .formatted(cluster.name(), copiesOfARegion(), seeds(), commitLog());
   }
 
   private String commitLog() {
@@ -261,42 +143,5 @@ record Cassandra(Cluster cluster) implements EngineFiles {
   @Override
   public List<String> passwords() {
     return List.of("ADMIN_PASSWORD", "SERVICE_PASSWORD");
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return new CassandraSteps(cluster).setUp();
-  }
-
-  @Override
-  public List<Step> replace() {
-    return new CassandraSteps(cluster).replace();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return new CassandraSteps(cluster).backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return new CassandraSteps(cluster).restore();
-  }
-
-  @Override
-  public List<Step> healthy() {
-    return new CassandraSteps(cluster).healthy();
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(
-        "`/opt/cassandra/bin/nodetool status` shows %d nodes as UN. Its data center%s: %s."
-            .formatted(
-                cluster.copies().size(),
-                cluster.regions().size() == 1 ? "" : "s",
-                cluster.regions().stream().map(Escape::code).collect(Collectors.joining(", "))),
-        "Stop one node in each region: each operation of `operations.md` goes on, and what was"
-            + " acknowledged is read.");
   }
 }

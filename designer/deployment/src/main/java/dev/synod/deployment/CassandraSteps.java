@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** What people type to run Cassandra. */
-record CassandraSteps(Cluster cluster) {
+record CassandraSteps(Cluster cluster) implements Runbook {
 
   /** The release whose archive is installed. */
   private static final String RELEASE = "5.0.9";
@@ -48,7 +48,8 @@ record CassandraSteps(Cluster cluster) {
       """
           .formatted(START);
 
-  List<Step> setUp() {
+  @Override
+  public List<Step> setUp() {
     List<Machine> all = cluster.machines();
     List<Machine> first = all.subList(0, 1);
     return List.of(
@@ -122,7 +123,8 @@ record CassandraSteps(Cluster cluster) {
   }
 
   /** All nodes are up, and this one has sent the others what they missed. */
-  List<Step> healthy() {
+  @Override
+  public List<Step> healthy() {
     return List.of(
         Step.on(
             cluster,
@@ -136,7 +138,8 @@ record CassandraSteps(Cluster cluster) {
   }
 
   /** Quorums go on without the machine. Its copies come from others, which have to agree first. */
-  List<Step> replace() {
+  @Override
+  public List<Step> replace() {
     return List.of(
         Step.at(
             Step.HERE,
@@ -176,11 +179,13 @@ record CassandraSteps(Cluster cluster) {
     return new BackupFolder(cluster);
   }
 
-  List<Step> backUp() {
+  @Override
+  public List<Step> backUp() {
     return List.of(backups().make("sh /srv/%s/backup.sh".formatted(cluster.name())));
   }
 
-  List<Step> restore() {
+  @Override
+  public List<Step> restore() {
     return List.of(
         Step.at(
             Step.HERE,
@@ -210,46 +215,17 @@ record CassandraSteps(Cluster cluster) {
             "sh load.sh"));
   }
 
-  /** Writes the tables of a node as an archive with a folder for each. */
-  String backupScript() {
-    return """
-    #!/bin/sh
-    # Writes the tables of this node to its output, as an archive.
-    set -e
-    name=backup-$$
-    /opt/cassandra/bin/nodetool snapshot -t "$name" %1$s >&2
-    cd /var/lib/cassandra/data
-    tar -cz --transform "s,^,backup/,;s,-[^/]*/snapshots/$name,," %2$s
-    /opt/cassandra/bin/nodetool clearsnapshot -t "$name" >&2
-    """
-        .formatted(
-            String.join(" ", new CqlSchema(cluster).keyspaces()),
-            new CqlSchema(cluster)
-                .keyspaces().stream()
-                    .map("%s/*/snapshots/\"$name\""::formatted)
-                    .collect(Collectors.joining(" ")));
+  @Override
+  public List<String> checks() {
+    return List.of(
+        "`/opt/cassandra/bin/nodetool status` shows %d nodes as UN. Its data center%s: %s."
+            .formatted(
+                cluster.copies().size(),
+                cluster.regions().size() == 1 ? "" : "s",
+                cluster.regions().stream().map(Escape::code).collect(Collectors.joining(", "))),
+        "Stop one node in each region: each operation of `operations.md` goes on, and what was"
+            + " acknowledged is read.");
   }
-
-  static final String LOAD_SCRIPT =
-      """
-      #!/bin/sh
-      # Loads the tables in the folder backup as sstableloader does. That takes the password as an
-      # argument, which everybody on the machine could read; here it stands in a file.
-      cd "$(dirname "$0")"
-      CASSANDRA_HOME=/opt/cassandra
-      . $CASSANDRA_HOME/bin/cassandra.in.sh
-      . ./passwords
-      set -e
-      umask 077
-      echo "org.apache.cassandra.tools.BulkLoader -u admin -pw $ADMIN_PASSWORD" > arguments
-      for table in backup/*/*; do
-        "$JAVA" $JAVA_AGENT -cp "$CLASSPATH" $JVM_OPTS -Xmx256M \\
-          -Dcassandra.storagedir="$cassandra_storagedir" \\
-          -Dlogback.configurationFile=logback-tools.xml @arguments \\
-          -f $CASSANDRA_HOME/conf/cassandra.yaml --no-progress -d "$(hostname)" "$table"
-      done
-      rm -r backup arguments
-      """;
 
   private String machines() {
     return Cluster.words(cluster.machines());

@@ -1,5 +1,6 @@
 package dev.synod.deployment;
 
+import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Service;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
@@ -8,7 +9,6 @@ import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * the folder {@code cloud}: a file with the name of the service says which scripts it has. It may
  * {@code include} a list of files with further keys and {@code values}.
  */
-record CloudInstances(Cluster cluster, Templates templates, Words words) {
+record CloudInstances(Cluster cluster, Templates templates, Words words) implements Runbook {
 
-  private static final String FOLDER = "cloud";
   private static final String BACK_UP = "back-up.sh";
   private static final String RESTORE = "restore.sh";
 
@@ -64,14 +63,18 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
   public record Fast(int above, String options) {}
 
   static CloudInstances of(Cluster cluster, String database) {
-    Templates usual = new Templates(cluster, FOLDER, usual(cluster, database));
-    Words words = words(usual, cluster.engine() + ".yaml");
-    Map<String, String> values = new LinkedHashMap<>(words.values());
+    Templates templates = usual(cluster).with("database", database);
+    Words words = words(templates, cluster.engine() + ".yaml");
+    for (Map.Entry<String, String> value : words.values().entrySet()) {
+      templates = templates.with(value.getKey(), value.getValue());
+    }
     Fast fast = words.fast();
-    values.put("fast", fast != null && operations(cluster) > fast.above() ? fast.options() : "");
-    values.put("most", Long.toString(Math.min(10L * gigabytes(cluster), words.mostGb())));
-    values.putAll(usual.values());
-    return new CloudInstances(cluster, new Templates(cluster, FOLDER, values), words);
+    return new CloudInstances(
+        cluster,
+        templates
+            .with("fast", fast != null && operations(cluster) > fast.above() ? fast.options() : "")
+            .with("most", Math.min(10L * gigabytes(cluster), words.mostGb())),
+        words);
   }
 
   private static Words words(Templates usual, String name) {
@@ -102,21 +105,19 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
     return all;
   }
 
-  private static Map<String, String> usual(Cluster cluster, String database) {
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("cluster", cluster.name());
-    values.put("system", Escape.host(cluster.system()));
-    values.put("database", database);
-    values.put("region", word(cluster.first().region()));
-    values.put("version", word(cluster.deployment().version()));
-    values.put("class", word(cluster.deployment().machines().getFirst().type()));
-    int shards = cluster.deployment().machines().getFirst().count();
-    values.put("instances", Integer.toString(cluster.copies().size()));
-    values.put("shards", Integer.toString(shards));
-    values.put("replicas", Integer.toString(cluster.copies().size() / shards - 1));
-    values.put("gigabytes", Integer.toString(gigabytes(cluster)));
-    values.put("operations", Integer.toString(operations(cluster)));
-    return values;
+  private static Templates usual(Cluster cluster) {
+    Machines first = cluster.deployment().machines().getFirst();
+    int instances = cluster.copies().size();
+    return new Templates(cluster, "cloud")
+        .with("system", Escape.host(cluster.system()))
+        .with("region", word(cluster.first().region()))
+        .with("version", word(cluster.deployment().version()))
+        .with("class", word(first.type()))
+        .with("instances", instances)
+        .with("shards", first.count())
+        .with("replicas", instances / first.count() - 1)
+        .with("gigabytes", gigabytes(cluster))
+        .with("operations", operations(cluster));
   }
 
   /** Keeps only the characters that providers use in their names. */
@@ -141,7 +142,7 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
 
   List<BuildFile> scripts() {
     return words.files().entrySet().stream()
-        .map(file -> templates.file(file.getKey(), file.getValue()))
+        .map(file -> templates.joined(file.getKey(), file.getValue()))
         .toList();
   }
 
@@ -153,7 +154,8 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
     return connections;
   }
 
-  List<Step> setUp() {
+  @Override
+  public List<Step> setUp() {
     List<Step> steps = new ArrayList<>();
     steps.add(Step.at(Step.HERE, words.create(), command("create.sh")));
     if (words.tables() != null) {
@@ -169,14 +171,16 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
         + (words.arguments() == null ? "" : " " + words.arguments());
   }
 
-  List<Step> backUp() {
+  @Override
+  public List<Step> backUp() {
     return List.of(
         words.files().containsKey(BACK_UP)
             ? Step.at(Step.HERE, words.backUp(), command(BACK_UP))
             : Step.note(words.backUp()));
   }
 
-  List<Step> restore() {
+  @Override
+  public List<Step> restore() {
     if (!words.files().containsKey(RESTORE)) {
       return List.of();
     }
@@ -186,5 +190,10 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) {
             "Make another database with the data of an earlier time. Copy from it what was lost, or"
                 + " let the service use it.",
             command(RESTORE)));
+  }
+
+  @Override
+  public List<String> checks() {
+    return List.of(words.check());
   }
 }

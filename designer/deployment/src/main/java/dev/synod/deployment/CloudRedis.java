@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Redis or Valkey that a cloud runs, in memory, with keys on one server or several. */
 record CloudRedis(Cluster cluster, CloudInstances instances) implements EngineFiles {
 
-  static CloudRedis of(Cluster cluster) {
-    return new CloudRedis(cluster, CloudInstances.of(cluster, ""));
+  static Section section(Cluster cluster) {
+    CloudInstances instances = CloudInstances.of(cluster, "");
+    return new Section(cluster, new CloudRedis(cluster, instances), instances);
   }
 
   private RedisCalls calls() {
@@ -42,26 +43,6 @@ record CloudRedis(Cluster cluster, CloudInstances instances) implements EngineFi
     List<String> connections = new ArrayList<>(instances.connections());
     connections.set(0, connections.getFirst() + " " + calls().explanation());
     return connections;
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return instances.setUp();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return instances.backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return instances.restore();
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(instances.words().check());
   }
 
   @Override

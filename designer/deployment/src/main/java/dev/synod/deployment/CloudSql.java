@@ -6,9 +6,9 @@ import java.util.List;
 /** PostgreSQL or MySQL that a cloud runs. */
 record CloudSql(Cluster cluster, Dialect dialect, CloudInstances instances) implements SqlEngine {
 
-  static CloudSql of(Cluster cluster, Dialect dialect) {
-
-    return new CloudSql(cluster, dialect, CloudInstances.of(cluster, database(cluster.database())));
+  static Section section(Cluster cluster, Dialect dialect) {
+    CloudInstances instances = CloudInstances.of(cluster, database(cluster.database()));
+    return new Section(cluster, new CloudSql(cluster, dialect, instances), instances);
   }
 
   /** Some clouds want a letter first, and none but letters, digits and underscores. */
@@ -42,26 +42,6 @@ record CloudSql(Cluster cluster, Dialect dialect, CloudInstances instances) impl
   @Override
   public List<String> connections() {
     return instances.connections();
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return instances.setUp();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return instances.backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return instances.restore();
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(instances.words().check());
   }
 
   @Override

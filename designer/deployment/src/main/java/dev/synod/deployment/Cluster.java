@@ -52,7 +52,13 @@ record Cluster(
   private static final int LONGEST_NAME = 40;
 
   /** A machine; its name is its host name too. */
-  record Machine(String name, String region, String zone, Role role) {}
+  record Machine(String name, String region, String zone, Role role) {
+
+    /** Whether it leads or counts in quorums. */
+    boolean votes() {
+      return role == Role.PRIMARY || role == Role.VOTER;
+    }
+  }
 
   /**
    * A class of data that it holds.
@@ -201,6 +207,11 @@ record Cluster(
     return machines.stream()
         .filter(machine -> Arrays.asList(roles).contains(machine.role()))
         .toList();
+  }
+
+  /** Its machines that lead or count in quorums. */
+  List<Machine> voters() {
+    return machines.stream().filter(Machine::votes).toList();
   }
 
   /** The machine that leads at first. */

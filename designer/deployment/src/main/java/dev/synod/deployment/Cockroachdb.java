@@ -20,53 +20,23 @@ record Cockroachdb(Cluster cluster) implements SqlEngine {
 
   @Override
   public List<BuildFile> files() {
+    Templates templates =
+        new Templates(cluster, "cockroachdb")
+            // The certificates of copy.sh name the machine, and CockroachDB expects the user
+            // "node".
+            .with("principals", Cluster.names(cluster.machines(), "", ":node", ","))
+            .with("join", Cluster.names(Zones.first(MOST_TO_JOIN, cluster.machines())))
+            .with("clocks", clocks());
+    String placements =
+        cluster.classes().stream()
+            .flatMap(stored ->
+                SqlSchema.tables(stored.table()).stream().map(table -> placement(table, stored)))
+            .collect(Collectors.joining("\n"));
     return List.of(
-        cluster.file("cockroach.service", unit()),
+        templates.file("cockroach.service"),
         cluster.file("places", places()),
-        cluster.file(
-            "schema.sql",
-            new SqlSchema(Dialect.POSTGRESQL, cluster.classes(), false, stored -> "").text()),
-        cluster.file(
-            "placement.sql",
-            cluster.classes().stream()
-                .flatMap(stored ->
-                    SqlSchema.tables(stored.table()).stream()
-                        .map(table -> placement(table, stored)))
-                .collect(Collectors.joining("\n"))));
-  }
-
-  /**
-   * The certificates of {@code copy.sh} name the machine, and CockroachDB expects the name of a
-   * user: {@code node}. So each name is mapped.
-   */
-  private String unit() {
-    return """
-    [Unit]
-    Description=CockroachDB
-    Wants=network-online.target
-    After=network-online.target
-
-    [Service]
-    User=cockroach
-    WorkingDirectory=/var/lib/cockroach
-    EnvironmentFile=/etc/default/cockroach
-    ExecStart=/usr/local/bin/cockroach start --store=data --certs-dir=certs \\
-      --cert-principal-map=%s \\
-      --advertise-addr=%%H --http-addr=localhost:8080 --locality=${LOCALITY} \\
-      --join=%s \\
-      --cache=.25 --max-sql-memory=.25%s
-    Restart=always
-    RestartSec=10
-    TimeoutStopSec=300
-    LimitNOFILE=infinity
-
-    [Install]
-    WantedBy=multi-user.target
-    """
-        .formatted(
-            Cluster.names(cluster.machines(), "", ":node", ","),
-            Cluster.names(Zones.first(MOST_TO_JOIN, cluster.machines())),
-            clocks());
+        cluster.file("schema.sql", SqlSchema.plain(Dialect.POSTGRESQL, cluster).text()),
+        cluster.file("placement.sql", placements));
   }
 
   /** A node stops itself if its clock is off by 80 % of this setting. */
@@ -199,39 +169,5 @@ record Cockroachdb(Cluster cluster) implements SqlEngine {
   @Override
   public List<String> certifiedUsers() {
     return List.of("root");
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return new CockroachdbSteps(cluster).setUp();
-  }
-
-  @Override
-  public List<Step> healthy() {
-    return new CockroachdbSteps(cluster).healthy();
-  }
-
-  @Override
-  public List<Step> replace() {
-    return new CockroachdbSteps(cluster).replace();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return new CockroachdbSteps(cluster).backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return new CockroachdbSteps(cluster).restore();
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(
-        "`cockroach node status` shows %d nodes.".formatted(cluster.copies().size()),
-        "`SHOW RANGES FROM TABLE ... WITH DETAILS` shows copies where `placement.sql` has them.",
-        "Insert rows in a loop, and stop the node that holds the lease hard: after a few seconds"
-            + " the loop goes on, and every acknowledged row is there.");
   }
 }

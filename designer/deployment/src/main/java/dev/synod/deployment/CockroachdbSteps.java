@@ -4,7 +4,7 @@ import dev.synod.deployment.Cluster.Machine;
 import java.util.List;
 
 /** The commands that set up, repair, save and restore CockroachDB. */
-record CockroachdbSteps(Cluster cluster) {
+record CockroachdbSteps(Cluster cluster) implements Runbook {
 
   /** The release whose archive is installed. */
   private static final String RELEASE = "26.2.9";
@@ -32,7 +32,8 @@ record CockroachdbSteps(Cluster cluster) {
       systemctl enable --now cockroach
       """;
 
-  List<Step> setUp() {
+  @Override
+  public List<Step> setUp() {
     List<Machine> all = cluster.machines();
     return List.of(
         Step.at(
@@ -95,7 +96,8 @@ record CockroachdbSteps(Cluster cluster) {
   }
 
   /** A table separated by tabs, since places have commas. */
-  List<Step> healthy() {
+  @Override
+  public List<Step> healthy() {
     return List.of(
         Step.on(
             cluster,
@@ -111,7 +113,8 @@ record CockroachdbSteps(Cluster cluster) {
                 .formatted(cluster.machines().size())));
   }
 
-  List<Step> replace() {
+  @Override
+  public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
         Step.at(Step.LOST, "On the new machine: install and start it, as a further node:", INSTALL),
@@ -131,7 +134,8 @@ record CockroachdbSteps(Cluster cluster) {
     return new BackupFile(cluster, "tar.gz");
   }
 
-  List<Step> backUp() {
+  @Override
+  public List<Step> backUp() {
     return List.of(
         Step.on(
             cluster,
@@ -152,7 +156,8 @@ record CockroachdbSteps(Cluster cluster) {
             """));
   }
 
-  List<Step> restore() {
+  @Override
+  public List<Step> restore() {
     return List.of(
         Step.at(
             Step.HERE,
@@ -175,5 +180,14 @@ record CockroachdbSteps(Cluster cluster) {
             """
                     .formatted(FILES, cluster.database())
                 + place()));
+  }
+
+  @Override
+  public List<String> checks() {
+    return List.of(
+        "`cockroach node status` shows %d nodes.".formatted(cluster.copies().size()),
+        "`SHOW RANGES FROM TABLE ... WITH DETAILS` shows copies where `placement.sql` has them.",
+        "Insert rows in a loop, and stop the node that holds the lease hard: after a few seconds"
+            + " the loop goes on, and every acknowledged row is there.");
   }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * Writes {@code copy.sh}, which brings the files of each engine to its machines, with passwords and
  * certificates that it makes itself.
  */
-record CopyScript(List<ReadmeWriter.Section> sections) {
+record CopyScript(List<Section> sections) {
 
   private static final String NAME = "copy.sh";
 
@@ -17,7 +17,7 @@ record CopyScript(List<ReadmeWriter.Section> sections) {
       "by TLS. Clients trust `secrets/ca.crt`, and show `secrets/service.crt`, whose key is"
           + " `secrets/service.key`";
 
-  static boolean isNeeded(List<ReadmeWriter.Section> sections) {
+  static boolean isNeeded(List<Section> sections) {
     return sections.stream().anyMatch(section -> !section.engine().isManaged());
   }
 
@@ -45,7 +45,7 @@ record CopyScript(List<ReadmeWriter.Section> sections) {
                 .collect(Collectors.joining()));
   }
 
-  private static String lines(ReadmeWriter.Section section) {
+  private static String lines(Section section) {
     String name = section.cluster().name();
     List<String> users = section.engine().certifiedUsers();
     return "\npasswords %s%s\n%scopy %1$s %s\n"

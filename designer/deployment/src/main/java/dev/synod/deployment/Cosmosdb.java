@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Azure Cosmos DB for NoSQL. */
-record Cosmosdb(Cluster cluster) implements EngineFiles {
+record Cosmosdb(Cluster cluster) implements EngineFiles, Runbook {
 
   /** The throughput of a container for which the design orders none. */
   private static final int LEAST = 400;
@@ -21,39 +21,22 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
 
   @Override
   public List<BuildFile> files() {
-    return List.of(
-        cluster.file("create.sh", create()), cluster.file("restore.sh", restoreScript()));
-  }
-
-  private String create() {
     List<String> regions = new ArrayList<>();
     for (String region : cluster.regions()) {
       regions.add(
           "regionName=%s failoverPriority=%d isZoneRedundant=True"
               .formatted(Escape.shell(region), regions.size()));
     }
-    boolean strong = cluster.engine().contains("strong");
     boolean everywhere = cluster.engine().contains("multi-region-writes");
-    return """
-    #!/bin/sh
-    # Makes the account, the database and the containers: sh create.sh ACCOUNT RESOURCE-GROUP
-    set -e
-    az cosmosdb create --name "$1" --resource-group "$2" \\
-      --default-consistency-level %s%s \\
-      --backup-policy-type Continuous --continuous-tier Continuous7Days \\
-      --minimal-tls-version Tls12 \\
-      --locations %s
-    az cosmosdb sql database create --account-name "$1" --resource-group "$2" --name %s
-    %s\
-    """
-        .formatted(
-            strong ? "Strong" : "Session",
-            everywhere
-                ? " --enable-multiple-write-locations true"
-                : " --enable-automatic-failover true",
-            String.join(" \\\n  --locations ", regions),
-            cluster.database(),
-            cluster.classes().stream().map(this::container).collect(Collectors.joining()));
+    return new Templates(cluster, "cosmosdb")
+        .with("level", cluster.engine().contains("strong") ? "Strong" : "Session")
+        .with("writes", everywhere ? "multiple-write-locations" : "automatic-failover")
+        .with("locations", String.join(" \\\n  --locations ", regions))
+        .with(
+            "containers",
+            cluster.classes().stream().map(this::container).collect(Collectors.joining()))
+        .with("region", Escape.shell(cluster.first().region()))
+        .files("create.sh", "restore.sh");
   }
 
   private String container(StoredClass stored) {
@@ -66,19 +49,6 @@ record Cosmosdb(Cluster cluster) implements EngineFiles {
 
   private int throughput(StoredClass stored) {
     return cluster.throughput(stored).map(Throughput::ordered).orElse(LEAST);
-  }
-
-  private String restoreScript() {
-    return """
-    #!/bin/sh
-    # Makes another account with the data of an earlier time, of the last seven days:
-    #
-    #   sh restore.sh ACCOUNT RESOURCE-GROUP TIME     such as 2026-01-31T12:00:00Z
-    set -e
-    az cosmosdb restore --account-name "$1" --resource-group "$2" --restore-timestamp "$3" \\
-      --location %s --target-database-account-name "$1-restored"
-    """
-        .formatted(Escape.shell(cluster.first().region()));
   }
 
   // ---- operations

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Amazon DynamoDB, in one Region or as global tables. */
-record Dynamodb(Cluster cluster) implements EngineFiles {
+record Dynamodb(Cluster cluster) implements EngineFiles, Runbook {
 
   /** What a new table takes in a second, and all that AWS allows it unless it is asked for more. */
   private static final int FIRST_READS = 12_000;
@@ -23,11 +23,14 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
 
   @Override
   public List<BuildFile> files() {
-    return List.of(
-        cluster.file("tables.sh", tablesScript()),
-        cluster.file("back-up.sh", backUpScript()),
-        cluster.file("restore.sh", restoreScript()),
-        cluster.file("policy.json", policy()));
+    return new Templates(cluster, "dynamodb")
+        .with("system", Escape.host(cluster.system()))
+        .with("region", home())
+        .with("regions", regions())
+        .with("replicas", replicas())
+        .with("calls", calls())
+        .with("tables", names())
+        .files("tables.sh", "back-up.sh", "restore.sh", "policy.json");
   }
 
   private DynamodbTables tables() {
@@ -45,7 +48,8 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
 
   // ---- scripts
 
-  private String tablesScript() {
+  /** The commands of {@code tables.sh} that make each table. */
+  private String calls() {
     StringBuilder calls = new StringBuilder();
     for (StoredClass stored : cluster.classes()) {
       String load = cluster.throughput(stored).map(Dynamodb::warm).orElse("");
@@ -65,33 +69,7 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
                     home(), Escape.shell(tables().name(stored.table())), DynamodbCalls.EXPIRES));
       }
     }
-    return """
-    #!/bin/sh
-    # Makes the tables, and keeps each second of their last 35 days.
-    set -e
-
-    # table NAME KEY [OPTION...]
-    table() {
-      name=$1 key=$2
-      shift 2
-      aws dynamodb create-table --region %1$s --table-name "$name" \\
-        --attribute-definitions "AttributeName=$key,AttributeType=S" \\
-        --key-schema "AttributeName=$key,KeyType=HASH" \\
-        --billing-mode PAY_PER_REQUEST --deletion-protection-enabled "$@" \\
-        --query TableDescription.TableStatus
-      aws dynamodb wait table-exists --region %1$s --table-name "$name"
-    %2$s\
-      for region in %3$s; do
-        aws dynamodb update-continuous-backups --region "$region" --table-name "$name" \\
-          --point-in-time-recovery-specification PointInTimeRecoveryEnabled=true \\
-          --query ContinuousBackupsDescription.ContinuousBackupsStatus
-      done
-      echo "$name is ready"
-    }
-
-    %4$s\
-    """
-        .formatted(home(), replicas(), regions(), calls);
+    return calls.toString();
   }
 
   private String home() {
@@ -141,66 +119,6 @@ record Dynamodb(Cluster cluster) implements EngineFiles {
         .flatMap(stored -> tables().all(stored.table(), hasTransactions()).keySet().stream())
         .map(Escape::shell)
         .collect(Collectors.joining(" "));
-  }
-
-  private String backUpScript() {
-    return """
-    #!/bin/sh
-    # Makes a backup of each table, which DynamoDB keeps until somebody deletes it.
-    set -e
-    now=$(date -u +%%FT%%H.%%M.%%S)
-    for table in %s; do
-      aws dynamodb create-backup --region %s --table-name "$table" --backup-name "$table-$now"
-    done
-    """
-        .formatted(names(), home());
-  }
-
-  private String restoreScript() {
-    return """
-    #!/bin/sh
-    # Makes tables with the data of an earlier time, beside the others: NAME.restored.
-    #
-    #   sh restore.sh [TIME]     such as 2026-01-31T12:00:00Z; without it, some minutes ago
-    set -e
-    if [ -n "$1" ]; then
-      set -- --restore-date-time "$1"
-    else
-      set -- --use-latest-restorable-time
-    fi
-    for table in %1$s; do
-      aws dynamodb restore-table-to-point-in-time --region %2$s \\
-        --source-table-name "$table" --target-table-name "$table.restored" "$@" \\
-        --query TableDescription.TableStatus
-    done
-    for table in %1$s; do
-      aws dynamodb wait table-exists --region %2$s --table-name "$table.restored"
-    done
-    """
-        .formatted(names(), home());
-  }
-
-  private String policy() {
-    return JsonText.of(
-            JsonText.object(
-                "Version",
-                "2012-10-17",
-                "Statement",
-                List.of(
-                    JsonText.object(
-                        "Effect",
-                        "Allow",
-                        "Action",
-                        List.of(
-                            "dynamodb:GetItem",
-                            "dynamodb:PutItem",
-                            "dynamodb:UpdateItem",
-                            "dynamodb:DeleteItem",
-                            "dynamodb:ConditionCheckItem"),
-                        "Resource",
-                        "arn:aws:dynamodb:*:*:table/%s.*"
-                            .formatted(Escape.host(cluster.system()))))))
-        + "\n";
   }
 
   // ---- operations

@@ -5,7 +5,7 @@ import dev.synod.design.requirements.DataClass.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Generates the files, statements and instructions for one deployment on an engine. */
+/** Generates the files and statements for one deployment on an engine. */
 interface EngineFiles {
 
   /** Settings and schema. */
@@ -46,40 +46,6 @@ interface EngineFiles {
   /** How the engine enforces a constraint; null if it cannot, so that a lock is needed. */
   @Nullable String keeps(Table table, TableConstraint constraint);
 
-  /** How to set it up. */
-  List<Step> setUp();
-
-  /** How to make a backup. */
-  List<Step> backUp();
-
-  /** How to get the data of a backup back, on new machines that are set up but for their data. */
-  default List<Step> restore() {
-    return List.of();
-  }
-
-  /** What to do so that operations go on after the loss of a machine; empty if they do anyway. */
-  default List<Step> takeOver() {
-    return List.of();
-  }
-
-  /** What to do after the loss of a region, for those that need other steps than a machine. */
-  default List<RegionLoss> regionLosses() {
-    return List.of();
-  }
-
-  /** How to put another machine in the place of one that is lost. */
-  default List<Step> replace() {
-    return List.of();
-  }
-
-  /**
-   * How the designed leader leads again after it was lost; empty if it does anyway, or if there is
-   * none.
-   */
-  default List<Step> leadAgain() {
-    return List.of();
-  }
-
   /** Whether its schema has {@link TimePartitions}. */
   default boolean partitionsByTime() {
     return false;
@@ -100,17 +66,6 @@ interface EngineFiles {
     return null;
   }
 
-  /**
-   * Commands that succeed if all machines are up and have all data, so that the next one may fail.
-   * They do not wait for that.
-   */
-  default List<Step> healthy() {
-    return List.of();
-  }
-
-  /** How to see that it keeps its promises: steps in Markdown. */
-  List<String> checks();
-
   /** Which store of the patterns is on it; null where there is none. */
   default @Nullable Store store() {
     return null;
@@ -126,19 +81,6 @@ interface EngineFiles {
     public Ports {
       service = List.copyOf(service);
       machines = List.copyOf(machines);
-    }
-  }
-
-  /**
-   * A loss after which people have to act.
-   *
-   * @param takeOver what to do so that operations go on elsewhere
-   * @param giveBack what to do when the region's machines can run again
-   */
-  record RegionLoss(String region, List<Step> takeOver, List<Step> giveBack) {
-    public RegionLoss {
-      takeOver = List.copyOf(takeOver);
-      giveBack = List.copyOf(giveBack);
     }
   }
 

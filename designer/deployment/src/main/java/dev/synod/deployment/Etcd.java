@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** etcd: a value for each key, and transactions that compare before they write. */
-record Etcd(Cluster cluster) implements EngineFiles {
+record Etcd(Cluster cluster) implements EngineFiles, Runbook {
 
   @Override
   public List<BuildFile> files() {
@@ -19,10 +19,10 @@ record Etcd(Cluster cluster) implements EngineFiles {
 
   /** With the design's times, where they are longer than etcd's own. */
   private EtcdMembers members() {
-    EtcdMembers usual = new EtcdMembers(cluster, cluster.name(), cluster.copies());
+    EtcdMembers usual = new EtcdMembers(cluster, cluster.copies());
     double heartbeat = longest(Consensus::heartbeatMs, usual.heartbeatMillis());
     double election = longest(each -> each.electionTimeoutMs().min(), 10 * heartbeat);
-    return new EtcdMembers(cluster, usual.name(), usual.members(), heartbeat, election);
+    return new EtcdMembers(cluster, usual.members(), heartbeat, election);
   }
 
   private double longest(ToDoubleFunction<Consensus> time, double least) {

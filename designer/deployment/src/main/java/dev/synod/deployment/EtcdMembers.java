@@ -15,17 +15,12 @@ import java.util.stream.Collectors;
  * from {@link #hosts}. On each machine that has the cluster's files, {@code . ./etcdctl.sh} tells
  * etcdctl all that.
  *
- * @param name of the etcd cluster, which tells it from others
  * @param members at least three of the cluster's machines, or one
  * @param heartbeatMillis how often the leader reports, at least the longest round trip
  * @param electionMillis how long members wait for that, ten times as long or more
  */
 record EtcdMembers(
-    Cluster cluster,
-    String name,
-    List<Machine> members,
-    double heartbeatMillis,
-    double electionMillis) {
+    Cluster cluster, List<Machine> members, double heartbeatMillis, double electionMillis) {
 
   /** The default of etcd. */
   private static final double HEARTBEAT_MILLIS = 100;
@@ -37,8 +32,8 @@ record EtcdMembers(
   }
 
   /** With etcd's own times, or longer ones where its leader's reports take longer. */
-  EtcdMembers(Cluster cluster, String name, List<Machine> members) {
-    this(cluster, name, members, heartbeatMillis(cluster), 10 * heartbeatMillis(cluster));
+  EtcdMembers(Cluster cluster, List<Machine> members) {
+    this(cluster, members, heartbeatMillis(cluster), 10 * heartbeatMillis(cluster));
   }
 
   private static double heartbeatMillis(Cluster cluster) {
@@ -51,68 +46,18 @@ record EtcdMembers(
   }
 
   List<BuildFile> files() {
-    return List.of(cluster.file("etcd.conf", settings()), cluster.file("etcdctl.sh", client()));
-  }
-
-  private String settings() {
-    return """
-    # Settings of each member, in /etc/systemd/system/etcd.service.d. %%H is the host name.
-    [Service]
-    Restart=always
-    RestartSec=1
-    Environment=ETCD_DATA_DIR=/var/lib/etcd/%1$s
-    Environment=ETCD_INITIAL_CLUSTER_TOKEN=%1$s
-    Environment=ETCD_INITIAL_CLUSTER_STATE=new
-    Environment=ETCD_INITIAL_CLUSTER=%2$s
-
-    Environment=ETCD_LISTEN_PEER_URLS=https://0.0.0.0:2380
-    Environment=ETCD_INITIAL_ADVERTISE_PEER_URLS=https://%%H:2380
-    Environment=ETCD_PEER_CLIENT_CERT_AUTH=true
-    Environment=ETCD_PEER_TRUSTED_CA_FILE=/etc/etcd/ca.crt
-    Environment=ETCD_PEER_CERT_FILE=/etc/etcd/server.crt
-    Environment=ETCD_PEER_KEY_FILE=/etc/etcd/server.key
-
-    Environment=ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:2379
-    Environment=ETCD_ADVERTISE_CLIENT_URLS=https://%%H:2379
-    Environment=ETCD_CLIENT_CERT_AUTH=true
-    Environment=ETCD_TRUSTED_CA_FILE=/etc/etcd/ca.crt
-    Environment=ETCD_CERT_FILE=/etc/etcd/server.crt
-    Environment=ETCD_KEY_FILE=/etc/etcd/server.key
-
-    # In milliseconds. Another member leads when the leader has been silent for the second one.
-    Environment=ETCD_HEARTBEAT_INTERVAL=%3$s
-    Environment=ETCD_ELECTION_TIMEOUT=%4$s
-
-    # Forgets old revisions after an hour, and refuses writes when the data have 8 GB.
-    Environment=ETCD_AUTO_COMPACTION_RETENTION=1h
-    Environment=ETCD_QUOTA_BACKEND_BYTES=8589934592
-
-    # Compares the members' data, at the start and each minute.
-    Environment=ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true
-    Environment=ETCD_EXPERIMENTAL_COMPACT_HASH_CHECK_ENABLED=true
-    """
-        .formatted(
-            name,
-            peers(),
-            OperationsPage.number(heartbeatMillis),
-            OperationsPage.number(electionMillis));
+    return new Templates(cluster, "etcd")
+        .with("peers", peers())
+        .with("heartbeat", OperationsPage.number(heartbeatMillis))
+        .with("election", OperationsPage.number(electionMillis))
+        .with("endpoints", Cluster.names(members, "https://", ":2379", ","))
+        .files("etcd.conf", "etcdctl.sh");
   }
 
   private String peers() {
     return members.stream()
         .map(member -> "%s=https://%<s:2380".formatted(member.name()))
         .collect(Collectors.joining(","));
-  }
-
-  private String client() {
-    return """
-    # Lets etcdctl reach the members from this machine: . ./etcdctl.sh
-    export ETCDCTL_ENDPOINTS=%s
-    export ETCDCTL_CACERT=/srv/%2$s/ca.crt
-    export ETCDCTL_CERT=/srv/%2$s/server.crt
-    export ETCDCTL_KEY=/srv/%2$s/server.key
-    """
-        .formatted(Cluster.names(members, "https://", ":2379", ","), cluster.name());
   }
 
   /** Starts the members. At the end they answer. */
@@ -136,7 +81,7 @@ record EtcdMembers(
     systemctl start etcd\
     """
         .formatted(
-            name,
+            cluster.name(),
             start(
                 "sed \"s|INITIAL_CLUSTER=.*|INITIAL_CLUSTER=%s|\" etcd.conf \\\n  > %s"
                     .formatted(here, "/etc/systemd/system/etcd.service.d/etcd.conf")));
@@ -144,7 +89,7 @@ record EtcdMembers(
 
   /** Commands that end the member of this machine, with its data. */
   String remove() {
-    return "systemctl disable --now etcd\nrm -rf /var/lib/etcd/" + name;
+    return "systemctl disable --now etcd\nrm -rf /var/lib/etcd/" + cluster.name();
   }
 
   private static String start(String settings) {
@@ -208,7 +153,7 @@ record EtcdMembers(
               --initial-cluster=%2$s
             chown -R etcd: /var/lib/etcd/%1$s\
             """
-                .formatted(name, peers())),
+                .formatted(cluster.name(), peers())),
         Step.on(
             cluster,
             members,

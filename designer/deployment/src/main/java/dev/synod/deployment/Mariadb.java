@@ -3,9 +3,7 @@ package dev.synod.deployment;
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.design.architecture.Deployment.Role;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * MariaDB or MySQL on one server, or on a primary and replicas that people promote. All servers
@@ -13,7 +11,7 @@ import java.util.Map;
  *
  * @param mysql which of both
  */
-record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
+record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
 
   private static final String MARIADB_PRIVILEGES =
       "REPLICATION SLAVE, REPLICA MONITOR, REPLICATION SLAVE ADMIN, REPLICATION MASTER ADMIN,\n"
@@ -42,56 +40,58 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
     return new SqlServers(cluster);
   }
 
-  /** The folder of scripts, in which {@code @name@} stands for what differs between clusters. */
+  /** The settings and scripts, which are the same on each server. */
   private Templates scripts() {
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("cluster", cluster.name());
-    values.put("service", service());
-    values.put("database", cluster.database());
-    values.put("acknowledges", "rpl_semi_sync_%s_enabled".formatted(mysql ? "replica" : "slave"));
-    values.put("waits", "rpl_semi_sync_%s_enabled".formatted(mysql ? "source" : "master"));
-    values.put("applied", mysql ? "WAIT_FOR_EXECUTED_GTID_SET" : "MASTER_GTID_WAIT");
-    values.put("replica", mysql ? "REPLICA" : "SLAVE");
-    values.put("tls", (mysql ? "--ssl-mode=VERIFY_IDENTITY " : "") + "--ssl-ca=ca.crt");
-    values.put("privileges", mysql ? MYSQL_PRIVILEGES : MARIADB_PRIVILEGES);
-    values.put("first", cluster.first().name());
-    values.put("others", Cluster.words(cluster.others()));
-    values.put("servers", Cluster.words(cluster.copies()));
-    values.put("voters", Cluster.words(cluster.with(Role.PRIMARY, Role.VOTER)));
-    values.put("readers", Cluster.words(cluster.with(Role.STANDBY, Role.READER)));
-    return new Templates(cluster, "mariadb", values);
+    return new Templates(cluster, "mariadb")
+        .with("service", service())
+        .with("acknowledges", "rpl_semi_sync_%s_enabled".formatted(mysql ? "replica" : "slave"))
+        .with("waits", "rpl_semi_sync_%s_enabled".formatted(mysql ? "source" : "master"))
+        .with("applied", mysql ? "WAIT_FOR_EXECUTED_GTID_SET" : "MASTER_GTID_WAIT")
+        .with("replica", mysql ? "REPLICA" : "SLAVE")
+        .with("tls", (mysql ? "--ssl-mode=VERIFY_IDENTITY " : "") + "--ssl-ca=ca.crt")
+        .with("privileges", mysql ? MYSQL_PRIVILEGES : MARIADB_PRIVILEGES)
+        .with("others", Cluster.words(cluster.others()))
+        .with("servers", Cluster.words(cluster.copies()))
+        .with("voters", Cluster.words(cluster.voters()))
+        .with("readers", Cluster.words(cluster.with(Role.STANDBY, Role.READER)))
+        .with(
+            "plugins",
+            mysql ? "# Copies all data, for backups.\nplugin_load_add = mysql_clone.so" : "")
+        // How many replicas have a commit before it is acknowledged.
+        .with("copies", Math.max(1, Math.min(cluster.writeQuorum(), cluster.copies().size()) - 1));
   }
 
   @Override
   public List<BuildFile> files() {
-    int copies = Math.min(cluster.writeQuorum(), cluster.copies().size()) - 1;
+
     Templates scripts = scripts();
     List<BuildFile> files = new ArrayList<>();
     files.add(
-        cluster.file("synod.cnf", new MariadbSettings(cluster, Math.max(1, copies), mysql).text()));
+        cluster.others().isEmpty()
+            ? scripts.file("synod.cnf")
+            : scripts.joined(
+                "synod.cnf", "synod.cnf", "replicas.cnf", service() + "-replicas.cnf"));
     files.add(cluster.file("schema.sql", schema(cluster, mysql)));
-    files.add(new Templates(cluster, "store", Map.of()).file("store.sql", "schema.sql"));
-    files.add(scripts.file("data.sh", "data.sh", service() + "-data.sh"));
-    files.add(scripts.file("back-up.sh", "back-up.sh"));
+    files.add(new Templates(cluster, "store").joined("store.sql", "schema.sql"));
+    files.add(scripts.joined("data.sh", "data.sh", service() + "-data.sh"));
+    files.add(scripts.file("back-up.sh"));
     if (cluster.others().isEmpty()) {
-      files.add(scripts.file("install.sh", "install.sh"));
-      files.add(scripts.file("create.sh", "create.sh"));
-      files.add(scripts.file("restore.sh", "restore.sh", "restore-one.sh"));
+      files.add(scripts.file("install.sh"));
+      files.add(scripts.file("create.sh"));
+      files.add(scripts.joined("restore.sh", "restore.sh", "restore-one.sh"));
       return files;
     }
     if (mysql) {
-      files.add(scripts.file("install.sh", "install.sh", "install-replicas.sh"));
+      files.add(scripts.joined("install.sh", "install.sh", "install-replicas.sh"));
     } else {
       files.add(
-          scripts.file("install.sh", "install.sh", "mariadb-install.sh", "install-replicas.sh"));
-      files.add(scripts.file("start.sh", "mariadb-start.sh"));
+          scripts.joined("install.sh", "install.sh", "mariadb-install.sh", "install-replicas.sh"));
+      files.add(scripts.joined("start.sh", "mariadb-start.sh"));
     }
-    files.add(scripts.file("create.sh", "create.sh", "create-replicas.sh"));
-    files.add(scripts.file("servers.sh", "servers.sh", service() + "-statements.sh"));
-    for (String name : List.of("take-over.sh", "watch.sh", "check.sh", "clone.sh")) {
-      files.add(scripts.file(name, name));
-    }
-    files.add(scripts.file("restore.sh", "restore.sh", "restore-replicas.sh"));
+    files.add(scripts.joined("create.sh", "create.sh", "create-replicas.sh"));
+    files.add(scripts.joined("servers.sh", "servers.sh", service() + "-statements.sh"));
+    files.addAll(scripts.files("take-over.sh", "watch.sh", "check.sh", "clone.sh"));
+    files.add(scripts.joined("restore.sh", "restore.sh", "restore-replicas.sh"));
     return files;
   }
 
@@ -105,7 +105,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
     """
         .formatted(
             mysql ? "utf8mb4_0900_bin" : "utf8mb4_nopad_bin",
-            new SqlSchema(Dialect.MARIADB, cluster.classes(), true, stored -> "").text());
+            SqlSchema.withTriggers(Dialect.MARIADB, cluster, stored -> "").text());
   }
 
   @Override
@@ -231,7 +231,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine {
   /** A takeover that also names the lost servers, so that the others stop waiting for them. */
   @Override
   public List<RegionLoss> regionLosses() {
-    List<Machine> voters = cluster.with(Role.PRIMARY, Role.VOTER);
+    List<Machine> voters = cluster.voters();
     List<RegionLoss> losses = new ArrayList<>();
     for (String region : cluster.regions()) {
       List<Machine> lost = voters.stream().filter(voter -> voter.region().equals(region)).toList();

@@ -85,46 +85,9 @@ record Mongodb(Cluster cluster) implements EngineFiles {
     };
   }
 
-  @Override
-  public List<Step> setUp() {
-    return new MongodbSteps(cluster).setUp();
-  }
-
-  @Override
-  public List<Step> healthy() {
-    return new MongodbSteps(cluster).healthy();
-  }
-
-  @Override
-  public List<Step> replace() {
-    return new MongodbSteps(cluster).replace();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return new MongodbSteps(cluster).backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return new MongodbSteps(cluster).restore();
-  }
-
   /** The store refuses a sharded cluster. */
   @Override
   public @Nullable Store store() {
     return servers().isSharded() ? null : new Store("MongodbStore", "synod-store-mongodb", false);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(
-        servers().isSharded()
-            ? "`sh.status()` in the shell (`sh shell.sh`) shows %d shards, and no error."
-                .formatted(servers().shards().size())
-            : "`rs.status()` in the shell (`sh shell.sh`) shows one PRIMARY and %d others, healthy."
-                .formatted(cluster.copies().size() - 1),
-        "Insert documents in a loop, and stop a primary hard: after about ten seconds the loop goes"
-            + " on, and every acknowledged document is there.");
   }
 }

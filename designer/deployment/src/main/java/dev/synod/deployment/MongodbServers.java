@@ -1,7 +1,6 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.design.architecture.Deployment.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,22 +29,43 @@ record MongodbServers(Cluster cluster) {
   }
 
   List<BuildFile> files() {
+    Templates folder = new Templates(cluster, "mongodb");
+    // Clients need a password, and no certificate. Servers that listen at all addresses would take
+    // a member with a loopback address for themselves, as all members of a rehearsal are.
+    Templates templates =
+        folder
+            .with("tls", folder.text("tls.conf"))
+            .with("port", port())
+            .with("sharding", isSharded() ? "sharding: {clusterRole: shardsvr}" : "")
+            .with("configs", Cluster.names(configServers(), "", ":" + CONFIG, ","))
+            .with("sets", replicaSets());
     List<BuildFile> files = new ArrayList<>();
-    files.add(cluster.file("mongod.conf", settings(isSharded() ? "shardsvr" : "")));
-    files.add(cluster.file("mongod.service", unit("mongod", "mongod", "", " --replSet ${SET}")));
+    files.add(templates.file("mongod.conf"));
+    files.add(unit("mongod", "mongod", "", " --replSet ${SET}"));
     if (isSharded()) {
-      files.add(cluster.file("config.conf", settings("configsvr")));
-      files.add(cluster.file("mongos.conf", router()));
-      String hosts =
-          configServers().stream()
-              .map(machine -> "ConditionHost=|%s\n".formatted(machine.name()))
-              .collect(Collectors.joining());
-      files.add(cluster.file("config.service", unit("config", "mongod", hosts, "")));
-      files.add(cluster.file("mongos.service", unit("mongos", "mongos", "", "")));
+      files.addAll(templates.files("config.conf", "mongos.conf"));
+      files.add(
+          unit(
+              "config", "mongod", Cluster.names(configServers(), "ConditionHost=|", "", "\n"), ""));
+      files.add(unit("mongos", "mongos", "", ""));
     }
     files.add(cluster.file("sets", sets()));
-    files.add(cluster.file("initiate.js", initiate()));
+    files.add(templates.file("initiate.js"));
     return files;
+  }
+
+  private BuildFile unit(String name, String program, String conditions, String options) {
+    return new Templates(cluster, "mongodb")
+        .with("name", name)
+        .with("program", program)
+        .with("conditions", conditions)
+        .with("options", options)
+        .joined(name + ".service", "server.service");
+  }
+
+  /** That of the servers with data. */
+  int port() {
+    return isSharded() ? SHARDS : CLIENTS;
   }
 
   /** The members of each shard by its name: the design has as many machines at each place. */
@@ -61,90 +81,12 @@ record MongodbServers(Cluster cluster) {
   }
 
   List<Machine> configServers() {
-    return shards().values().iterator().next().stream().filter(MongodbServers::votes).toList();
-  }
-
-  private String configName() {
-    return cluster.name() + "-config";
+    return shards().values().iterator().next().stream().filter(Machine::votes).toList();
   }
 
   /** The options of a connection, after the names of the machines. */
   String options() {
     return (isSharded() ? "" : "replicaSet=%s&".formatted(cluster.name())) + "tls=true";
-  }
-
-  private String settings(String role) {
-    boolean config = role.equals("configsvr");
-    int port = config ? CONFIG : role.isEmpty() ? CLIENTS : SHARDS;
-    return """
-    storage:
-      dbPath: /var/lib/mongodb%s
-    %snet:
-      port: %d
-    %ssecurity:
-      authorization: enabled
-      keyFile: /etc/mongodb/key
-    %s\
-    """
-        .formatted(
-            config ? "-config" : "",
-            config ? "  wiredTiger: {engineConfig: {cacheSizeGB: 0.25}}\n" : "",
-            port,
-            TLS,
-            (config ? "replication: {replSetName: %s}\n".formatted(configName()) : "")
-                + (role.isEmpty() ? "" : "sharding: {clusterRole: %s}\n".formatted(role)));
-  }
-
-  /**
-   * Clients need a password, and no certificate. Servers that listen at all addresses would take a
-   * member with a loopback address for themselves, as all members of a rehearsal are.
-   */
-  private static final String TLS =
-      """
-        bindIp: localhost,HOSTNAME
-        tls:
-          mode: requireTLS
-          certificateKeyFile: /etc/mongodb/server.pem
-          CAFile: /etc/mongodb/ca.crt
-          allowConnectionsWithoutCertificates: true
-      """;
-
-  private String router() {
-    return """
-    net:
-      port: %d
-    %ssecurity:
-      keyFile: /etc/mongodb/key
-    sharding:
-      configDB: %s/%s
-    """
-        .formatted(
-            CLIENTS, TLS, configName(), Cluster.names(configServers(), "", ":" + CONFIG, ","));
-  }
-
-  private static String unit(String name, String program, String conditions, String options) {
-    return """
-    [Unit]
-    Description=MongoDB (%s)
-    Wants=network-online.target
-    After=network-online.target
-    %s
-    [Service]
-    User=mongodb
-    EnvironmentFile=/etc/default/mongodb
-    Environment=GLIBC_TUNABLES=glibc.pthread.rseq=0
-    ExecStart=/usr/local/bin/%s --config /etc/mongodb/%s.conf%s
-    Restart=always
-    RestartSec=5
-    LimitNOFILE=64000
-    LimitNPROC=64000
-    LimitMEMLOCK=infinity
-    TasksMax=infinity
-
-    [Install]
-    WantedBy=multi-user.target
-    """
-        .formatted(name, conditions, program, name, options);
   }
 
   /** To which set a machine belongs. */
@@ -156,39 +98,23 @@ record MongodbServers(Cluster cluster) {
     return lines.toString();
   }
 
-  private String initiate() {
+  /** The members of each replica set, in JavaScript. */
+  private String replicaSets() {
     Map<String, String> sets = new LinkedHashMap<>();
-    shards()
-        .forEach((set, members) -> sets.put(set, members(members, isSharded() ? SHARDS : CLIENTS)));
+    shards().forEach((set, members) -> sets.put(set, members(members, port())));
     if (isSharded()) {
-      sets.put(configName(), members(configServers(), CONFIG));
+      sets.put(cluster.name() + "-config", members(configServers(), CONFIG));
     }
-    return """
-    // Makes the replica set that SET names. Its first member leads while it can.
-    const sets = {
-    %s
-    };
-    rs.initiate({
-      _id: process.env.SET,
-      members: sets[process.env.SET].map((member, index) => ({_id: index, ...member}))
-    });
-    while (!db.hello().isWritablePrimary) sleep(200);
-    db.getSiblingDB("admin").createUser({
-      user: "admin", pwd: process.env.admin, roles: ["root"]
-    });
-    """
-        .formatted(
-            sets.entrySet().stream()
-                .map(set ->
-                    "  %s: [\n%s\n  ]".formatted(MongodbText.text(set.getKey()), set.getValue()))
-                .collect(Collectors.joining(",\n")));
+    return sets.entrySet().stream()
+        .map(set -> "  %s: [\n%s\n  ]".formatted(MongodbText.text(set.getKey()), set.getValue()))
+        .collect(Collectors.joining(",\n"));
   }
 
   private static String members(List<Machine> machines, int port) {
     List<String> members = new ArrayList<>();
     for (Machine machine : machines) {
       String rank =
-          members.isEmpty() ? ", priority: 2" : votes(machine) ? "" : ", priority: 0, votes: 0";
+          members.isEmpty() ? ", priority: 2" : machine.votes() ? "" : ", priority: 0, votes: 0";
       members.add(
           "    {host: \"%s:%d\"%s, tags: {region: %s, zone: %s}}"
               .formatted(
@@ -199,9 +125,5 @@ record MongodbServers(Cluster cluster) {
                   MongodbText.text(machine.zone())));
     }
     return String.join(",\n", members);
-  }
-
-  private static boolean votes(Machine machine) {
-    return machine.role() == Role.PRIMARY || machine.role() == Role.VOTER;
   }
 }

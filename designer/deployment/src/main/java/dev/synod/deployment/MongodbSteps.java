@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The commands that set up, repair, save and restore MongoDB, and the scripts that they call. */
-record MongodbSteps(Cluster cluster) {
+record MongodbSteps(Cluster cluster) implements Runbook {
 
   /** The archives that are installed: the server, its shell, and the tools for backups. */
   private static final Map<String, String> ARCHIVES =
@@ -44,20 +44,6 @@ record MongodbSteps(Cluster cluster) {
       install -m 644 *.service /etc/systemd/system/
       """;
 
-  /** Members tell each other every two seconds what they have. */
-  private static final String HEALTHY =
-      """
-      // Ends with an error if a member of the replica set is down or more than 10 s behind.
-      const members = rs.status().members;
-      const last = members.map(member => member.optimeDate).sort((a, b) => b - a)[0];
-      members.forEach(member => {
-        const behind = last - member.optimeDate;
-        if (!["PRIMARY", "SECONDARY"].includes(member.stateStr) || behind > 10000) {
-          throw new Error(`${member.name}: ${member.stateStr}, ${behind} ms behind`);
-        }
-      });
-      """;
-
   private MongodbServers servers() {
     return new MongodbServers(cluster);
   }
@@ -69,80 +55,29 @@ record MongodbSteps(Cluster cluster) {
   }
 
   List<BuildFile> scripts() {
+    Templates templates = new Templates(cluster, "mongodb");
+    String shell =
+        address(ADMIN).replace("/?", "/%s?authSource=admin&".formatted(cluster.database()));
+    boolean sharded = servers().isSharded();
     return List.of(
-        cluster.file(
-            "shell.sh",
-            """
-            # Opens the shell of MongoDB as its administrator, or runs files: sh shell.sh FILE ...
-            . ./passwords
-            export service
-            exec mongosh --quiet \\
-              "%s" "$@"
-            """
-                .formatted(
-                    address(ADMIN)
-                        .replace("/?", "/%s?authSource=admin&".formatted(cluster.database())))),
-        cluster.file("healthy.js", HEALTHY),
-        cluster.file("backup.sh", servers().isSharded() ? lockedBackup() : backup()),
-        cluster.file("restore.sh", restoration()));
+        templates.with("address", shell).file("shell.sh"),
+        templates.file("healthy.js"),
+        tools(address(ADMIN)).joined("backup.sh", sharded ? "backup-shards.sh" : "backup.sh"),
+        // A restore replaces the users too, which ends the session of an administrator, so that
+        // it needs the user that the servers have for each other.
+        sharded
+            ? tools(address(ADMIN)).joined("restore.sh", "restore-shards.sh")
+            : tools(address("__system:$key") + "&authSource=local").file("restore.sh"));
   }
 
-  /** In a file, since everybody on the machine could read the password in a command. */
-  private static String toolSettings(String address) {
-    return """
-    . ./passwords
-    umask 077
-    cat > tools.yml <<END
-    uri: "%s"
-    END\
-    """
-        .formatted(address);
+  /** The address is in a file, since everybody on the machine could read a command's password. */
+  private Templates tools(String address) {
+    Templates templates = new Templates(cluster, "mongodb").with("address", address);
+    return templates.with("tools", templates.text("tools.sh"));
   }
 
-  private String backup() {
-    return """
-    # Writes everything as it was at one moment to the standard output.
-    %s
-    exec mongodump --config=tools.yml --oplog --gzip --archive
-    """
-        .formatted(toolSettings(address(ADMIN)));
-  }
-
-  private String lockedBackup() {
-    return """
-    # Writes the database to the standard output. Nobody else can write meanwhile.
-    set -e
-    %s
-    trap 'sh shell.sh --eval "db.adminCommand({fsyncUnlock: 1}); sh.startBalancer()" >&2' EXIT
-    sh shell.sh --eval 'sh.stopBalancer(); db.adminCommand({fsync: 1, lock: true})' >&2
-    mongodump --config=tools.yml --db=%s --gzip --archive
-    """
-        .formatted(toolSettings(address(ADMIN)), cluster.database());
-  }
-
-  /**
-   * A restore replaces the users too, which ends the session of an administrator, so that it needs
-   * the user that the servers have for each other.
-   */
-  private String restoration() {
-    return servers().isSharded()
-        ? """
-        # Puts the data of a backup from the standard input in the place of all documents.
-        set -e
-        %s
-        sh shell.sh --eval 'db.getCollectionNames().forEach(name => db[name].deleteMany({}))'
-        mongorestore --config=tools.yml --nsInclude='%s.*' --gzip --archive
-        """
-            .formatted(toolSettings(address(ADMIN)), cluster.database())
-        : """
-        # Puts a backup from the standard input in the place of all data and users.
-        %s
-        exec mongorestore --config=tools.yml --oplogReplay --drop --gzip --archive
-        """
-            .formatted(toolSettings(address("__system:$key") + "&authSource=local"));
-  }
-
-  List<Step> setUp() {
+  @Override
+  public List<Step> setUp() {
     List<Machine> all = cluster.copies();
     List<Step> steps = new ArrayList<>();
     StringBuilder downloads = new StringBuilder();
@@ -173,16 +108,11 @@ record MongodbSteps(Cluster cluster) {
             cluster,
             servers().shards().values().stream().map(List::getFirst).toList(),
             servers().isSharded() ? "make the replica set of each shard:" : "make the replica set:",
-            initiate(". /etc/default/mongodb", port())));
+            initiate(". /etc/default/mongodb", servers().port())));
     steps.add(
         Step.on(
             cluster, all.subList(0, 1), "make the collections, and a user for clients:", schema()));
     return steps;
-  }
-
-  /** That of the servers with data. */
-  private int port() {
-    return servers().isSharded() ? 27018 : 27017;
   }
 
   private String services() {
@@ -200,7 +130,9 @@ record MongodbSteps(Cluster cluster) {
         .formatted(set, port, LOCAL);
   }
 
-  List<Step> healthy() {
+  /** Members tell each other every two seconds what they have. */
+  @Override
+  public List<Step> healthy() {
     return List.of(
         Step.on(
             cluster,
@@ -210,7 +142,7 @@ record MongodbSteps(Cluster cluster) {
             . ./passwords
             mongosh --quiet "mongodb://admin:$admin@localhost:%d/?%s" healthy.js
             """
-                .formatted(port(), LOCAL)));
+                .formatted(servers().port(), LOCAL)));
   }
 
   private String schema() {
@@ -233,7 +165,8 @@ record MongodbSteps(Cluster cluster) {
             .formatted(cluster.database());
   }
 
-  List<Step> replace() {
+  @Override
+  public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
         Step.at(
@@ -246,7 +179,8 @@ record MongodbSteps(Cluster cluster) {
     return new BackupFile(cluster, "gz");
   }
 
-  List<Step> backUp() {
+  @Override
+  public List<Step> backUp() {
     return List.of(
         backupFile().make(cluster.copies(), "sh backup.sh"),
         Step.note(
@@ -256,7 +190,8 @@ record MongodbSteps(Cluster cluster) {
                 : "For large data, take snapshots of a disk instead."));
   }
 
-  List<Step> restore() {
+  @Override
+  public List<Step> restore() {
     return List.of(
         Step.at(
             Step.HERE,
@@ -265,5 +200,17 @@ record MongodbSteps(Cluster cluster) {
                 .send(
                     cluster.first().name(),
                     "cd /srv/%s && sh restore.sh".formatted(cluster.name()))));
+  }
+
+  @Override
+  public List<String> checks() {
+    return List.of(
+        servers().isSharded()
+            ? "`sh.status()` in the shell (`sh shell.sh`) shows %d shards, and no error."
+                .formatted(servers().shards().size())
+            : "`rs.status()` in the shell (`sh shell.sh`) shows one PRIMARY and %d others, healthy."
+                .formatted(cluster.copies().size() - 1),
+        "Insert documents in a loop, and stop a primary hard: after about ten seconds the loop goes"
+            + " on, and every acknowledged document is there.");
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * PostgreSQL with Patroni, which promotes a standby by itself. It keeps the leader's name in etcd.
  */
-record Patroni(Cluster cluster) implements SqlEngine {
+record Patroni(Cluster cluster) implements SqlEngine, Runbook {
 
   private static final int ETCD_MEMBERS = 3;
 
@@ -36,17 +36,17 @@ record Patroni(Cluster cluster) implements SqlEngine {
         new ArrayList<>(
             cluster.copies().stream().limit(Math.max(0, ETCD_MEMBERS - own.size())).toList());
     members.addAll(own);
-    return new EtcdMembers(cluster, cluster.name(), members);
+    return new EtcdMembers(cluster, members);
   }
 
   @Override
   public List<BuildFile> files() {
-    PostgresqlFiles shared = server();
-    List<BuildFile> files = new ArrayList<>(shared.files());
-    files.add(shared.file("roles.sql", "roles.sql"));
-    files.add(cluster.file("patroni.yml", settings()));
-    files.add(shared.file("install.sh", "install.sh", "install-patroni.sh"));
-    files.add(shared.file("restore.sh", "restore.sh", "restore-patroni.sh"));
+    Templates shared = server().templates();
+    List<BuildFile> files = new ArrayList<>(server().files());
+    files.add(shared.file("roles.sql"));
+    files.add(settings());
+    files.add(shared.joined("install.sh", "install.sh", "install-patroni.sh"));
+    files.add(shared.joined("restore.sh", "restore.sh", "restore-patroni.sh"));
     files.addAll(etcd().files());
     return files;
   }
@@ -58,13 +58,13 @@ record Patroni(Cluster cluster) implements SqlEngine {
     return passwords;
   }
 
-  private String settings() {
+  private BuildFile settings() {
     int copies = server().synchronousCopies();
     return server()
         .templates()
-        .text("patroni.yml")
-        .replace("@etcd@", etcd().hosts())
-        .replace("@mode@\n", copies == 0 ? asynchronous() : synchronous(copies));
+        .with("etcd", etcd().hosts())
+        .with("mode", copies == 0 ? asynchronous() : synchronous(copies))
+        .file("patroni.yml");
   }
 
   private static String asynchronous() {

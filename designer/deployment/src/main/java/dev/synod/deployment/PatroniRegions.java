@@ -1,7 +1,7 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.deployment.EngineFiles.RegionLoss;
+import dev.synod.deployment.Runbook.RegionLoss;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import java.util.List;
  * PostgreSQL on one server, or on a primary and standbys that people promote. All servers have the
  * same settings, so that a promotion changes none: a file in the data folder makes a standby.
  */
-record Postgresql(Cluster cluster) implements SqlEngine {
+record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
 
   private static final String INSTALL =
       """
@@ -22,24 +22,24 @@ record Postgresql(Cluster cluster) implements SqlEngine {
 
   @Override
   public List<BuildFile> files() {
-    PostgresqlFiles shared = server();
-    boolean waits = shared.synchronousCopies() > 0;
-    List<BuildFile> files = new ArrayList<>(shared.files());
-    files.add(cluster.file("synod.conf", settings()));
-    files.add(shared.file("pg_hba.conf", "pg_hba.conf"));
+    Templates shared = server().templates();
+    boolean waits = server().synchronousCopies() > 0;
+    List<BuildFile> files = new ArrayList<>(server().files());
+    files.add(settings());
+    files.add(shared.file("pg_hba.conf"));
     files.add(cluster.file("service.conf", service()));
-    files.add(shared.file("install.sh", "install.sh", "install-server.sh"));
-    files.add(shared.file("restore.sh", "restore.sh", "restore-server.sh"));
+    files.add(shared.joined("install.sh", "install.sh", "install-server.sh"));
+    files.add(shared.joined("restore.sh", "restore.sh", "restore-server.sh"));
     if (cluster.others().isEmpty()) {
-      files.add(shared.file("roles.sql", "roles.sql"));
+      files.add(shared.file("roles.sql"));
     } else {
-      files.add(shared.file("roles.sql", "roles.sql", "roles-standbys.sql"));
-      files.add(shared.file("one-primary.sh", "one-primary.sh"));
-      files.add(shared.file("follow.sh", "follow.sh"));
+      files.add(shared.joined("roles.sql", "roles.sql", "roles-standbys.sql"));
+      files.add(shared.file("one-primary.sh"));
+      files.add(shared.file("follow.sh"));
       files.add(
           waits
-              ? shared.file("take-over.sh", "take-over.sh", "take-over-copies.sh")
-              : shared.file("take-over.sh", "take-over.sh"));
+              ? shared.joined("take-over.sh", "take-over.sh", "take-over-copies.sh")
+              : shared.file("take-over.sh"));
     }
     return files;
   }
@@ -49,54 +49,23 @@ record Postgresql(Cluster cluster) implements SqlEngine {
     return PostgresqlFiles.PASSWORDS;
   }
 
-  private String settings() {
-    return """
-    # Settings of each server: /etc/postgresql/%s/main/conf.d/synod.conf
-    listen_addresses = '*'
-    ssl = on
-    ssl_cert_file = '/etc/postgresql/server.crt'
-    ssl_key_file = '/etc/postgresql/server.key'
-
-    # An acknowledged commit is on this server's disk.
-    fsync = on
-    full_page_writes = on
-    synchronous_commit = on
-
-    # Each server keeps its log for back-up.sh.
-    archive_mode = always
-    archive_library = 'basic_archive'
-    basic_archive.archive_directory = '/var/lib/postgresql/archive'
-    %s\
-    """
-        .formatted(server().version(), cluster.others().isEmpty() ? "" : replication());
-  }
-
-  private String replication() {
+  private BuildFile settings() {
+    Templates templates = server().templates();
+    if (cluster.others().isEmpty()) {
+      return templates.file("synod.conf");
+    }
     int copies = server().synchronousCopies();
-    return """
-
-    # %s
-    synchronous_standby_names = '%s'
-
-    # A server with the file standby.signal in its data folder follows the primary, whichever
-    # server that is.
-    primary_conninfo = 'service=primary'
-    wal_keep_size = 1GB
-    max_wal_senders = %d
-    # After so long without an answer, a connection is lost.
-    wal_sender_timeout = 10s
-    wal_receiver_timeout = 10s
-    """
-        .formatted(
-            copies == 0
-                ? "A commit does not wait for standbys: a promotion may lose the last commits."
-                : "A commit waits until %d of the standbys that take over have it on disk."
-                    .formatted(copies),
-            copies == 0
-                ? ""
-                : "ANY %d (%s)"
-                    .formatted(copies, Cluster.names(server().voters(), "\"", "\"", ", ")),
-            cluster.copies().size() + 5);
+    String waiting =
+        copies == 0
+            ? "A commit does not wait for standbys: a promotion may lose the last commits."
+            : "A commit waits until %d of the standbys that take over have it on disk."
+                .formatted(copies);
+    String voters = Cluster.names(server().voters(), "\"", "\"", ", ");
+    return templates
+        .with("waiting", waiting)
+        .with("standbys", copies == 0 ? "" : "ANY %d (%s)".formatted(copies, voters))
+        .with("senders", cluster.copies().size() + 5)
+        .joined("synod.conf", "synod.conf", "synod-standbys.conf");
   }
 
   /** What systemd does beyond Debian's unit. */

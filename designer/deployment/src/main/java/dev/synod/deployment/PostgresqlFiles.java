@@ -3,13 +3,10 @@ package dev.synod.deployment;
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.design.architecture.Deployment.Role;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The files that PostgreSQL's servers have with and without Patroni. Most are resources in which
- * {@code @name@} stands for what differs between clusters.
+ * The files that PostgreSQL's servers have with and without Patroni.
  *
  * <p>On each server {@code psql service=primary} reaches the primary, whichever that is. Scripts
  * rely on it, so that they need not know who leads.
@@ -64,7 +61,7 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
 
   /** The servers that take over first. If commits wait, it is for these. */
   List<Machine> voters() {
-    return synchronousCopies() == 0 ? cluster.copies() : cluster.with(Role.PRIMARY, Role.VOTER);
+    return synchronousCopies() == 0 ? cluster.copies() : cluster.voters();
   }
 
   /** Servers that may lack acknowledged commits although others have them. */
@@ -76,15 +73,12 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
 
   /** What all servers have. */
   List<BuildFile> files() {
+    Templates templates = templates();
     return List.of(
-        file("pg_service.conf", "pg_service.conf"),
+        templates.file("pg_service.conf"),
         cluster.file("schema.sql", SqlSchema.ofPostgresql(cluster).text()),
-        file("back-up.sh", "back-up.sh"),
-        file("send-log.sh", "send-log.sh"));
-  }
-
-  BuildFile file(String path, String... resources) {
-    return templates().file(path, resources);
+        templates.file("back-up.sh"),
+        templates.file("send-log.sh"));
   }
 
   /** Succeeds if a primary answers, and all others follow it. */
@@ -139,19 +133,16 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
   Templates templates() {
     int copies = synchronousCopies();
     int answers = voters().size() - Math.max(1, copies);
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("cluster", cluster.name());
-    values.put("service", service);
-    values.put("settings", settings);
-    values.put("version", version());
-    values.put("database", cluster.database());
-    values.put("servers", Cluster.names(cluster.copies()));
-    values.put("all", Cluster.words(cluster.copies()));
-    values.put("voters", Cluster.words(voters()));
-    values.put("followers", Cluster.words(followers()));
-    values.put("copies", Integer.toString(copies));
-    values.put("answers", Integer.toString(answers));
-    values.put("fewest", Integer.toString(mayLose() ? 1 : answers));
-    return new Templates(cluster, "postgresql", values);
+    return new Templates(cluster, "postgresql")
+        .with("service", service)
+        .with("settings", settings)
+        .with("version", version())
+        .with("servers", Cluster.names(cluster.copies()))
+        .with("all", Cluster.words(cluster.copies()))
+        .with("voters", Cluster.words(voters()))
+        .with("followers", Cluster.words(followers()))
+        .with("copies", copies)
+        .with("answers", answers)
+        .with("fewest", mayLose() ? 1 : answers);
   }
 }

@@ -1,7 +1,7 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
-import dev.synod.deployment.EngineFiles.RegionLoss;
+import dev.synod.deployment.Runbook.RegionLoss;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Charge;
 import dev.synod.design.architecture.Deployment.Promise;
@@ -40,9 +40,6 @@ record ReadmeWriter(Design design, List<Section> sections) {
   private static final String RESTORE =
       "The backup takes the place of all present data: let nobody write meanwhile. If machines are"
           + " new, set them up first, with the `secrets` of the backup's time.";
-
-  /** A cluster and its engine. */
-  record Section(Cluster cluster, EngineFiles engine) {}
 
   BuildFile file() {
     return new BuildFile(
@@ -96,7 +93,7 @@ record ReadmeWriter(Design design, List<Section> sections) {
 
   private static String section(Section section) {
     Cluster cluster = section.cluster();
-    EngineFiles engine = section.engine();
+
     return """
 
     ## %s: %s %s, %s
@@ -121,23 +118,24 @@ record ReadmeWriter(Design design, List<Section> sections) {
                 .collect(Collectors.joining(", ")),
             cluster.name(),
             fileCheck(cluster.deployment()),
-            table(cluster) + ports(engine.ports()),
-            instructions(cluster, engine),
+            table(cluster) + ports(section.engine().ports()),
+            instructions(section),
             promises(cluster));
   }
 
-  private static String instructions(Cluster cluster, EngineFiles engine) {
+  private static String instructions(Section section) {
+    Runbook runbook = section.runbook();
     return String.join(
         "",
-        steps("Set up", engine.setUp()),
-        steps("Is all well?", engine.healthy()),
-        steps("After the loss of a machine", engine.takeOver()),
-        regionLosses(engine.regionLosses()),
-        replacement(cluster, engine.replace()),
-        steps("Lead where designed", engine.leadAgain()),
-        steps("Back up", backUp(engine)),
-        steps("Restore a backup", restore(engine)),
-        steps("Check", engine.checks().stream().map(Step::note).toList()));
+        steps("Set up", runbook.setUp()),
+        steps("Is all well?", runbook.healthy()),
+        steps("After the loss of a machine", runbook.takeOver()),
+        regionLosses(runbook.regionLosses()),
+        replacement(section.cluster(), runbook.replace()),
+        steps("Lead where designed", runbook.leadAgain()),
+        steps("Back up", backUp(runbook)),
+        steps("Restore a backup", restore(section)),
+        steps("Check", runbook.checks().stream().map(Step::note).toList()));
   }
 
   private static String regionLosses(List<RegionLoss> losses) {
@@ -155,15 +153,15 @@ record ReadmeWriter(Design design, List<Section> sections) {
     return files == null ? "" : Escape.markdown(files.sentence(deployment.engine()));
   }
 
-  private static List<Step> backUp(EngineFiles engine) {
-    List<Step> steps = new ArrayList<>(engine.backUp());
+  private static List<Step> backUp(Runbook runbook) {
+    List<Step> steps = new ArrayList<>(runbook.backUp());
     steps.add(Step.note(BACKUP));
     return steps;
   }
 
-  private static List<Step> restore(EngineFiles engine) {
-    List<Step> steps = new ArrayList<>(engine.restore());
-    if (!steps.isEmpty() && !engine.isManaged()) {
+  private static List<Step> restore(Section section) {
+    List<Step> steps = new ArrayList<>(section.runbook().restore());
+    if (!steps.isEmpty() && !section.engine().isManaged()) {
       steps.addFirst(Step.note(RESTORE));
     }
     return steps;

@@ -16,7 +16,7 @@ record Redis(Cluster cluster) implements EngineFiles {
   @Override
   public List<BuildFile> files() {
     List<BuildFile> files = new ArrayList<>(servers().files());
-    servers().scripts("start.sh", "cli.sh", "restore.sh").forEach(files::add);
+    files.addAll(servers().templates().files("start.sh", "cli.sh", "restore.sh"));
     return files;
   }
 
@@ -73,36 +73,6 @@ record Redis(Cluster cluster) implements EngineFiles {
   @Override
   public @Nullable String keeps(Table table, TableConstraint constraint) {
     return calls().keeps(table, constraint);
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return servers().setUp();
-  }
-
-  @Override
-  public List<Step> replace() {
-    return servers().replace();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return servers().backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return servers().restore();
-  }
-
-  @Override
-  public List<Step> healthy() {
-    return servers().healthy();
-  }
-
-  @Override
-  public List<String> checks() {
-    return servers().checks();
   }
 
   @Override

@@ -24,7 +24,7 @@ record RedisPartitions(Cluster cluster) implements RedisServers {
   @Override
   public List<BuildFile> files() {
     List<BuildFile> files = new ArrayList<>();
-    files.add(file("redis.conf", "redis.conf", "cluster.conf"));
+    files.add(templates().joined("redis.conf", "redis.conf", "cluster.conf"));
     files.addAll(far("cluster-replica-no-failover yes"));
     files.add(
         cluster.file(
@@ -32,8 +32,15 @@ record RedisPartitions(Cluster cluster) implements RedisServers {
             partitions().stream()
                 .map(machines -> Cluster.names(machines, "", " ", "") + "\n")
                 .collect(Collectors.joining())));
-    scripts("primary.sh", "join.sh", "lead.sh", "redis-lead.service", "forget.sh", "backup.sh")
-        .forEach(files::add);
+    files.addAll(
+        templates()
+            .files(
+                "primary.sh",
+                "join.sh",
+                "lead.sh",
+                "redis-lead.service",
+                "forget.sh",
+                "backup.sh"));
     return files;
   }
 

@@ -12,21 +12,12 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
   @Override
   public List<BuildFile> files() {
     List<BuildFile> files = new ArrayList<>();
-    files.add(file("redis.conf", "redis.conf", "replicated.conf"));
+    files.add(templates().joined("redis.conf", "redis.conf", "replicated.conf"));
     files.addAll(far("replica-priority 0"));
-    files.add(
-        new Templates(
-                cluster,
-                "redis",
-                Map.of(
-                    "name",
-                    cluster.name(),
-                    "first",
-                    cluster.first().name(),
-                    "majority",
-                    Integer.toString(sentinels().size() / 2 + 1)))
-            .file("sentinel.conf", "sentinel.conf"));
-    scripts("primary.sh").forEach(files::add);
+    files.addAll(
+        templates()
+            .with("majority", sentinels().size() / 2 + 1)
+            .files("sentinel.conf", "primary.sh"));
     return files;
   }
 

@@ -2,11 +2,10 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /** How the servers of a deployment on Redis are started, and who of them leads. */
-sealed interface RedisServers permits RedisServers.Single, RedisSentinels, RedisPartitions {
+sealed interface RedisServers extends Runbook
+    permits RedisServers.Single, RedisSentinels, RedisPartitions {
 
   /** Installs and starts a server that follows nobody. */
   String START =
@@ -36,40 +35,16 @@ sealed interface RedisServers permits RedisServers.Single, RedisSentinels, Redis
   /** Where services connect to, as an address. */
   String address();
 
-  List<Step> setUp();
-
-  List<Step> replace();
-
-  List<Step> backUp();
-
-  List<Step> restore();
-
-  List<Step> healthy();
-
-  List<String> checks();
-
-  /** A file that is made of resources. */
-  default BuildFile file(String path, String... resources) {
+  /** The settings and scripts that all kinds have. */
+  default Templates templates() {
     boolean loose = cluster().mayLoseASecond();
-    return new Templates(
-            cluster(),
-            "redis",
-            Map.of(
-                "name",
-                cluster().name(),
-                "fsync",
-                loose ? "everysec" : "always",
-                "written",
-                loose
-                    ? "A second's writes may be lost with this server: so no write waits for a"
-                        + " disk."
-                    : "An acknowledged write is on this server's disk."))
-        .file(path, resources);
-  }
-
-  /** Scripts, under their own names. */
-  default Stream<BuildFile> scripts(String... names) {
-    return Stream.of(names).map(name -> file(name, name));
+    return new Templates(cluster(), "redis")
+        .with("fsync", loose ? "everysec" : "always")
+        .with(
+            "written",
+            loose
+                ? "A second's writes may be lost with this server: so no write waits for a disk."
+                : "An acknowledged write is on this server's disk.");
   }
 
   /** The files with another setting for replicas in other regions. */
@@ -99,12 +74,12 @@ sealed interface RedisServers permits RedisServers.Single, RedisSentinels, Redis
     return List.of(backupFile(cluster).make(servers, "sh cli.sh --rdb new.rdb >&2\ncat new.rdb"));
   }
 
-  /** One server. */
+  /** One server. No other has the data, so its replacement restores a backup. */
   record Single(Cluster cluster) implements RedisServers {
 
     @Override
     public List<BuildFile> files() {
-      return List.of(file("redis.conf", "redis.conf"));
+      return List.of(templates().file("redis.conf"));
     }
 
     @Override
@@ -115,12 +90,6 @@ sealed interface RedisServers permits RedisServers.Single, RedisSentinels, Redis
     @Override
     public List<Step> setUp() {
       return List.of(Step.on(cluster, cluster.copies(), "install Redis, and start it:", START));
-    }
-
-    /** No other server has the data, so the replacement restores a backup. */
-    @Override
-    public List<Step> replace() {
-      return List.of();
     }
 
     @Override

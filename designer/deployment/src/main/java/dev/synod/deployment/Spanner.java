@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Google Spanner by its PostgreSQL dialect. */
-record Spanner(Cluster cluster) implements EngineFiles {
+record Spanner(Cluster cluster) implements EngineFiles, Runbook {
 
   private static final double USUAL_AGE_MS = 15_000;
 
@@ -23,37 +23,20 @@ record Spanner(Cluster cluster) implements EngineFiles {
 
   @Override
   public List<BuildFile> files() {
+    Templates templates =
+        new Templates(cluster, "spanner")
+            .with("database", database())
+            .with("instance", instance())
+            .with("counters", counters());
     return List.of(
-        cluster.file("create.sh", create()),
-        cluster.file(
-            "schema.sql",
-            new SqlSchema(Dialect.SPANNER, cluster.classes(), false, stored -> "").text()),
-        cluster.file("back-up.sh", backUpScript()),
-        cluster.file("restore.sh", restoreScript()));
+        templates.file("create.sh"),
+        cluster.file("schema.sql", SqlSchema.plain(Dialect.SPANNER, cluster).text()),
+        templates.file("back-up.sh"),
+        templates.file("restore.sh"));
   }
 
   private String database() {
     return cluster.database().replace('-', '_');
-  }
-
-  private String create() {
-    return """
-    #!/bin/sh
-    # Makes the instance and the database.
-    set -e
-    cd "$(dirname "$0")"
-    instance=%s database=%s
-    %s
-    gcloud spanner databases create $database --instance=$instance --database-dialect=POSTGRESQL
-    gcloud spanner databases ddl update $database --instance=$instance --ddl-file=schema.sql
-    %s\
-    gcloud spanner databases ddl update $database --instance=$instance \\
-      --ddl="ALTER DATABASE \\"$database\\" SET spanner.version_retention_period = '7d'"
-    gcloud spanner databases update $database --instance=$instance --enable-drop-protection
-    gcloud spanner backup-schedules create daily --database=$database --instance=$instance \\
-      --cron='0 3 * * *' --retention-duration=30d --backup-type=full-backup
-    """
-        .formatted(cluster.name(), database(), instance(), counters());
   }
 
   /** Google has fixed where the copies are; only copies for reads can be added. */
@@ -101,33 +84,6 @@ record Spanner(Cluster cluster) implements EngineFiles {
                         "INSERT INTO %s (\"id\", \"last\") VALUES (1, 0)"
                             .formatted(Dialect.SPANNER.name(counter)))))
         .collect(Collectors.joining());
-  }
-
-  private String backUpScript() {
-    return """
-    #!/bin/sh
-    # Makes a backup beside those of each night, which Spanner keeps for a year.
-    set -e
-    gcloud spanner backups create "backup-$(date -u +%%F-%%H-%%M-%%S)" \\
-      --instance=%s --database=%s --retention-period=365d
-    """
-        .formatted(cluster.name(), database());
-  }
-
-  private String restoreScript() {
-    return """
-    #!/bin/sh
-    # Makes another database with the data of an earlier time, of the last seven days:
-    #
-    #   sh restore.sh TIME     such as 2026-01-31T12:00:00Z
-    set -e
-    name=restored-$(date -u +%%F-%%H-%%M)
-    gcloud spanner backups create "$name" --instance=%1$s --database=%2$s \\
-      --version-time="$1" --retention-period=30d
-    gcloud spanner databases restore --source-instance=%1$s --source-backup="$name" \\
-      --destination-instance=%1$s --destination-database="$name"
-    """
-        .formatted(cluster.name(), database());
   }
 
   // ---- operations

@@ -23,12 +23,14 @@ record SqlSchema(
     boolean partitions,
     Function<StoredClass, String> options) {
 
-  SqlSchema(
-      Dialect dialect,
-      List<StoredClass> classes,
-      boolean triggers,
-      Function<StoredClass, String> options) {
-    this(dialect, classes, triggers, false, options);
+  /** For an engine without triggers. */
+  static SqlSchema plain(Dialect dialect, Cluster cluster) {
+    return new SqlSchema(dialect, cluster.classes(), false, false, stored -> "");
+  }
+
+  static SqlSchema withTriggers(
+      Dialect dialect, Cluster cluster, Function<StoredClass, String> options) {
+    return new SqlSchema(dialect, cluster.classes(), true, false, options);
   }
 
   /** For PostgreSQL itself, whoever runs it. */

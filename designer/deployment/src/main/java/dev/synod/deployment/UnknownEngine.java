@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An engine for which Synod generates no files. */
-record UnknownEngine(Cluster cluster) implements EngineFiles {
+record UnknownEngine(Cluster cluster) implements EngineFiles, Runbook {
 
   @Override
   public List<BuildFile> files() {

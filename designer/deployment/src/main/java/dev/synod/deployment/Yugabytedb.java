@@ -26,34 +26,37 @@ record Yugabytedb(Cluster cluster) implements SqlEngine {
 
   @Override
   public List<BuildFile> files() {
+    Double bound = cluster.clockBoundMs();
+    Templates templates =
+        new Templates(cluster, "yugabytedb")
+            .with("conditions", Cluster.names(masters(), "ConditionHost=|", "", "\n"))
+            .with("voters", voters())
+            .with("masters", addresses())
+            .with("group", hasReaders() ? " \\\n  --placement_uuid=${GROUP}" : "")
+            .with("cloud", CLOUD)
+            .with(
+                "clocks",
+                bound == null
+                    ? ""
+                    : "--max_clock_skew_usec=" + OperationsPage.number(1_000 * bound));
+    String tablespaces =
+        cluster.classes().stream().map(this::tablespace).collect(Collectors.joining());
+    SqlSchema schema =
+        SqlSchema.withTriggers(
+            Dialect.POSTGRESQL, cluster, stored -> " TABLESPACE " + space(stored));
     return List.of(
-        cluster.file("yb-master.service", master()),
-        cluster.file("yb-tserver.service", server()),
-        cluster.file("yugabyte.conf", flags()),
+        templates.file("yb-master.service"),
+        templates.file("yb-tserver.service"),
+        // For both programs. Their pages for administrators answer on the machine only.
+        templates.file("yugabyte.conf"),
         cluster.file("places", places()),
-        cluster.file(
-            "admin.sh",
-            """
-            # Calls yb-admin: sh admin.sh COMMAND ...
-            exec /opt/yugabyte/bin/yb-admin --certs_dir_name=/etc/yugabyte \\
-              --master_addresses=%s "$@"
-            """
-                .formatted(addresses())),
-        cluster.file(
-            "schema.sql",
-            cluster.classes().stream().map(this::tablespace).collect(Collectors.joining())
-                + "\n"
-                + new SqlSchema(
-                        Dialect.POSTGRESQL,
-                        cluster.classes(),
-                        true,
-                        stored -> " TABLESPACE " + space(stored))
-                    .text()));
+        templates.file("admin.sh"),
+        cluster.file("schema.sql", tablespaces + "\n" + schema.text()));
   }
 
   /** As many as there are copies that vote. */
   List<Machine> masters() {
-    return Zones.first(voters(), cluster.with(Role.PRIMARY, Role.VOTER));
+    return Zones.first(voters(), cluster.voters());
   }
 
   int voters() {
@@ -69,78 +72,6 @@ record Yugabytedb(Cluster cluster) implements SqlEngine {
     return Cluster.names(masters(), "", ":7100", ",");
   }
 
-  private String master() {
-    return unit(
-        "YugabyteDB's catalogue",
-        masters().stream()
-            .map(machine -> "ConditionHost=|%s\n".formatted(machine.name()))
-            .collect(Collectors.joining()),
-        """
-        yb-master --flagfile=/etc/yugabyte/yugabyte.conf \\
-          --master_addresses=${MASTERS} --replication_factor=%d --rpc_bind_addresses=%%H:7100\
-        """
-            .formatted(voters()));
-  }
-
-  private String server() {
-    return unit(
-        "YugabyteDB",
-        "",
-        """
-        yb-tserver --flagfile=/etc/yugabyte/yugabyte.conf \\
-          --tserver_master_addrs=%s \\
-          --rpc_bind_addresses=%%H:9100 --pgsql_proxy_bind_address=0.0.0.0:5433 \\
-          --ysql_enable_auth --start_cql_proxy=false%s\
-        """
-            .formatted(addresses(), hasReaders() ? " \\\n  --placement_uuid=${GROUP}" : ""));
-  }
-
-  private static String unit(String description, String conditions, String command) {
-    return """
-    [Unit]
-    Description=%s
-    Wants=network-online.target
-    After=network-online.target
-    %s
-    [Service]
-    User=yugabyte
-    EnvironmentFile=/etc/default/yugabyte
-    Environment=GLIBC_TUNABLES=glibc.pthread.rseq=0
-    ExecStart=/opt/yugabyte/bin/%s \\
-      --cert_node_filename=%%H --placement_region=${REGION} --placement_zone=${ZONE}
-    Restart=always
-    RestartSec=5
-    TimeoutStopSec=300
-    LimitNOFILE=1048576
-    LimitNPROC=12000
-
-    [Install]
-    WantedBy=multi-user.target
-    """
-        .formatted(description, conditions, command);
-  }
-
-  /** What both programs are told. Their pages for administrators answer on the machine only. */
-  private String flags() {
-    Double bound = cluster.clockBoundMs();
-    return """
-    --fs_data_dirs=/var/lib/yugabyte
-    --durable_wal_write=true
-    --certs_dir=/etc/yugabyte
-    --use_node_to_node_encryption=true
-    --use_client_to_server_encryption=true
-    --allow_insecure_connections=false
-    --webserver_interface=127.0.0.1
-    --placement_cloud=%s
-    %s\
-    """
-        .formatted(
-            CLOUD,
-            bound == null
-                ? ""
-                : "--max_clock_skew_usec=%s\n".formatted(OperationsPage.number(1_000 * bound)));
-  }
-
   private String places() {
     return cluster.machines().stream()
         .map(machine ->
@@ -150,7 +81,7 @@ record Yugabytedb(Cluster cluster) implements SqlEngine {
                     addresses(),
                     Escape.host(machine.region()),
                     Escape.host(machine.zone()),
-                    cluster.with(Role.PRIMARY, Role.VOTER).contains(machine) ? LIVE : "read"))
+                    machine.votes() ? LIVE : "read"))
         .collect(Collectors.joining());
   }
 
@@ -246,39 +177,5 @@ record Yugabytedb(Cluster cluster) implements SqlEngine {
   @Override
   public List<String> passwords() {
     return List.of("admin", "service");
-  }
-
-  @Override
-  public List<Step> setUp() {
-    return new YugabytedbSteps(cluster).setUp();
-  }
-
-  @Override
-  public List<Step> healthy() {
-    return new YugabytedbSteps(cluster).healthy();
-  }
-
-  @Override
-  public List<Step> replace() {
-    return new YugabytedbSteps(cluster).replace();
-  }
-
-  @Override
-  public List<Step> backUp() {
-    return new YugabytedbSteps(cluster).backUp();
-  }
-
-  @Override
-  public List<Step> restore() {
-    return new YugabytedbSteps(cluster).restore();
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of(
-        "`SELECT host, region, zone FROM yb_servers()` shows %d nodes, where the table has them."
-            .formatted(cluster.copies().size()),
-        "Insert rows in a loop, and stop a node hard: after a few seconds the loop goes on, and"
-            + " every acknowledged row is there.");
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The commands that set up, repair, save and restore YugabyteDB. */
-record YugabytedbSteps(Cluster cluster) {
+record YugabytedbSteps(Cluster cluster) implements Runbook {
 
   /** The release whose archive is installed. */
   private static final String RELEASE = "2026.1.2.0";
@@ -33,7 +33,8 @@ record YugabytedbSteps(Cluster cluster) {
       install -m 644 yb-master.service yb-tserver.service /etc/systemd/system/
       """;
 
-  List<Step> setUp() {
+  @Override
+  public List<Step> setUp() {
     List<Machine> all = cluster.machines();
     List<Machine> first = all.subList(0, 1);
     return List.of(
@@ -69,9 +70,7 @@ record YugabytedbSteps(Cluster cluster) {
     return "until sh admin.sh list_all_masters | grep LEADER; do sleep 1; done\n"
         + "sh admin.sh modify_placement_info %s %d%s\n"
             .formatted(
-                zones(cluster.with(Role.PRIMARY, Role.VOTER), ""),
-                engine.voters(),
-                readers ? " " + Yugabytedb.LIVE : "")
+                zones(cluster.voters(), ""), engine.voters(), readers ? " " + Yugabytedb.LIVE : "")
         + (readers
             ? "sh admin.sh add_read_replica_placement_info %s %d read\n"
                 .formatted(
@@ -110,7 +109,8 @@ record YugabytedbSteps(Cluster cluster) {
   }
 
   /** YugabyteDB lists a stopped server as alive for a minute, so this checks its last heartbeat. */
-  List<Step> healthy() {
+  @Override
+  public List<Step> healthy() {
     return List.of(
         Step.on(
             cluster,
@@ -126,7 +126,8 @@ record YugabytedbSteps(Cluster cluster) {
   }
 
   /** A master without data joins the others only if it starts without their addresses. */
-  List<Step> replace() {
+  @Override
+  public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
         Step.at(
@@ -165,7 +166,8 @@ record YugabytedbSteps(Cluster cluster) {
     return new BackupFile(cluster, "sql");
   }
 
-  List<Step> backUp() {
+  @Override
+  public List<Step> backUp() {
     return List.of(
         backupFile()
             .make(
@@ -179,7 +181,8 @@ record YugabytedbSteps(Cluster cluster) {
             """));
   }
 
-  List<Step> restore() {
+  @Override
+  public List<Step> restore() {
     return List.of(
         Step.at(
             Step.HERE,
@@ -188,5 +191,14 @@ record YugabytedbSteps(Cluster cluster) {
                 .send(
                     cluster.first().name(),
                     "/opt/yugabyte/bin/ysqlsh -v ON_ERROR_STOP=1 -d " + cluster.database())));
+  }
+
+  @Override
+  public List<String> checks() {
+    return List.of(
+        "`SELECT host, region, zone FROM yb_servers()` shows %d nodes, where the table has them."
+            .formatted(cluster.copies().size()),
+        "Insert rows in a loop, and stop a node hard: after a few seconds the loop goes on, and"
+            + " every acknowledged row is there.");
   }
 }

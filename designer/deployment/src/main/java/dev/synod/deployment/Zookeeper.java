@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.Machine;
 import dev.synod.deployment.Cluster.StoredClass;
-import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import java.util.ArrayList;
@@ -10,52 +9,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** ZooKeeper: small values in a tree, written only at the version that was read. */
-record Zookeeper(Cluster cluster) implements EngineFiles {
+record Zookeeper(Cluster cluster) implements EngineFiles, Runbook {
 
   private static final String CLIENT = "/usr/share/zookeeper/bin/zkCli.sh";
 
   @Override
   public List<BuildFile> files() {
+    List<String> servers = new ArrayList<>();
+    for (Machine machine : cluster.copies()) {
+      servers.add(
+          "server.%d=%s:2888:3888%s"
+              .formatted(servers.size() + 1, machine.name(), machine.votes() ? "" : ":observer"));
+    }
+    Templates templates =
+        new Templates(cluster, "zookeeper").with("servers", String.join("\n", servers));
     return List.of(
-        cluster.file("zoo.cfg", settings()),
-        cluster.file("environment", ENVIRONMENT),
-        cluster.file("zookeeper.service", SERVICE),
+        templates.file("zoo.cfg"),
+        templates.file("environment"),
+        templates.file("zookeeper.service"),
         cluster.file("nodes.txt", nodes()));
   }
-
-  private static final String ENVIRONMENT =
-      """
-      # For the server and for zkCli.sh, /etc/zookeeper/conf/environment. Debian's zookeeper.jar
-      # does not name all parts of Netty, without which there is no TLS.
-      JAVA=/usr/bin/java
-      CLASSPATH=/usr/share/java/zookeeper.jar:/usr/share/java/netty-codec.jar:\
-      /usr/share/java/netty-resolver.jar:\
-      /usr/share/java/netty-transport-native-unix-common.jar:/usr/share/java/slf4j-simple.jar
-      CLIENT_JVMFLAGS="-Dorg.slf4j.simpleLogger.defaultLogLevel=off \
-      -Dzookeeper.client.secure=true \
-      -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty \
-      -Dzookeeper.ssl.keyStore.location=/etc/zookeeper/server.pem \
-      -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/ca.pem"
-      """;
-
-  private static final String SERVICE =
-      """
-      [Unit]
-      Description=ZooKeeper
-      Wants=network-online.target
-      After=network-online.target
-
-      [Service]
-      User=zookeeper
-      EnvironmentFile=/etc/zookeeper/conf/environment
-      ExecStart=/usr/bin/java -XX:MaxRAMPercentage=75 \\
-        org.apache.zookeeper.server.quorum.QuorumPeerMain /etc/zookeeper/conf/zoo.cfg
-      Restart=always
-      RestartSec=1
-
-      [Install]
-      WantedBy=multi-user.target
-      """;
 
   /** Nodes that only the service may use, and the first machine, where people look after them. */
   private String nodes() {
@@ -77,41 +50,6 @@ record Zookeeper(Cluster cluster) implements EngineFiles {
         .append("setAcl / world:anyone:r,%s\n".formatted(access))
         .append("stat %s\n".formatted(last))
         .toString();
-  }
-
-  private String settings() {
-    List<String> servers = new ArrayList<>();
-    for (Machine machine : cluster.copies()) {
-      boolean votes = machine.role() == Role.PRIMARY || machine.role() == Role.VOTER;
-      servers.add(
-          "server.%d=%s:2888:3888%s"
-              .formatted(servers.size() + 1, machine.name(), votes ? "" : ":observer"));
-    }
-    return """
-    # Settings of every server of %s, /etc/zookeeper/conf/zoo.cfg.
-    dataDir=/var/lib/zookeeper
-    tickTime=2000
-    initLimit=10
-    syncLimit=5
-    autopurge.purgeInterval=24
-    admin.enableServer=false
-
-    # Clients and servers need a certificate.
-    secureClientPort=2281
-    serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-    ssl.keyStore.location=/etc/zookeeper/server.pem
-    ssl.trustStore.location=/etc/zookeeper/ca.pem
-    sslQuorum=true
-    ssl.quorum.keyStore.location=/etc/zookeeper/server.pem
-    ssl.quorum.trustStore.location=/etc/zookeeper/ca.pem
-    # Otherwise a new election waits until TLS has given up the connection to a lost leader.
-    learner.closeSocketAsync=true
-    leader.closeSocketAsync=true
-
-    # Each server finds its number in /etc/zookeeper/conf/myid.
-    %s
-    """
-        .formatted(cluster.name(), String.join("\n", servers));
   }
 
   private String servers() {

@@ -1,0 +1,42 @@
+# The settings of every node of @cluster@, in place of the file that Cassandra brings along.
+cluster_name: @cluster@
+num_tokens: 16
+allocate_tokens_for_local_replication_factor: @copies@
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+endpoint_snitch: GossipingPropertyFileSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "@seeds@"
+
+data_file_directories: [/var/lib/cassandra/data]
+commitlog_directory: /var/lib/cassandra/commitlog
+hints_directory: /var/lib/cassandra/hints
+saved_caches_directory: /var/lib/cassandra/saved_caches
+storage_compatibility_mode: NONE
+
+# After an error of its disk, a node leaves the service.
+disk_failure_policy: stop
+
+@commitlog@
+
+# Statements with IF are linearizable also while nodes join or are replaced.
+paxos_variant: v2
+
+authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
+
+# Between nodes, both sides need a certificate. Clients need a password.
+server_encryption_options:
+  internode_encryption: all
+  require_client_auth: true
+  ssl_context_factory:
+    class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
+  keystore: /opt/cassandra/conf/server.pem
+  truststore: /opt/cassandra/conf/ca.crt
+client_encryption_options:
+  enabled: true
+  ssl_context_factory:
+    class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
+  keystore: /opt/cassandra/conf/server.pem
+  truststore: /opt/cassandra/conf/ca.crt

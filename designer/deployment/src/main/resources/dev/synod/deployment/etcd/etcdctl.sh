@@ -1,0 +1,5 @@
+# Lets etcdctl reach the members from this machine: . ./etcdctl.sh
+export ETCDCTL_ENDPOINTS=@endpoints@
+export ETCDCTL_CACERT=/srv/@cluster@/ca.crt
+export ETCDCTL_CERT=/srv/@cluster@/server.crt
+export ETCDCTL_KEY=/srv/@cluster@/server.key

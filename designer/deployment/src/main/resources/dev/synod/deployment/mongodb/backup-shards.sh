@@ -1,0 +1,6 @@
+# Writes the database to the standard output. Nobody else can write meanwhile.
+set -e
+@tools@
+trap 'sh shell.sh --eval "db.adminCommand({fsyncUnlock: 1}); sh.startBalancer()" >&2' EXIT
+sh shell.sh --eval 'sh.stopBalancer(); db.adminCommand({fsync: 1, lock: true})' >&2
+mongodump --config=tools.yml --db=@database@ --gzip --archive

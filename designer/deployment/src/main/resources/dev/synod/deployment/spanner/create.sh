@@ -1,0 +1,14 @@
+#!/bin/sh
+# Makes the instance and the database.
+set -e
+cd "$(dirname "$0")"
+instance=@cluster@ database=@database@
+@instance@
+gcloud spanner databases create $database --instance=$instance --database-dialect=POSTGRESQL
+gcloud spanner databases ddl update $database --instance=$instance --ddl-file=schema.sql
+@counters@
+gcloud spanner databases ddl update $database --instance=$instance \
+  --ddl="ALTER DATABASE \"$database\" SET spanner.version_retention_period = '7d'"
+gcloud spanner databases update $database --instance=$instance --enable-drop-protection
+gcloud spanner backup-schedules create daily --database=$database --instance=$instance \
+  --cron='0 3 * * *' --retention-duration=30d --backup-type=full-backup

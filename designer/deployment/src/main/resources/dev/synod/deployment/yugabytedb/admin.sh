@@ -1,0 +1,3 @@
+# Calls yb-admin: sh admin.sh COMMAND ...
+exec /opt/yugabyte/bin/yb-admin --certs_dir_name=/etc/yugabyte \
+  --master_addresses=@masters@ "$@"

@@ -11,12 +11,8 @@ import dev.synod.design.architecture.Shortfall;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Durability;
-import dev.synod.design.requirements.DataClass.Objectives;
 import dev.synod.design.requirements.Requirements;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /**
  * Looks for a design within the budget, and says what costs most if there is none. Tolerance of a
@@ -28,6 +24,19 @@ record BudgetSearch(Requirements requirements, Infrastructure infrastructure, do
 
   /** Smaller savings are not worth a requirement. */
   private static final double NOTABLE = 0.9;
+
+  /** The requirements that can cost more copies or machines, single ones first. */
+  private static final List<String> COSTLY =
+      List.of(
+          Constraints.NODE_FAILURES,
+          "durability.byzantine",
+          "durability.rpoSeconds",
+          "durability.rtoSeconds",
+          "slo.availability",
+          "slo.partitionAvailability",
+          "slo.read",
+          "slo.write",
+          "durability");
 
   /**
    * The same design if it is within the budget; else the cheapest one, with a conflict if that is
@@ -77,15 +86,16 @@ record BudgetSearch(Requirements requirements, Infrastructure infrastructure, do
   private String mostExpensive(DesignChoice cheapest) {
     String most = null;
     double least = NOTABLE * cheapest.bill();
-    for (Map.Entry<String, UnaryOperator<DataClass>> each : relaxations().entrySet()) {
-      List<DataClass> relaxed = requirements.dataClasses().stream().map(each.getValue()).toList();
+    for (String key : COSTLY) {
+      List<DataClass> relaxed =
+          requirements.dataClasses().stream().map(data -> without(key, data)).toList();
       double bill =
           relaxed.equals(requirements.dataClasses())
               ? Double.POSITIVE_INFINITY
               : DesignChoice.bill(
                   RecordCodec.with(Requirements.class, requirements, "dataClasses", relaxed),
                   infrastructure);
-      most = bill < least ? each.getKey() : most;
+      most = bill < least ? key : most;
       least = Math.min(least, bill);
     }
     return most == null
@@ -95,54 +105,18 @@ record BudgetSearch(Requirements requirements, Infrastructure infrastructure, do
             .formatted(most, Formatting.plain(Formatting.rounded(least, 2)));
   }
 
-  /** The requirements that can cost more copies or machines, single ones first. */
-  private static Map<String, UnaryOperator<DataClass>> relaxations() {
-    Map<String, UnaryOperator<DataClass>> all = new LinkedHashMap<>();
-    all.put(
-        Constraints.NODE_FAILURES,
-        durability(old -> new Durability(old.rpoSeconds(), old.rtoSeconds(), 0, old.byzantine())));
-    all.put(
-        "durability.byzantine",
-        durability(
-            old -> new Durability(old.rpoSeconds(), old.rtoSeconds(), old.nodeFailures(), null)));
-    all.put(
-        "durability.rpoSeconds",
-        durability(
-            old -> new Durability(null, old.rtoSeconds(), old.nodeFailures(), old.byzantine())));
-    all.put(
-        "durability.rtoSeconds",
-        durability(
-            old -> new Durability(old.rpoSeconds(), null, old.nodeFailures(), old.byzantine())));
-    all.put(
-        "slo.availability",
-        slo(old -> new Objectives(old.read(), old.write(), null, old.partitionAvailability())));
-    all.put(
-        "slo.partitionAvailability",
-        slo(old -> new Objectives(old.read(), old.write(), old.availability(), null)));
-    all.put(
-        "slo.read",
-        slo(old ->
-            new Objectives(null, old.write(), old.availability(), old.partitionAvailability())));
-    all.put(
-        "slo.write",
-        slo(old ->
-            new Objectives(old.read(), null, old.availability(), old.partitionAvailability())));
-    all.put("durability", durability(old -> new Durability(null, null, 0, null)));
-    return all;
-  }
-
-  private static UnaryOperator<DataClass> durability(UnaryOperator<Durability> change) {
-    return data ->
-        data.durability() == null
-            ? data
-            : RecordCodec.with(
-                DataClass.class, data, "durability", change.apply(data.durability()));
-  }
-
-  private static UnaryOperator<DataClass> slo(UnaryOperator<Objectives> change) {
-    return data ->
-        data.slo() == null
-            ? data
-            : RecordCodec.with(DataClass.class, data, "slo", change.apply(data.slo()));
+  /** The class without the requirement at a key. */
+  private static DataClass without(String key, DataClass data) {
+    if (key.startsWith("slo") ? data.slo() == null : data.durability() == null) {
+      return data;
+    }
+    // Where no number of node failures is given, one is assumed.
+    Object none =
+        switch (key) {
+          case Constraints.NODE_FAILURES -> 0;
+          case "durability" -> new Durability(null, null, 0, null);
+          default -> null;
+        };
+    return RecordCodec.with(DataClass.class, data, key, none);
   }
 }

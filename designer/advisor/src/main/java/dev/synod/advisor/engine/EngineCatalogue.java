@@ -1,6 +1,5 @@
 package dev.synod.advisor.engine;
 
-import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.document.Resources;
 import dev.synod.design.document.Suggestions;
@@ -21,7 +20,10 @@ public final class EngineCatalogue {
   private static final String FILE = "engines.yaml";
   private static final String CONFIGURATIONS = "configurations";
 
-  private static final List<EngineConfiguration> ALL = read();
+  private static final List<EngineConfiguration> ALL =
+      configurations().stream()
+          .map(entry -> RecordCodec.readOwn(EngineConfiguration.class, entry))
+          .toList();
 
   private EngineCatalogue() {}
 
@@ -52,18 +54,6 @@ public final class EngineCatalogue {
 
   private static String normalised(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-  }
-
-  private static List<EngineConfiguration> read() {
-    try {
-      List<EngineConfiguration> engines = new ArrayList<>();
-      for (YamlNode configuration : configurations()) {
-        engines.add(RecordCodec.read(EngineConfiguration.class, configuration));
-      }
-      return List.copyOf(engines);
-    } catch (DocumentException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** The complete entries of the file. Only tests validate them, to save time at runtime. */

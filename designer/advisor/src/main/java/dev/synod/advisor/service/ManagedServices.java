@@ -1,11 +1,8 @@
 package dev.synod.advisor.service;
 
 import dev.synod.advisor.engine.EngineConfiguration;
-import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.document.Resources;
-import dev.synod.design.document.YamlNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +13,11 @@ public final class ManagedServices {
   private static final List<String> FILES =
       List.of("dynamodb.yaml", "spanner.yaml", "cosmos-db.yaml", "sql.yaml", "caches.yaml");
 
-  static final List<ManagedService> ALL = read();
+  static final List<ManagedService> ALL =
+      FILES.stream()
+          .flatMap(file -> Resources.yaml(ManagedServices.class, file).items().stream())
+          .map(service -> RecordCodec.readOwn(ManagedService.class, service))
+          .toList();
 
   private ManagedServices() {}
 
@@ -38,20 +39,5 @@ public final class ManagedServices {
       }
     }
     return null;
-  }
-
-  private static List<ManagedService> read() {
-    List<ManagedService> services = new ArrayList<>();
-    for (String file : FILES) {
-      try {
-        for (YamlNode service : Resources.yaml(ManagedServices.class, file).items()) {
-          services.add(RecordCodec.read(ManagedService.class, service));
-        }
-
-      } catch (DocumentException wrong) {
-        throw new IllegalStateException(wrong);
-      }
-    }
-    return List.copyOf(services);
   }
 }

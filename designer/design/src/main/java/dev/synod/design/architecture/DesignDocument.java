@@ -10,7 +10,6 @@ import dev.synod.design.document.YamlWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads and writes designs. */
@@ -40,14 +39,8 @@ public final class DesignDocument {
   public static Design read(Path file) throws DocumentException {
     try (InputStream stream = Files.newInputStream(file)) {
       return read(file.toString(), stream.readNBytes(MAXIMUM_BYTES + 1));
-    } catch (NoSuchFileException e) {
-      throw new DocumentException(
-          Position.of(file.toString()), "no such file", "a file that can be read");
     } catch (IOException e) {
-      throw new DocumentException(
-          Position.of(file.toString()),
-          "a file that cannot be read (" + e.getMessage() + ")",
-          "a file that can be read");
+      throw DocumentException.unreadable(Position.of(file.toString()), e);
     }
   }
 

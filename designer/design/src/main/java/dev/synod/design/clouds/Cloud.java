@@ -1,8 +1,8 @@
 package dev.synod.design.clouds;
 
+import dev.synod.design.document.RecordCodec;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** A cloud whose regions are known. */
@@ -34,6 +34,6 @@ public enum Cloud {
 
   /** Its name in tables and options: lower case with hyphens. */
   public String id() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return RecordCodec.word(this);
   }
 }

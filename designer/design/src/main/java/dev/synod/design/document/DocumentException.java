@@ -1,5 +1,7 @@
 package dev.synod.design.document;
 
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +25,15 @@ public final class DocumentException extends Exception {
   /** One problem. */
   public DocumentException(Position position, String found, String expected) {
     this(List.of(new Problem(position, found, expected)));
+  }
+
+  /** A file cannot be read. */
+  public static DocumentException unreadable(Position position, IOException cause) {
+    String found =
+        cause instanceof NoSuchFileException
+            ? "no such file"
+            : "a file that cannot be read (" + cause.getMessage() + ")";
+    return new DocumentException(position, found, "a file that can be read");
   }
 
   /** Several problems, of which there is at least one. */

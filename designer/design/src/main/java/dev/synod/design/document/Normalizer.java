@@ -16,18 +16,12 @@ import org.jspecify.annotations.Nullable;
  * another letter case, {@code yes} and {@code no}, and zones {@code 1, 2, 3}, which are names, not
  * numbers. It leaves invalid values unchanged, and {@link Schema#check} refuses them.
  */
-public final class Normalizer {
+public record Normalizer(Schema schema) {
 
   private static final Map<String, String> TRUTHS =
       Map.of(
           "yes", "true", "on", "true", "true", "true", "no", "false", "off", "false", "false",
           "false");
-
-  private final Schema schema;
-
-  private Normalizer(Schema schema) {
-    this.schema = schema;
-  }
 
   /** The same document in the spelling of its schema. */
   public static YamlNode normalize(Schema schema, YamlNode document) {

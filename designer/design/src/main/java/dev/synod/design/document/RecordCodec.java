@@ -41,6 +41,15 @@ public final class RecordCodec {
     return type.cast(Objects.requireNonNull(value(type, node)));
   }
 
+  /** Reads a record from a resource, in which a mistake is Synod's own. */
+  public static <R extends Record> R readOwn(Class<R> type, YamlNode node) {
+    try {
+      return read(type, node);
+    } catch (DocumentException wrong) {
+      throw new IllegalStateException(wrong);
+    }
+  }
+
   private static @Nullable Object value(Type type, @Nullable YamlNode node)
       throws DocumentException {
     if (type instanceof ParameterizedType generic) {
@@ -134,21 +143,18 @@ public final class RecordCodec {
   }
 
   private static Object record(Class<?> type, Mapping mapping) throws DocumentException {
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types = new Class<?>[components.length];
-    @Nullable Object[] values = new @Nullable Object[components.length];
+    List<@Nullable Object> values = new ArrayList<>();
     Problems problems = new Problems();
-    for (int i = 0; i < components.length; i++) {
-      types[i] = components[i].getType();
+    for (RecordComponent component : type.getRecordComponents()) {
       try {
-        values[i] = value(components[i].getGenericType(), mapping.get(components[i].getName()));
+        values.add(value(component.getGenericType(), mapping.get(component.getName())));
       } catch (DocumentException e) {
         problems.add(e);
       }
     }
     problems.throwIfAny();
     try {
-      return construct(type, types, values);
+      return construct(type, values);
     } catch (IllegalArgumentException refusal) {
       throw new DocumentException(
           mapping.at(), String.valueOf(refusal.getMessage()), "values that go together");
@@ -158,9 +164,13 @@ public final class RecordCodec {
   /**
    * @throws IllegalArgumentException if the constructor refuses the values
    */
-  private static Object construct(Class<?> type, Class<?>[] types, @Nullable Object[] values) {
+  private static Object construct(Class<?> type, List<@Nullable Object> values) {
+    Class<?>[] types =
+        Arrays.stream(type.getRecordComponents())
+            .map(RecordComponent::getType)
+            .toArray(Class<?>[]::new);
     try {
-      return type.getDeclaredConstructor(types).newInstance(values);
+      return type.getDeclaredConstructor(types).newInstance(values.toArray());
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IllegalArgumentException refusal) {
         throw refusal;
@@ -178,44 +188,40 @@ public final class RecordCodec {
    *
    * @throws IllegalArgumentException if a constructor refuses the value
    */
-  public static <R extends Record> R with(Class<R> type, R record, String path, Object value) {
+  public static <R extends Record> R with(
+      Class<R> type, R record, String path, @Nullable Object value) {
     return type.cast(change(record, path, value));
   }
 
-  private static Object change(Record record, String path, Object value) {
+  private static Object change(Record record, String path, @Nullable Object value) {
     int dot = path.indexOf('.');
     String name = dot < 0 ? path : path.substring(0, dot);
     RecordComponent[] components = record.getClass().getRecordComponents();
     if (Arrays.stream(components).noneMatch(component -> component.getName().equals(name))) {
       throw new IllegalStateException(record.getClass() + " has no component " + name);
     }
-    Class<?>[] types = new Class<?>[components.length];
-    @Nullable Object[] values = new @Nullable Object[components.length];
-    for (int i = 0; i < components.length; i++) {
-      types[i] = components[i].getType();
-      Object old = component(record, components[i]);
-      if (!components[i].getName().equals(name)) {
-        values[i] = old;
+    List<@Nullable Object> values = new ArrayList<>();
+    for (RecordComponent component : components) {
+      Object old = component(record, component);
+      if (!component.getName().equals(name)) {
+        values.add(old);
       } else if (dot < 0) {
-        values[i] = value;
+        values.add(value);
       } else {
-        Object inner = old == null ? absent(types[i]) : old;
-        values[i] = change((Record) inner, path.substring(dot + 1), value);
+        Object inner = old == null ? absent(component.getType()) : old;
+        values.add(change((Record) inner, path.substring(dot + 1), value));
       }
     }
-    return construct(record.getClass(), types, values);
+    return construct(record.getClass(), values);
   }
 
   /** A record of which no component is given; lists are empty. */
   private static Object absent(Class<?> type) {
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types = new Class<?>[components.length];
-    @Nullable Object[] values = new @Nullable Object[components.length];
-    for (int i = 0; i < components.length; i++) {
-      types[i] = components[i].getType();
-      values[i] = types[i] == List.class ? List.of() : null;
+    List<@Nullable Object> values = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      values.add(component.getType() == List.class ? List.of() : null);
     }
-    return construct(type, types, values);
+    return construct(type, values);
   }
 
   /** A record as maps, lists, texts, numbers and truths, in the order of its components. */

@@ -17,26 +17,27 @@ public final class Resources {
    * @throws IllegalArgumentException if there is no such file
    */
   public static String text(Class<?> owner, String name) {
-    return new String(bytes(owner, name), StandardCharsets.UTF_8);
-  }
-
-  /** The same as a YAML document. */
-  public static YamlNode yaml(Class<?> owner, String name) {
-    try {
-      return YamlReader.read(name, bytes(owner, name));
-    } catch (DocumentException invalid) {
-      throw new IllegalArgumentException(invalid);
-    }
-  }
-
-  private static byte[] bytes(Class<?> owner, String name) {
     try (InputStream stream = owner.getResourceAsStream(name)) {
       if (stream == null) {
         throw new IllegalArgumentException("no resource " + name + " beside " + owner);
       }
-      return stream.readAllBytes();
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
+    }
+  }
+
+  /** The same as a YAML document. */
+  public static YamlNode yaml(Class<?> owner, String name) {
+    return yaml(name, text(owner, name));
+  }
+
+  /** The text of a resource, with values filled in, as a YAML document. */
+  public static YamlNode yaml(String name, String text) {
+    try {
+      return YamlReader.read(name, text.getBytes(StandardCharsets.UTF_8));
+    } catch (DocumentException invalid) {
+      throw new IllegalArgumentException(invalid);
     }
   }
 }

@@ -4,7 +4,6 @@ import dev.synod.design.document.Problems;
 import dev.synod.design.document.Suggestions;
 import dev.synod.design.document.YamlNode;
 import dev.synod.design.document.YamlNode.Mapping;
-import dev.synod.design.document.YamlNode.Scalar;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -20,15 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that identifiers are unique and that references exist, which a schema cannot express.
  * Nodes that violate the schema are skipped.
  */
-final class ReferenceCheck {
-
-  private final YamlNode document;
-  private final Problems problems;
-
-  private ReferenceCheck(YamlNode document, Problems problems) {
-    this.document = document;
-    this.problems = problems;
-  }
+record ReferenceCheck(YamlNode document, Problems problems) {
 
   static void check(YamlNode document, Problems problems) {
     ReferenceCheck references = new ReferenceCheck(document, problems);
@@ -61,7 +52,7 @@ final class ReferenceCheck {
       LocalDate from = date(growth.nearest("from"));
       LocalDate until = date(growth.nearest("until"));
       if (from != null && until != null && !from.isBefore(until)) {
-        problems.add(growth.nearest("until").at(), text(growth.nearest("until")), "a later day");
+        problems.add(growth.nearest("until").at(), growth.nearest("until").asText(), "a later day");
       }
     }
   }
@@ -72,9 +63,9 @@ final class ReferenceCheck {
 
   private @Nullable LocalDate date(YamlNode node) {
     try {
-      return LocalDate.parse(text(node));
+      return LocalDate.parse(node.asText());
     } catch (DateTimeParseException none) {
-      problems.add(node.at(), text(node), "a day such as 2027-01-31");
+      problems.add(node.at(), node.asText(), "a day such as 2027-01-31");
       return null;
     }
   }
@@ -84,7 +75,7 @@ final class ReferenceCheck {
       unique(under(region, "zones"), null);
     }
     YamlNode rtt = under(under(document, "network"), "rtt");
-    List<String> stat = under(rtt, "stat").items().stream().map(ReferenceCheck::text).toList();
+    List<String> stat = under(rtt, "stat").items().stream().map(YamlNode::asText).toList();
     boolean complete = stat.equals(List.of("avg")) || stat.equals(List.of("min", "avg", "mdev"));
     boolean fromFile = rtt instanceof Mapping mapping && mapping.get("file") != null;
     boolean both = fromFile && under(rtt, "inline").items().size() > 0;
@@ -125,7 +116,7 @@ final class ReferenceCheck {
     List<String> areas =
         under(document, "regions").items().stream()
             .flatMap(region -> under(region, "residency").items().stream())
-            .map(ReferenceCheck::text)
+            .map(YamlNode::asText)
             .distinct()
             .toList();
     for (YamlNode dataClass : classes.items()) {
@@ -166,8 +157,8 @@ final class ReferenceCheck {
     Map<String, List<String>> ops = new LinkedHashMap<>();
     for (YamlNode dataClass : under(document, "dataClasses").items()) {
       ops.put(
-          text(under(dataClass, "id")),
-          under(dataClass, "ops").items().stream().map(op -> text(under(op, "id"))).toList());
+          under(dataClass, "id").asText(),
+          under(dataClass, "ops").items().stream().map(op -> under(op, "id").asText()).toList());
     }
     for (YamlNode transaction : transactions.items()) {
       for (YamlNode step : under(transaction, "steps").items()) {
@@ -186,7 +177,7 @@ final class ReferenceCheck {
    * text.
    */
   private String reference(YamlNode node, List<String> known, String what) {
-    String text = text(node);
+    String text = node.asText();
     if (text.isEmpty() || known.contains(text)) {
       return text;
     }
@@ -204,7 +195,7 @@ final class ReferenceCheck {
     List<String> seen = new ArrayList<>();
     for (YamlNode item : list.items()) {
       YamlNode named = key == null ? item : under(item, key);
-      String text = text(named);
+      String text = named.asText();
       if (seen.contains(text)) {
         problems.add(named.at(), "\"" + text + "\" twice", "it once");
       } else if (!text.isEmpty()) {
@@ -218,9 +209,5 @@ final class ReferenceCheck {
   private static YamlNode under(YamlNode node, String key) {
     YamlNode value = node instanceof Mapping mapping ? mapping.get(key) : null;
     return value == null ? new YamlNode.Sequence(node.at(), List.of()) : value;
-  }
-
-  private static String text(YamlNode node) {
-    return node instanceof Scalar scalar ? scalar.text() : "";
   }
 }

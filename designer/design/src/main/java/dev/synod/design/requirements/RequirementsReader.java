@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -63,7 +62,7 @@ public final class RequirementsReader {
     try {
       bytes = bytes(file);
     } catch (IOException e) {
-      throw unreadable(Position.of(file.toString()), e);
+      throw DocumentException.unreadable(Position.of(file.toString()), e);
     }
     return read(
         file.toString(),
@@ -162,7 +161,7 @@ public final class RequirementsReader {
       try {
         table = files.read(file);
       } catch (IOException e) {
-        throw unreadable(document.nearest("network", "rtt", "file").at(), e);
+        throw DocumentException.unreadable(document.nearest("network", "rtt", "file").at(), e);
       }
       List<String> regions = written.regions().stream().map(Requirements.Region::id).toList();
       rtt =
@@ -187,14 +186,6 @@ public final class RequirementsReader {
     try (InputStream stream = Files.newInputStream(file)) {
       return stream.readNBytes(RoundTripTable.MAXIMUM_BYTES + 1);
     }
-  }
-
-  private static DocumentException unreadable(Position position, IOException cause) {
-    String found =
-        cause instanceof NoSuchFileException
-            ? "no such file"
-            : "a file that cannot be read (" + cause.getMessage() + ")";
-    return new DocumentException(position, found, "a file that can be read");
   }
 
   private static String lastPart(String name) {

@@ -3,7 +3,6 @@ package dev.synod.design.requirements;
 import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.document.Resources;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The requirements file that people begin with. */
 public final class StarterFile {
@@ -22,11 +21,7 @@ public final class StarterFile {
         .replace("${file}", file)
         .replace("${name}", system)
         .replace("${first}", regions.getFirst().id())
-        .replace("${regions}", joined(regions.stream().map(CloudRegion::id).toList()))
-        .replace("${places}", joined(regions.stream().map(CloudRegion::place).toList()));
-  }
-
-  private static String joined(List<String> texts) {
-    return texts.stream().collect(Collectors.joining(", "));
+        .replace("${regions}", String.join(", ", regions.stream().map(CloudRegion::id).toList()))
+        .replace("${places}", String.join(", ", regions.stream().map(CloudRegion::place).toList()));
   }
 }

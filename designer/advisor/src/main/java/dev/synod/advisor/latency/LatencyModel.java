@@ -102,40 +102,44 @@ public final class LatencyModel {
   }
 
   /**
-   * The time from the leader's processing of a write until {@code quorum} voters have it on disk.
-   * Followers need as long for each write as the leader, so that there is no queue.
-   *
-   * @param followers the other voters' places
+   * The time until a quorum has done a task, the coordinator included. The others have no further
+   * load, so that there is no queue.
    */
-  public Distribution commit(Place leader, List<Place> followers, int quorum) {
-    return commit(leader, followers, quorum, follower -> NodeLoad.NONE);
+  public Distribution round(RoundTask task, Place coordinator, List<Place> others, int quorum) {
+    return round(task, coordinator, others, quorum, other -> NodeLoad.NONE);
   }
 
-  /**
-   * The same for followers with additional load.
-   *
-   * @param loads the load of each of the others
-   */
-  Distribution commit(
-      Place coordinator, List<Place> others, int quorum, Function<Place, NodeLoad> loads) {
+  /** The same with the load of each of the others. */
+  Distribution round(
+      RoundTask task,
+      Place coordinator,
+      List<Place> others,
+      int quorum,
+      Function<Place, NodeLoad> loads) {
     requireQuorum(quorum, others);
-    List<Distribution> durable = acknowledgements(coordinator, others, loads);
-    durable.addFirst(ownDisk);
-    return Distribution.orderStatistic(durable, quorum, quorumPoints);
+    return switch (task) {
+      case CONFIRM -> answers(coordinator, others, quorum, (other, trip) -> trip);
+      case READ ->
+          answers(
+              coordinator,
+              others,
+              quorum,
+              (other, trip) -> handled(trip, Access.READ, coordinator, other, loads.apply(other)));
+      case STORE -> commit(acknowledgements(coordinator, others, loads), quorum);
+      case SHIP ->
+          quorum == 1 ? ownDisk : shipped(acknowledgements(coordinator, others, loads), quorum);
+      case AGREE -> agreed(coordinator, others, quorum);
+    };
   }
 
-  /** The same for a leader that replicates only entries that are on its own disk. */
-  public Distribution shipped(Place leader, List<Place> followers, int quorum) {
-    return shipped(leader, followers, quorum, follower -> NodeLoad.NONE);
+  /** The coordinator's disk works while the others do. */
+  private Distribution commit(List<Distribution> acknowledgements, int quorum) {
+    acknowledgements.addFirst(ownDisk);
+    return Distribution.orderStatistic(acknowledgements, quorum, quorumPoints);
   }
 
-  Distribution shipped(
-      Place leader, List<Place> followers, int quorum, Function<Place, NodeLoad> loads) {
-    requireQuorum(quorum, followers);
-    if (quorum == 1) {
-      return ownDisk;
-    }
-    List<Distribution> acknowledgements = acknowledgements(leader, followers, loads);
+  /** The coordinator replicates only entries that are on its own disk. */
+  private Distribution shipped(List<Distribution> acknowledgements, int quorum) {
     return Distribution.sum(
         quorumPoints,
         ownDisk,
@@ -148,7 +152,7 @@ public final class LatencyModel {
    *
    * @param quorum the number of equal messages that a replica waits for in each phase
    */
-  public Distribution agreed(Place primary, List<Place> others, int quorum) {
+  private Distribution agreed(Place primary, List<Place> others, int quorum) {
     List<Place> all = new ArrayList<>();
     all.add(primary);
     all.addAll(others);
@@ -185,35 +189,11 @@ public final class LatencyModel {
     return acknowledgements;
   }
 
-  /**
-   * From the leader's question whether it leads until {@code quorum} voters have answered, itself
-   * among them. They need not look at their copies, and take no time.
-   */
-  public Distribution confirmation(Place leader, List<Place> followers, int quorum) {
-    return answers(leader, followers, quorum, (follower, trip) -> trip);
-  }
-
-  /**
-   * The time from a coordinator's request until this number of replicas, including itself, have
-   * read their copies.
-   *
-   * @param loads the load of each of the others
-   */
-  Distribution reading(
-      Place coordinator, List<Place> others, int quorum, Function<Place, NodeLoad> loads) {
-    return answers(
-        coordinator,
-        others,
-        quorum,
-        (other, trip) -> handled(trip, Access.READ, coordinator, other, loads.apply(other)));
-  }
-
   private Distribution answers(
       Place coordinator,
       List<Place> others,
       int quorum,
       BiFunction<Place, Distribution, Distribution> handled) {
-    requireQuorum(quorum, others);
     if (quorum == 1) {
       return Distribution.always(0);
     }
@@ -230,13 +210,8 @@ public final class LatencyModel {
 
   /** The round trip between the clients of a region, in all its zones, and a place. */
   public Distribution clientRoundTrip(String region, Place to) {
-    Clients ends = new Clients(region, to);
-    Distribution known = clientTrips.get(ends);
-    if (known == null) {
-      known = newClientRoundTrip(region, to);
-      clientTrips.put(ends, known);
-    }
-    return known;
+    return clientTrips.computeIfAbsent(
+        new Clients(region, to), ends -> newClientRoundTrip(region, to));
   }
 
   private static void requireQuorum(int quorum, List<Place> followers) {
@@ -290,13 +265,8 @@ public final class LatencyModel {
 
   /** The 99th percentile of the round trip between two voters, in nanoseconds. */
   public double roundTripP99(Place from, Place to) {
-    Ends ends = new Ends(from, to);
-    Double known = tails.get(ends);
-    if (known == null) {
-      known = roundTrip(from, to, demand.writes()).quantile(0.99);
-      tails.put(ends, known);
-    }
-    return known;
+    return tails.computeIfAbsent(
+        new Ends(from, to), ends -> roundTrip(from, to, demand.writes()).quantile(0.99));
   }
 
   /** From sending an entry until a follower's acknowledgement of having it on disk is back. */
@@ -342,6 +312,7 @@ public final class LatencyModel {
             () -> Distribution.sum(quorumPoints, span, service.of(access, load)));
   }
 
+  /** Not {@code computeIfAbsent}, since a distribution may be made of others that are kept. */
   private Distribution keep(String key, Supplier<Distribution> made) {
     Distribution known = kept.get(key);
     if (known == null) {

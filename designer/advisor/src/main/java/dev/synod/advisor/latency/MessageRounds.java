@@ -3,7 +3,6 @@ package dev.synod.advisor.latency;
 import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Place;
-import dev.synod.design.architecture.ClassDesign.Access;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,38 +26,14 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
    * @param task the task of the other replicas
    * @param quorum the number of answers that the coordinator waits for, including its own
    */
-  record Round(Task task, int quorum) {}
-
-  /** The task of a replica in a round. */
-  enum Task {
-    /** Confirms the leader, without access to its copy. */
-    CONFIRM,
-    /** To read its copy. */
-    READ,
-    /** To write, and to answer when that is on its disk. */
-    STORE,
-    /** The same, once the coordinator has the write on its own disk. */
-    SHIP,
-    /** To agree on the operation with all others, some of whom may lie. */
-    AGREE;
-
-    /** Whether copies change, the coordinator's included. */
-    boolean writes() {
-      return this == STORE || this == SHIP || this == AGREE;
-    }
-
-    /** The coordinator's access to its own copy in the meantime. */
-    Access own() {
-      return writes() ? Access.WRITE : Access.READ;
-    }
-  }
+  record Round(RoundTask task, int quorum) {}
 
   private static Round ask(int quorum) {
-    return new Round(Task.READ, quorum);
+    return new Round(RoundTask.READ, quorum);
   }
 
   private static Round store(int quorum) {
-    return new Round(Task.STORE, quorum);
+    return new Round(RoundTask.STORE, quorum);
   }
 
   /** The rounds of a read, if this replica is nearest to the client. */
@@ -67,7 +42,8 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
       case Scheme.Leader leader ->
           switch (leader.reads()) {
             case LEASE -> led(configuration);
-            case READ_INDEX -> led(configuration, new Round(Task.CONFIRM, leader.writeQuorum()));
+            case READ_INDEX ->
+                led(configuration, new Round(RoundTask.CONFIRM, leader.writeQuorum()));
             case FOLLOWER -> at(nearest, configuration.replicas());
             case ORDERED -> write(configuration, nearest);
           };
@@ -87,8 +63,8 @@ record MessageRounds(Place coordinator, List<Place> others, List<Round> rounds) 
               configuration,
               switch (leader.shipping()) {
                 case AT_ONCE -> store(leader.writeQuorum());
-                case FROM_DISK -> new Round(Task.SHIP, leader.writeQuorum());
-                case AGREED -> new Round(Task.AGREE, leader.writeQuorum());
+                case FROM_DISK -> new Round(RoundTask.SHIP, leader.writeQuorum());
+                case AGREED -> new Round(RoundTask.AGREE, leader.writeQuorum());
               });
       case Scheme.Leaderless quorums ->
           at(nearest, configuration.replicas(), store(quorums.writeQuorum()));

@@ -79,31 +79,28 @@ public final class SchemeLatency {
   }
 
   /**
-   * How long a read takes for the clients of a region.
+   * How long a read or a write takes for the clients of a region.
    *
    * @throws IllegalArgumentException if the region, or a replica's place, is not of the environment
    */
-  public Distribution read(ReplicaGroup configuration, String region) {
-    return latency(
-        configuration, region, MessageRounds.read(configuration, nearest(configuration, region)));
-  }
-
-  /**
-   * How long a write takes for the clients of a region.
-   *
-   * @throws IllegalArgumentException if the region, or a replica's place, is not of the environment
-   */
-  public Distribution write(ReplicaGroup configuration, String region) {
-    return latency(
-        configuration, region, MessageRounds.write(configuration, nearest(configuration, region)));
-  }
-
-  /** How long a read or a write takes for the clients of a region. */
   public Distribution of(ReplicaGroup configuration, Access access, String region) {
-    return switch (access) {
-      case READ -> read(configuration, region);
-      case WRITE -> write(configuration, region);
-    };
+    Place nearest = nearest(configuration, region);
+    MessageRounds course =
+        switch (access) {
+          case READ -> MessageRounds.read(configuration, nearest);
+          case WRITE -> MessageRounds.write(configuration, nearest);
+        };
+    turnTo(configuration);
+    if (!keepsUp) {
+      return Distribution.NEVER;
+    }
+    return whole.computeIfAbsent(
+        new Operation(region, course),
+        key ->
+            Distribution.sum(
+                points,
+                clients.clientRoundTrip(region, course.coordinator()),
+                inside.computeIfAbsent(course, same -> inside(configuration.scheme(), course))));
   }
 
   /** The replica that is nearest to the clients of a region, as said above. */
@@ -118,21 +115,6 @@ public final class SchemeLatency {
       }
     }
     return nearest;
-  }
-
-  private Distribution latency(ReplicaGroup configuration, String region, MessageRounds course) {
-    turnTo(configuration);
-    if (!keepsUp) {
-      return Distribution.NEVER;
-    }
-    Operation operation = new Operation(region, course);
-    Distribution known = whole.get(operation);
-    if (known == null) {
-      Distribution trip = clients.clientRoundTrip(region, course.coordinator());
-      known = Distribution.sum(points, trip, inside(configuration, course));
-      whole.put(operation, known);
-    }
-    return known;
   }
 
   private void turnTo(ReplicaGroup configuration) {
@@ -176,56 +158,28 @@ public final class SchemeLatency {
   }
 
   /** From an operation's arrival at its coordinator until the answer leaves. */
-  private Distribution inside(ReplicaGroup configuration, MessageRounds course) {
-    Distribution known = inside.get(course);
-    if (known == null) {
-      LatencyModel model = model(configuration.scheme());
-      known =
-          course.rounds().isEmpty()
-              ? service.of(Access.READ, load(course.coordinator()))
-              : Distribution.always(0);
-      for (MessageRounds.Round round : course.rounds()) {
-        known = then(known, model, course, round);
-      }
-      inside.put(course, known);
-    }
-    return known;
-  }
-
-  private Distribution then(
-      Distribution before, LatencyModel model, MessageRounds course, MessageRounds.Round round) {
-
+  private Distribution inside(Scheme scheme, MessageRounds course) {
+    LatencyModel model =
+        models.computeIfAbsent(
+            MessageRates.of(scheme, demand),
+            traffic -> new LatencyModel(environment, demand, traffic, service, points));
     Place coordinator = course.coordinator();
-    Distribution own = service.of(round.task().own(), load(coordinator));
     Distribution span =
-        switch (round.task()) {
-          case CONFIRM -> model.confirmation(coordinator, course.others(), round.quorum());
-          case READ -> model.reading(coordinator, course.others(), round.quorum(), this::load);
-          case STORE -> model.commit(coordinator, course.others(), round.quorum(), this::load);
-          case SHIP -> model.shipped(coordinator, course.others(), round.quorum(), this::load);
-          case AGREE -> model.agreed(coordinator, course.others(), round.quorum());
-        };
-    return Distribution.sum(points, before, own, span);
-  }
-
-  private LatencyModel model(Scheme scheme) {
-    MessageRates traffic = MessageRates.of(scheme, demand);
-    LatencyModel known = models.get(traffic);
-    if (known == null) {
-      known = new LatencyModel(environment, demand, traffic, service, points);
-      models.put(traffic, known);
+        course.rounds().isEmpty()
+            ? service.of(Access.READ, load(coordinator))
+            : Distribution.always(0);
+    for (MessageRounds.Round round : course.rounds()) {
+      Distribution own = service.of(round.task().own(), load(coordinator));
+      Distribution quorum =
+          model.round(round.task(), coordinator, course.others(), round.quorum(), this::load);
+      span = Distribution.sum(points, span, own, quorum);
     }
-    return known;
+    return span;
   }
 
   private double meanTrip(String region, Place replica) {
-    Trip trip = new Trip(region, replica);
-    Double known = meanTrips.get(trip);
-    if (known == null) {
-      known = newMeanTrip(region, replica);
-      meanTrips.put(trip, known);
-    }
-    return known;
+    return meanTrips.computeIfAbsent(
+        new Trip(region, replica), trip -> newMeanTrip(region, replica));
   }
 
   private double newMeanTrip(String region, Place replica) {

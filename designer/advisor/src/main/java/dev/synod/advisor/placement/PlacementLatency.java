@@ -2,6 +2,7 @@ package dev.synod.advisor.placement;
 
 import dev.synod.advisor.latency.Distribution;
 import dev.synod.advisor.latency.LatencyModel;
+import dev.synod.advisor.latency.RoundTask;
 import dev.synod.core.topology.Place;
 import dev.synod.core.topology.Topology;
 import dev.synod.design.architecture.ClassDesign.Access;
@@ -57,22 +58,11 @@ public final class PlacementLatency {
 
   /** The messages between an operation's arrival at a copy and its answer. */
   private record Inside(
-      Place coordinator, List<Place> others, int quorum, Task task, boolean inMemory) {
+      Place coordinator, List<Place> others, int quorum, RoundTask task, boolean inMemory) {
 
-    Inside(Place coordinator, List<Place> others, int quorum, Task task) {
+    Inside(Place coordinator, List<Place> others, int quorum, RoundTask task) {
       this(coordinator, others, quorum, task, false);
     }
-  }
-
-  /** The reason for the messages. */
-  private enum Task {
-    ANSWER,
-    /** To be on the disks of a quorum. */
-    STORE,
-    /** To be on the coordinator's disk, and then on others. */
-    SHIP,
-    /** To be agreed on although some lie. */
-    AGREE
   }
 
   private record Whole(String region, Inside inside) {}
@@ -126,9 +116,9 @@ public final class PlacementLatency {
             copies.subList(1, copies.size()),
             placement.writeQuorum(),
             switch (placement.kind()) {
-              case CONSENSUS -> Task.STORE;
-              case BYZANTINE -> Task.AGREE;
-              case SINGLE_SERVER, PRIMARY_STANDBY, REGIONS -> Task.SHIP;
+              case CONSENSUS -> RoundTask.STORE;
+              case BYZANTINE -> RoundTask.AGREE;
+              case SINGLE_SERVER, PRIMARY_STANDBY, REGIONS -> RoundTask.SHIP;
             },
             placement.inMemory()));
   }
@@ -154,7 +144,7 @@ public final class PlacementLatency {
             copies.getFirst(),
             asks ? copies.subList(1, copies.size()) : List.of(),
             asks ? placement.writeQuorum() : 1,
-            Task.ANSWER));
+            RoundTask.CONFIRM));
   }
 
   /** The 99th percentile of a read from the nearest copy, or from a quorum near it. */
@@ -165,7 +155,7 @@ public final class PlacementLatency {
     View view = view(placement, region);
     if (Double.isNaN(view.nearRead)) {
       Place nearest = nearest(placement, region).place();
-      view.nearRead = tail(region, new Inside(nearest, List.of(), 1, Task.ANSWER));
+      view.nearRead = tail(region, new Inside(nearest, List.of(), 1, RoundTask.CONFIRM));
     }
     return view.nearRead;
   }
@@ -184,8 +174,8 @@ public final class PlacementLatency {
     return tail(
         region,
         access == Access.WRITE
-            ? new Inside(coordinator, others, quorum, Task.STORE, placement.inMemory())
-            : new Inside(coordinator, others, quorum, Task.ANSWER));
+            ? new Inside(coordinator, others, quorum, RoundTask.STORE, placement.inMemory())
+            : new Inside(coordinator, others, quorum, RoundTask.CONFIRM));
   }
 
   private double tail(String region, Inside what) {
@@ -195,19 +185,9 @@ public final class PlacementLatency {
   }
 
   private Distribution inside(Inside what) {
-    Distribution known = inside.get(what);
-    if (known == null) {
-      LatencyModel with = what.inMemory() ? withoutDisks : model;
-      known =
-          switch (what.task()) {
-            case ANSWER -> with.confirmation(what.coordinator(), what.others(), what.quorum());
-            case STORE -> with.commit(what.coordinator(), what.others(), what.quorum());
-            case SHIP -> with.shipped(what.coordinator(), what.others(), what.quorum());
-            case AGREE -> with.agreed(what.coordinator(), what.others(), what.quorum());
-          };
-      inside.put(what, known);
-    }
-    return known;
+    LatencyModel with = what.inMemory() ? withoutDisks : model;
+    return inside.computeIfAbsent(
+        what, key -> with.round(key.task(), key.coordinator(), key.others(), key.quorum()));
   }
 
   /** The copies near the clients of a region. */

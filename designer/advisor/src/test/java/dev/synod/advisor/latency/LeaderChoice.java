@@ -3,6 +3,7 @@ package dev.synod.advisor.latency;
 import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.ClassDesign.Access;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -73,7 +74,7 @@ public record LeaderChoice(Place leader, Map<String, Double> writes) {
       ReplicaGroup configuration = new ReplicaGroup(scheme, ordered);
       Map<String, Double> writes = new LinkedHashMap<>();
       for (String region : regions) {
-        writes.put(region, latency.write(configuration, region).quantile(probability));
+        writes.put(region, latency.of(configuration, Access.WRITE, region).quantile(probability));
       }
       LeaderChoice choice = new LeaderChoice(leader, writes);
       if (best == null || choice.by(criterion) < best.by(criterion)) {

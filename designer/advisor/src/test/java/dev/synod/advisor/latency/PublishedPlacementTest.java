@@ -9,6 +9,7 @@ import dev.synod.advisor.latency.LeaderChoice.Criterion;
 import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
+import dev.synod.design.architecture.ClassDesign.Access;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -173,7 +174,7 @@ class PublishedPlacementTest {
     ReplicaGroup configuration =
         new ReplicaGroup(scheme, servers.stream().map(TestEnvironments::only).toList());
     return clients.stream()
-        .mapToDouble(client -> latency.write(configuration, client).quantile(0.5) / 1e6)
+        .mapToDouble(client -> latency.of(configuration, Access.WRITE, client).quantile(0.5) / 1e6)
         .summaryStatistics();
   }
 

@@ -8,6 +8,7 @@ import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.advisor.replication.Scheme.Promotion;
 import dev.synod.core.topology.Place;
+import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
 import java.util.List;
 import java.util.Map;
@@ -104,8 +105,7 @@ class SchemeLatencyPropertyTest {
       String region,
       boolean write) {
     ReplicaGroup configuration = new ReplicaGroup(scheme, replicas);
-    Distribution computed =
-        write ? latency.write(configuration, region) : latency.read(configuration, region);
+    Distribution computed = latency.of(configuration, write ? Access.WRITE : Access.READ, region);
     double[] sample =
         new SchemeSimulation(environment, SAMPLE_SEED).sorted(configuration, region, write, TRIALS);
     for (double probability : PERCENTILES) {

@@ -112,10 +112,10 @@ class SchemeLatencyTest {
         new SchemeLatency(environment(), new CallRates(Map.of("a", half, "d", half)));
     ReplicaGroup led = led(2, LeaderReads.LEASE);
 
-    assertThat(busy.read(led, "d").quantile(0.5)).isBetween(trip("d", "a") * 1e6, 1e8);
-    assertThat(busier.read(led, "d").quantile(0.01)).isInfinite();
-    assertThat(busier.write(led, "a").quantile(0.01)).isInfinite();
-    assertThat(busier.read(led(2, LeaderReads.FOLLOWER), "d").quantile(0.5)).isFinite();
+    assertThat(busy.of(led, Access.READ, "d").quantile(0.5)).isBetween(trip("d", "a") * 1e6, 1e8);
+    assertThat(busier.of(led, Access.READ, "d").quantile(0.01)).isInfinite();
+    assertThat(busier.of(led, Access.WRITE, "a").quantile(0.01)).isInfinite();
+    assertThat(busier.of(led(2, LeaderReads.FOLLOWER), Access.READ, "d").quantile(0.5)).isFinite();
   }
 
   @Test
@@ -150,12 +150,12 @@ class SchemeLatencyTest {
 
   @Test
   void whatIsNotOfTheEnvironmentIsRefused() {
-    assertThatThrownBy(() -> latency.read(led(2, LeaderReads.LEASE), "e"))
+    assertThatThrownBy(() -> latency.of(led(2, LeaderReads.LEASE), Access.READ, "e"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("clients are in e, and the regions are [a, b, c, d]");
     ReplicaGroup stray =
         new ReplicaGroup(new Scheme.Leaderless(1, 1), List.of(new Place("b", "z")));
-    assertThatThrownBy(() -> latency.write(stray, "a"))
+    assertThatThrownBy(() -> latency.of(stray, Access.WRITE, "a"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("a replica is at b/z");
     assertThatThrownBy(() -> new CallRates.Rates(Double.NaN, 1))
@@ -171,10 +171,10 @@ class SchemeLatencyTest {
     LatencyModel model = TestEnvironments.unloaded(environment());
     Place leader = new Place("a", "x");
     List<Place> followers = List.of(new Place("b", "x"), new Place("c", "x"));
-    assertThatThrownBy(() -> model.commit(leader, followers, 0))
+    assertThatThrownBy(() -> model.round(RoundTask.STORE, leader, followers, 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("expected a quorum of 1 to 3 voters, found 0");
-    assertThatThrownBy(() -> model.confirmation(leader, followers, 4))
+    assertThatThrownBy(() -> model.round(RoundTask.CONFIRM, leader, followers, 4))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("expected a quorum of 1 to 3 voters, found 4");
     assertThatThrownBy(() -> model.clientRoundTrip("e", leader))
@@ -187,11 +187,11 @@ class SchemeLatencyTest {
   }
 
   private double read(ReplicaGroup configuration, String region) {
-    return rounded(latency.read(configuration, region));
+    return rounded(latency.of(configuration, Access.READ, region));
   }
 
   private double write(ReplicaGroup configuration, String region) {
-    return rounded(latency.write(configuration, region));
+    return rounded(latency.of(configuration, Access.WRITE, region));
   }
 
   /** The same at all percentiles, in ms. */

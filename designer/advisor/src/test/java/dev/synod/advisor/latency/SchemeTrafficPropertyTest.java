@@ -5,6 +5,7 @@ import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.core.topology.Place;
 import dev.synod.core.topology.Topology;
+import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,11 @@ class SchemeTrafficPropertyTest {
             twin.ordered(topology.delay(coordinator(), client), SELDOM));
     double[] sample = MonteCarloModel.sum(trip, twin.shuffled(inside.sample(twin)));
     Agreement.verify(
-        scheme + " under load", latency.write(configuration, "r2")::quantile, sample, 2e-3, 6);
+        scheme + " under load",
+        latency.of(configuration, Access.WRITE, "r2")::quantile,
+        sample,
+        2e-3,
+        6);
   }
 
   /** The replica that is nearest to the clients leads as well. */

@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** The assumptions of a design. */
 public final class Assumptions {
@@ -358,8 +357,7 @@ public final class Assumptions {
   }
 
   private void add(String id, String statement, String source, String affects) {
-    @Nullable Quantity none = null;
-    list.add(new Assumption(id, statement, none, source, affects, none));
+    list.add(new Assumption(id, statement, null, source, affects, null));
   }
 
   /** The same assumptions, on each of which a decision rests. */

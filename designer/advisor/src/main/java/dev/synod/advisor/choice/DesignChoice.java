@@ -175,11 +175,12 @@ public record DesignChoice(
     for (DataClass data : requirements.dataClasses()) {
       ClassNeeds needs = ClassNeeds.of(data);
       Conflict conflict =
-          ImpossibilityTheorems.of(
-              needs,
-              infrastructure.environment(),
-              minimumDelays,
-              ClassRequirements.regions(data, requirements));
+          new ImpossibilityTheorems(
+                  needs,
+                  infrastructure.environment(),
+                  minimumDelays,
+                  ClassRequirements.regions(data, requirements))
+              .first();
       if (conflict != null) {
         conflicts.add(conflict);
       } else if (!ClassRequirements.isCalled(data)) {

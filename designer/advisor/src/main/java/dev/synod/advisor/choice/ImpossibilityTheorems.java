@@ -20,8 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds requirements that no protocol can meet together, each with the theorem that proves it. */
-final class ImpossibilityTheorems {
+/**
+ * Finds requirements that no protocol can meet together, each with the theorem that proves it.
+ *
+ * @param allowedRegions the regions that may hold copies
+ */
+record ImpossibilityTheorems(
+    ClassNeeds needs,
+    Environment environment,
+    MinimumDelays minimumDelays,
+    List<String> allowedRegions) {
 
   static final String EVERY_REGION = "slo.partitionAvailability: every-region";
 
@@ -30,42 +38,16 @@ final class ImpossibilityTheorems {
   private static final String WRITE = "slo.write.p99Ms";
   private static final String REGION_RPO = "durability.rpoSeconds.region";
 
-  private final ClassNeeds needs;
-  private final DataClass data;
-  private final List<Demanded> demands;
-  private final Environment environment;
-  private final List<String> allowedRegions;
-  private final MinimumDelays minimumDelays;
-
-  private ImpossibilityTheorems(
-      ClassNeeds needs,
-      Environment environment,
-      MinimumDelays minimumDelays,
-      List<String> allowedRegions) {
-    this.needs = needs;
-    this.data = needs.data();
-    this.demands = needs.demands();
-    this.environment = environment;
-    this.allowedRegions = allowedRegions;
-    this.minimumDelays = minimumDelays;
+  /** The first conflict; null if no theorem forbids the requirements. */
+  @Nullable Conflict first() {
+    Conflict found = partition();
+    found = found == null ? copies() : found;
+    found = found == null ? distantCopy() : found;
+    return found == null ? visibility() : found;
   }
 
-  /**
-   * The first conflict; null if no theorem forbids the requirements.
-   *
-   * @param allowedRegions the regions that may hold copies
-   */
-  static @Nullable Conflict of(
-      ClassNeeds needs,
-      Environment environment,
-      MinimumDelays minimumDelays,
-      List<String> allowedRegions) {
-    ImpossibilityTheorems conflicts =
-        new ImpossibilityTheorems(needs, environment, minimumDelays, allowedRegions);
-    Conflict found = conflicts.partition();
-    found = found == null ? conflicts.copies() : found;
-    found = found == null ? conflicts.distantCopy() : found;
-    return found == null ? conflicts.visibility() : found;
+  private DataClass data() {
+    return needs.data();
   }
 
   private @Nullable Conflict partition() {
@@ -73,7 +55,7 @@ final class ImpossibilityTheorems {
         .noneMatch(need -> need.partition() == PartitionAvailability.EVERY_REGION)) {
       return null;
     }
-    for (Demanded demand : demands) {
+    for (Demanded demand : needs.demands()) {
       if (demand.key().equals(CAUSAL)) {
         continue;
       }
@@ -92,7 +74,7 @@ final class ImpossibilityTheorems {
             List.of());
       }
     }
-    boolean causal = demands.stream().anyMatch(demand -> demand.key().equals(CAUSAL));
+    boolean causal = needs.demands().stream().anyMatch(demand -> demand.key().equals(CAUSAL));
     return causal && observedElsewhere() != null ? causal() : null;
   }
 
@@ -113,7 +95,7 @@ final class ImpossibilityTheorems {
 
   private List<Pair> pairs() {
     List<Pair> pairs = new ArrayList<>();
-    for (DataClass.Operation update : data.ops()) {
+    for (DataClass.Operation update : data().ops()) {
       for (OperationNeed need : needs.operations()) {
         DataClass.Operation seen = need.operation();
         boolean observes = observes(seen.kind()) && need.freshness() == Freshness.LATEST;
@@ -147,11 +129,11 @@ final class ImpossibilityTheorems {
 
   /** Too few regions for copies. */
   private @Nullable Conflict copies() {
-    boolean keepsAll = ClassRequirements.isZero(ClassRequirements.rpo(data).region());
+    boolean keepsAll = ClassRequirements.isZero(ClassRequirements.rpo(data()).region());
     int regions = environment.regions().size();
     if (keepsAll && allowedRegions.size() < 2) {
       return conflict(
-          List.of(REGION_RPO, data.residency() == null ? "regions" : "residency.mustStayIn"),
+          List.of(REGION_RPO, data().residency() == null ? "regions" : "residency.mustStayIn"),
           "a write that must survive the loss of its region needs a copy in another one before it"
               + " is acknowledged",
           "copies may only be in " + String.join(", ", allowedRegions),
@@ -159,7 +141,7 @@ final class ImpossibilityTheorems {
               count("regions that may hold copies", allowedRegions.size(), Basis.MEASURED_INPUT),
               count("needed", 2, Basis.THEOREM)));
     }
-    Double pause = ClassRequirements.rto(data).region();
+    Double pause = ClassRequirements.rto(data()).region();
     if (keepsAll && pause != null && pause < FailureCost.PEOPLE_SECONDS && regions < 3) {
       return conflict(
           List.of(REGION_RPO, "durability.rtoSeconds.region", "regions"),
@@ -176,13 +158,13 @@ final class ImpossibilityTheorems {
 
   /** A write's answer comes too early for a copy in a second region. */
   private @Nullable Conflict distantCopy() {
-    Double bound = ClassRequirements.writeNanos(data);
-    if (bound == null || !ClassRequirements.isZero(ClassRequirements.rpo(data).region())) {
+    Double bound = ClassRequirements.writeNanos(data());
+    if (bound == null || !ClassRequirements.isZero(ClassRequirements.rpo(data()).region())) {
       return null;
     }
     String worst = "";
     double most = bound;
-    for (DataClass.Operation op : data.ops()) {
+    for (DataClass.Operation op : data().ops()) {
       for (String client : op.kind().writes() ? ClassRequirements.callers(op) : List.<String>of()) {
         double least = minimumDelays.secondCopyNanos(client, allowedRegions);
         if (least > most) {
@@ -208,9 +190,9 @@ final class ImpossibilityTheorems {
    * A write and a read that must see it both end before a message can get from one to the other.
    */
   private @Nullable Conflict visibility() {
-    Double write = ClassRequirements.writeNanos(data);
+    Double write = ClassRequirements.writeNanos(data());
     Demanded demand =
-        demands.stream()
+        needs.demands().stream()
             .filter(each -> each.strictness() == Strictness.LINEARIZABLE)
             .findFirst()
             .orElse(null);
@@ -220,7 +202,7 @@ final class ImpossibilityTheorems {
     Pair worst = null;
     double most = 0;
     for (Pair pair : pairs()) {
-      Double seen = pair.reads() ? ClassRequirements.readNanos(data) : write;
+      Double seen = pair.reads() ? ClassRequirements.readNanos(data()) : write;
       double over = seen == null ? 0 : minimumDelays.nanos(pair.from(), pair.to()) - write - seen;
       if (over > most) {
         most = over;
@@ -230,7 +212,7 @@ final class ImpossibilityTheorems {
     if (worst == null) {
       return null;
     }
-    Double read = worst.reads() ? ClassRequirements.readNanos(data) : write;
+    Double read = worst.reads() ? ClassRequirements.readNanos(data()) : write;
     double both = write + (read == null ? 0 : read);
     return conflict(
         worst.reads() ? List.of(demand.key(), READ, WRITE) : List.of(demand.key(), WRITE),
@@ -250,7 +232,7 @@ final class ImpossibilityTheorems {
 
   private Conflict conflict(
       List<String> keys, String theorem, String explanation, List<NamedQuantity> numbers) {
-    return new Conflict(Subject.DATA_CLASS, data.id(), keys, theorem, explanation, numbers);
+    return new Conflict(Subject.DATA_CLASS, data().id(), keys, theorem, explanation, numbers);
   }
 
   private static NamedQuantity millis(String name, double nanos, Basis basis) {

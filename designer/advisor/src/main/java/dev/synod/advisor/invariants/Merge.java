@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Merges two replicas of a common ancestor. */
-final class Merge {
+record Merge(List<Variable> variables, List<CascadeRule> cascadeRules) {
 
   /** The offset of the right side's fresh values, so that they differ from the left side's. */
   private static final long OTHER_SIDE = 1L << 32;
@@ -51,14 +51,6 @@ final class Merge {
       }
       return clock;
     }
-  }
-
-  private final List<Variable> variables;
-  private final List<CascadeRule> cascadeRules;
-
-  Merge(List<Variable> variables, List<CascadeRule> cascadeRules) {
-    this.variables = variables;
-    this.cascadeRules = cascadeRules;
   }
 
   /** Whether it matters when operations happened. */

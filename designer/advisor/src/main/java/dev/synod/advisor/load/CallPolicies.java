@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Timeouts, retries and limits for the callers of a class of data. */
-public final class CallPolicies {
+public record CallPolicies(ClassDesign design, DataClass data, Requirements requirements) {
 
   private static final double MARGIN = 1.5;
   private static final double SHORTEST_TIMEOUT_MS = 50;
@@ -39,16 +39,6 @@ public final class CallPolicies {
 
   private static final double BUSY = 0.6;
   private static final int P95 = Predicted.Latency.CURVE.indexOf(0.95);
-
-  private final ClassDesign design;
-  private final DataClass data;
-  private final Requirements requirements;
-
-  private CallPolicies(ClassDesign design, DataClass data, Requirements requirements) {
-    this.design = design;
-    this.data = data;
-    this.requirements = requirements;
-  }
 
   /**
    * The policies for each operation and each region that calls it.

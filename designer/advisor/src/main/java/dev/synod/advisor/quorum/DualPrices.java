@@ -3,34 +3,21 @@ package dev.synod.advisor.quorum;
 /**
  * Prices that prove a lower bound, by weak duality: an operation pays for each node of its set, per
  * node of its set, and per second, and no strategy pays less than the cheapest set costs.
+ *
+ * @param readPrices the price of each node for a read
+ * @param writePrices the price of each node for a write
+ * @param readSeconds the price of a second for a read
+ * @param writeSeconds the price of a second for a write
+ * @param refund the reduction by the limits
  */
-final class DualPrices {
-
-  private final double[] readPrices;
-  private final double[] writePrices;
-  private final double readSeconds;
-  private final double writeSeconds;
-  private final double refund;
-
-  /**
-   * @param readPrices the price of each node for a read
-   * @param writePrices the price of each node for a write
-   * @param readSeconds the price of a second for a read
-   * @param writeSeconds the price of a second for a write
-   * @param refund the reduction by the limits
-   */
-  DualPrices(
-      double[] readPrices,
-      double[] writePrices,
-      double readSeconds,
-      double writeSeconds,
-      double refund) {
-    this.readPrices = readPrices;
-    this.writePrices = writePrices;
-    this.readSeconds = readSeconds;
-    this.writeSeconds = writeSeconds;
-    this.refund = refund;
-  }
+// Arrays, because the search reads them for each system; nobody compares records of this kind.
+@SuppressWarnings("ArrayRecordComponent")
+record DualPrices(
+    double[] readPrices,
+    double[] writePrices,
+    double readSeconds,
+    double writeSeconds,
+    double refund) {
 
   double bound(NodeSets reads, NodeSets writes) {
     return cheapest(readPrices, readSeconds, reads)

@@ -1,6 +1,5 @@
 package dev.synod.advisor.quorum;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -99,35 +98,17 @@ public final class FailureProbability {
 
   /** How likely it is that the expression is not satisfied. */
   private static double gate(QuorumExpression expression, Map<String, Double> fails) {
-    return switch (expression) {
-      case QuorumExpression.Node node -> fails.getOrDefault(node.name(), 0.0);
-      case QuorumExpression.AnyOf any -> votes(1, any.members(), List.of(), fails);
-      case QuorumExpression.AllOf all ->
-          votes(all.members().size(), all.members(), List.of(), fails);
-      case QuorumExpression.Choose choose ->
-          votes(choose.needed(), choose.members(), List.of(), fails);
-      case QuorumExpression.Votes votes ->
-          votes(
-              votes.needed(),
-              votes.parts(),
-              votes.ballots().stream().map(QuorumExpression.Ballot::weight).toList(),
-              fails);
-    };
-  }
-
-  /** The distribution of the votes, those that suffice left out. */
-  private static double votes(
-      int needed,
-      List<QuorumExpression> members,
-      List<Integer> weights,
-      Map<String, Double> fails) {
-    double[] votes = new double[needed];
+    if (expression instanceof QuorumExpression.Node node) {
+      return fails.getOrDefault(node.name(), 0.0);
+    }
+    // The distribution of the votes, those that suffice left out.
+    double[] votes = new double[expression.needed()];
     votes[0] = 1;
-    for (int index = 0; index < members.size(); index++) {
-      double fail = gate(members.get(index), fails);
-      int weight = weights.isEmpty() ? 1 : weights.get(index);
-      for (int reached = needed - 1; reached >= 0; reached--) {
-        double gained = reached >= weight ? votes[reached - weight] * (1 - fail) : 0;
+    for (QuorumExpression.Ballot ballot : expression.ballots()) {
+      double fail = gate(ballot.member(), fails);
+      for (int reached = votes.length - 1; reached >= 0; reached--) {
+        double gained =
+            reached >= ballot.weight() ? votes[reached - ballot.weight()] * (1 - fail) : 0;
         votes[reached] = votes[reached] * fail + gained;
       }
     }
@@ -208,14 +189,8 @@ public final class FailureProbability {
               .formatted(MAXIMUM_REMEMBERED));
     }
     long bit = 1L << next;
-    List<Long> without = new ArrayList<>();
-    for (long quorum : quorums) {
-      if ((quorum & bit) == 0) {
-        without.add(quorum);
-      }
-    }
     long[] works = Antichains.minimal(Arrays.stream(quorums).map(set -> set & ~bit).toArray());
-    long[] failed = without.stream().mapToLong(Long::longValue).toArray();
+    long[] failed = Arrays.stream(quorums).filter(set -> (set & bit) == 0).toArray();
     double result =
         fails[next] * decided(failed, next + 1, known)
             + (1 - fails[next]) * decided(works, next + 1, known);

@@ -1,11 +1,7 @@
 package dev.synod.advisor.quorum;
 
-import dev.synod.advisor.quorum.QuorumExpression.AllOf;
-import dev.synod.advisor.quorum.QuorumExpression.AnyOf;
 import dev.synod.advisor.quorum.QuorumExpression.Ballot;
-import dev.synod.advisor.quorum.QuorumExpression.Choose;
 import dev.synod.advisor.quorum.QuorumExpression.Node;
-import dev.synod.advisor.quorum.QuorumExpression.Votes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * first, a set that reaches the votes needed with its last ballot is minimal, and sets are compared
  * only where members of a gate share nodes.
  */
-final class QuorumExpansion {
+record QuorumExpansion(Map<String, Integer> positions) {
 
   /** How many sets may be remembered while expanding one gate. */
   static final int MAXIMUM_REMEMBERED = 20_000_000;
@@ -27,24 +23,10 @@ final class QuorumExpansion {
   private static final long[] NOTHING_NEEDED = {0L};
   private static final long[] IMPOSSIBLE = {};
 
-  private final Map<String, Integer> positions;
-
-  QuorumExpansion(Map<String, Integer> positions) {
-    this.positions = positions;
-  }
-
   long[] of(QuorumExpression expression) {
-    return switch (expression) {
-      case Node node -> new long[] {1L << positions.getOrDefault(node.name(), -1)};
-      case AnyOf any -> gate(1, ballots(any.members()));
-      case AllOf all -> gate(all.members().size(), ballots(all.members()));
-      case Choose choose -> gate(choose.needed(), ballots(choose.members()));
-      case Votes votes -> gate(votes.needed(), votes.ballots());
-    };
-  }
-
-  private static List<Ballot> ballots(List<QuorumExpression> members) {
-    return members.stream().map(member -> new Ballot(member, 1)).toList();
+    return expression instanceof Node node
+        ? new long[] {1L << positions.getOrDefault(node.name(), -1)}
+        : gate(expression.needed(), expression.ballots());
   }
 
   private long[] gate(int needed, List<Ballot> ballots) {
@@ -56,11 +38,7 @@ final class QuorumExpansion {
       members[index] = of(heaviestFirst.get(index).member());
       weights[index] = heaviestFirst.get(index).weight();
     }
-    return gate(needed, members, weights);
-  }
 
-  /** The minimal quorums of a vote of families, the heaviest first. */
-  static long[] gate(int needed, long[][] members, int[] weights) {
     return new Gate(members, weights).from(0, needed);
   }
 

@@ -3,7 +3,6 @@ package dev.synod.advisor.quorum;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedSet;
 import java.util.function.Predicate;
 
 /**
@@ -188,6 +187,19 @@ public sealed interface QuorumExpression {
     };
   }
 
+  /**
+   * How many votes satisfy a gate: each is a vote of its parts. {@link Choose} and {@link Votes}
+   * have their own number.
+   */
+  default int needed() {
+    return this instanceof AllOf all ? all.members().size() : 1;
+  }
+
+  /** The direct members with their weights, which are 1 except in {@link Votes}. */
+  default List<Ballot> ballots() {
+    return parts().stream().map(part -> new Ballot(part, 1)).toList();
+  }
+
   /** The names of the nodes, in the order of their first appearance. */
   default List<String> names() {
     return List.copyOf(new LinkedHashSet<>(leaves()));
@@ -209,8 +221,7 @@ public sealed interface QuorumExpression {
 
   /** Whether no node appears twice. */
   default boolean isDuplicateFree() {
-    SequencedSet<String> seen = new LinkedHashSet<>();
-    return leaves().stream().allMatch(seen::add);
+    return names().size() == leaves().size();
   }
 
   /** Whether the nodes that the predicate holds for contain a quorum. */

@@ -5,35 +5,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Writes a strategy's linear program down, and guesses where to begin. */
-final class StrategyTableau {
+record StrategyTableau(
+    NodeSets reads,
+    NodeSets writes,
+    NodeProfiles profiles,
+    ReadFractions workload,
+    Goal goal,
+    double loadUnit,
+    double secondsUnit) {
 
-  private final NodeSets reads;
-  private final NodeSets writes;
-  private final NodeProfiles profiles;
-  private final List<ReadFractions.Share> shares;
-  private final double readFraction;
-  private final Goal goal;
-  private final double loadUnit;
-  private final double secondsUnit;
-  private final int variables;
+  private int variables() {
+    return reads.count() + writes.count() + shares().size();
+  }
 
-  StrategyTableau(
-      NodeSets reads,
-      NodeSets writes,
-      NodeProfiles profiles,
-      ReadFractions workload,
-      Goal goal,
-      double loadUnit,
-      double secondsUnit) {
-    this.reads = reads;
-    this.writes = writes;
-    this.profiles = profiles;
-    this.shares = workload.shares();
-    this.readFraction = workload.meanReadFraction();
-    this.goal = goal;
-    this.loadUnit = loadUnit;
-    this.secondsUnit = secondsUnit;
-    this.variables = reads.count() + writes.count() + shares.size();
+  private List<ReadFractions.Share> shares() {
+    return workload.shares();
   }
 
   /**
@@ -48,11 +34,11 @@ final class StrategyTableau {
             || StrategyProgram.isLimited(goal.loadLimit());
     List<double[]> rows = new ArrayList<>();
     List<Double> right = new ArrayList<>();
-    int loadRows = loads ? shares.size() * profiles.size() : 0;
+    int loadRows = loads ? shares().size() * profiles.size() : 0;
     requireCells(loadRows + 10L);
     add(rows, right, indicator(0, reads.count()), 1);
     add(rows, right, indicator(reads.count(), writes.count()), 1);
-    for (int fraction = 0; loads && fraction < shares.size(); fraction++) {
+    for (int fraction = 0; loads && fraction < shares().size(); fraction++) {
       for (int node = 0; node < profiles.size(); node++) {
         add(rows, right, nodeLoad(node, fraction), 0);
       }
@@ -71,10 +57,10 @@ final class StrategyTableau {
   }
 
   private void requireCells(long rows) {
-    if (rows * (variables + rows) > StrategyProgram.MAXIMUM_CELLS) {
+    if (rows * (variables() + rows) > StrategyProgram.MAXIMUM_CELLS) {
       throw new IllegalArgumentException(
           "a linear program of %d rows and %d columns is larger than %d cells"
-              .formatted(rows, variables, StrategyProgram.MAXIMUM_CELLS));
+              .formatted(rows, variables(), StrategyProgram.MAXIMUM_CELLS));
     }
   }
 
@@ -90,17 +76,17 @@ final class StrategyTableau {
   }
 
   private double[] indicator(int from, int count) {
-    double[] row = new double[variables];
+    double[] row = new double[variables()];
     Arrays.fill(row, from, from + count, 1);
     return row;
   }
 
   /** A node's load at one fraction, less the load of the busiest node. */
   private double[] nodeLoad(int node, int fraction) {
-    double reading = shares.get(fraction).readFraction();
+    double reading = shares().get(fraction).readFraction();
     double perRead = reading / profiles.readCapacity(node) / loadUnit;
     double perWrite = (1 - reading) / profiles.writeCapacity(node) / loadUnit;
-    double[] row = new double[variables];
+    double[] row = new double[variables()];
     for (int index = 0; index < reads.count(); index++) {
       row[index] = (reads.set(index) >>> node & 1) * perRead;
     }
@@ -127,17 +113,18 @@ final class StrategyTableau {
 
   /** A metric as a linear function of the variables. */
   private double[] cost(Metric metric) {
+    double readFraction = workload.meanReadFraction();
     return switch (metric) {
       case LOAD -> {
-        double[] cost = new double[variables];
-        for (int fraction = 0; fraction < shares.size(); fraction++) {
-          cost[reads.count() + writes.count() + fraction] = shares.get(fraction).probability();
+        double[] cost = new double[variables()];
+        for (int fraction = 0; fraction < shares().size(); fraction++) {
+          cost[reads.count() + writes.count() + fraction] = shares().get(fraction).probability();
         }
         yield cost;
       }
       case NETWORK -> sizes(readFraction, 1 - readFraction);
       case LATENCY -> {
-        double[] cost = new double[variables];
+        double[] cost = new double[variables()];
         for (int index = 0; index < reads.count(); index++) {
           cost[index] = readFraction * reads.latency(index) / secondsUnit;
         }
@@ -150,7 +137,7 @@ final class StrategyTableau {
   }
 
   private double[] sizes(double perRead, double perWrite) {
-    double[] cost = new double[variables];
+    double[] cost = new double[variables()];
     for (int index = 0; index < reads.count(); index++) {
       cost[index] = perRead * Long.bitCount(reads.set(index)) / profiles.size();
     }
@@ -164,7 +151,7 @@ final class StrategyTableau {
   private void begin(Simplex simplex, boolean loads) {
     simplex.enter(0, 0);
     simplex.enter(1, reads.count());
-    for (int fraction = 0; loads && fraction < shares.size(); fraction++) {
+    for (int fraction = 0; loads && fraction < shares().size(); fraction++) {
       int busiest = 0;
       double most = Double.NEGATIVE_INFINITY;
       for (int node = 0; node < profiles.size(); node++) {

@@ -16,18 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Finds when the machines of a deployment reach their limit as load and data grow, and what
  * follows.
  */
-final class GrowthSteps {
+record GrowthSteps(Infrastructure infrastructure, Requirements.Growth growth) {
 
   private static final double MONTHS_PER_YEAR = 12;
   private static final int MOST = 3;
-
-  private final Infrastructure infrastructure;
-  private final Requirements.Growth growth;
-
-  GrowthSteps(Infrastructure infrastructure, Requirements.Growth growth) {
-    this.infrastructure = infrastructure;
-    this.growth = growth;
-  }
 
   /**
    * The first steps within the time to plan for; none for a service without instances, which grows

@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What other engines would cost that can hold the same classes, and what the others lack: first
  * those that the team runs, then the most usual ones.
+ *
+ * @param dataClasses those that the chosen deployment holds
  */
-final class OtherEngines {
+record OtherEngines(
+    PlacementSearch search, SelectedDeployment chosen, List<ClassOptions> dataClasses) {
 
   private static final int MOST = 8;
 
@@ -36,26 +39,15 @@ final class OtherEngines {
       ". Synod has no files for its automatic failover; to keep it, allow 30 minutes for people to"
           + " promote a replica";
 
-  private final PlacementSearch search;
-  private final EnginePreferences preferences;
-  private final SelectedDeployment chosen;
-  private final List<ClassOptions> dataClasses;
-
-  /**
-   * @param dataClasses those that the chosen deployment holds
-   */
-  OtherEngines(PlacementSearch search, SelectedDeployment chosen, List<ClassOptions> dataClasses) {
-    this.search = search;
-    this.preferences = search.preferences();
-    this.chosen = chosen;
-    this.dataClasses = dataClasses;
+  private EnginePreferences preferences() {
+    return search.preferences();
   }
 
   List<RunnerUp> all() {
     return configurations()
         .filter(engine -> !engine.engine().equals(chosen.engine().engine()))
         .sorted(
-            Comparator.comparing((EngineConfiguration engine) -> !preferences.runs(engine))
+            Comparator.comparing((EngineConfiguration engine) -> !preferences().runs(engine))
                 .thenComparing(OtherEngines::percent, Comparator.reverseOrder()))
         .map(EngineConfiguration::engine)
         .distinct()
@@ -68,13 +60,13 @@ final class OtherEngines {
   private Stream<EngineConfiguration> configurations() {
     return EngineCatalogue.all().stream()
         .filter(engine ->
-            preferences.isWanted(engine)
-                || (!preferences.isForServices()
+            preferences().isWanted(engine)
+                || (!preferences().isForServices()
                     && engine.onlyIfRun() == null
                     && engine.isSelfHosted()))
         .filter(engine ->
             engine.isSelfHosted()
-                || preferences.runs(engine)
+                || preferences().runs(engine)
                 || !search.placements(engine).isEmpty());
   }
 
@@ -86,7 +78,7 @@ final class OtherEngines {
   private RunnerUp runnerUp(String name) {
     List<EngineConfiguration> configurations =
         configurations().filter(each -> each.engine().equals(name)).toList();
-    String excluded = preferences.excluded(configurations.getFirst());
+    String excluded = preferences().excluded(configurations.getFirst());
     if (excluded != null) {
       return lacks(configurations.getFirst(), excluded);
     }
@@ -134,7 +126,7 @@ final class OtherEngines {
                 price,
                 chosen.bill()));
     EngineConfiguration taken = chosen.engine();
-    if (preferences.runs(taken) && !preferences.runs(engine)) {
+    if (preferences().runs(taken) && !preferences().runs(engine)) {
       words.add("the team does not run it");
     } else if (percent(engine) < percent(taken)) {
       words.add(

@@ -125,14 +125,14 @@ record Cassandra(Cluster cluster) implements EngineFiles {
   public @Nullable String keeps(Table table, TableConstraint constraint) {
     return switch (constraint) {
       case TableConstraint.Bound bound -> KeyPaths.checked(bound);
-      case TableConstraint.Unique(var of, List<String> columns) ->
-          columns.isEmpty() || columns.equals(table.key())
+      case TableConstraint.Unique unique ->
+          table.isOfKey(unique)
               ? "the primary key, with IF NOT EXISTS"
               : "a table of its own, into which all operations insert a new value before it is"
                   + " used, IF NOT EXISTS, and from which they delete it afterwards. A client"
                   + " that ends in between leaves a value that is taken and that nobody has";
       case TableConstraint.Transition transition ->
-          "%s: IF the state is the one before".formatted(SqlInvariants.operations(constraint));
+          "%s: IF the state is the one before".formatted(constraint.operations());
       case TableConstraint.Reference reference -> null;
       case TableConstraint.Sequence sequence -> null;
       case TableConstraint.Sum sum -> null;

@@ -2,12 +2,10 @@ package dev.synod.deployment;
 
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Service;
-import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode;
 import dev.synod.design.document.YamlNode.Mapping;
-import dev.synod.design.document.YamlReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,19 +76,15 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) impleme
   }
 
   private static Words words(Templates usual, String name) {
-    try {
-      Mapping words = mapping(usual, name);
-      for (YamlNode included : words.nearest("include").items()) {
-        words = merged(words, mapping(usual, included.asText()));
-      }
-      return RecordCodec.read(Words.class, words);
-    } catch (DocumentException wrong) {
-      throw new IllegalStateException(wrong);
+    Mapping words = mapping(usual, name);
+    for (YamlNode included : words.nearest("include").items()) {
+      words = merged(words, mapping(usual, included.asText()));
     }
+    return RecordCodec.readOwn(Words.class, words);
   }
 
-  private static Mapping mapping(Templates usual, String name) throws DocumentException {
-    return (Mapping) YamlReader.read(name, usual.text(name).getBytes(StandardCharsets.UTF_8));
+  private static Mapping mapping(Templates usual, String name) {
+    return (Mapping) Resources.yaml(name, usual.text(name));
   }
 
   /** The keys of both. Only mappings may be in both. */

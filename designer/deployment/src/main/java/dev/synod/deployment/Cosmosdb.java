@@ -109,13 +109,11 @@ record Cosmosdb(Cluster cluster) implements EngineFiles, Runbook {
   /** A new value, with texts between quotes and numbers without. */
   private static String document(Table table) {
     List<String> fields = new ArrayList<>(List.of("\"id\": \"%s\"".formatted(key(table))));
-    for (Table.Column column : table.given()) {
-      if (!table.isKey(column)) {
-        boolean isText = column.kind() == Table.Kind.TEXT || column.kind() == Table.Kind.VALUE;
-        fields.add(
-            (isText ? "\"%s\": \":%s\"" : "\"%s\": :%s")
-                .formatted(column.name(), Escape.parameter(column.name())));
-      }
+    for (Table.Column column : table.overwritten()) {
+      boolean isText = column.kind() == Table.Kind.TEXT || column.kind() == Table.Kind.VALUE;
+      fields.add(
+          (isText ? "\"%s\": \":%s\"" : "\"%s\": :%s")
+              .formatted(column.name(), Escape.parameter(column.name())));
     }
     table.firstState().ifPresent(state -> fields.add("\"state\": \"%s\"".formatted(state)));
     return "{" + String.join(", ", fields) + "}";
@@ -158,13 +156,12 @@ record Cosmosdb(Cluster cluster) implements EngineFiles, Runbook {
   /** Transactions and unique keys end at a logical partition, and each value is one. */
   @Override
   public @Nullable String keeps(Table table, TableConstraint constraint) {
-    String operations = SqlInvariants.operations(constraint);
+    String operations = constraint.operations();
     return switch (constraint) {
       case TableConstraint.Bound bound -> "the condition of " + operations;
       case TableConstraint.Transition transition ->
           "the condition of %s on the state".formatted(operations);
-      case TableConstraint.Unique(var of, List<String> columns) ->
-          columns.isEmpty() || columns.equals(table.key()) ? "the `id`" : null;
+      case TableConstraint.Unique unique -> table.isOfKey(unique) ? "the `id`" : null;
       case TableConstraint.Reference reference -> null;
       case TableConstraint.Sequence sequence -> null;
       case TableConstraint.Sum sum -> null;

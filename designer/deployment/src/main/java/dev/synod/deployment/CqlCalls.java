@@ -1,5 +1,7 @@
 package dev.synod.deployment;
 
+import static dev.synod.deployment.CqlSchema.CQL;
+
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.deployment.EngineFiles.Call;
@@ -119,7 +121,9 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
         ? null
         : "SELECT * FROM %s WHERE %s%s;"
             .formatted(
-                schema.table(stored.table(), stored), are(key.subList(0, key.size() - 1)), span);
+                schema.table(stored.table(), stored),
+                CQL.areBound(key.subList(0, key.size() - 1)),
+                span);
   }
 
   private String refusal(Operation operation) {
@@ -206,8 +210,8 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
             "INSERT INTO %s (%s, %s)\nVALUES (%s, %s) IF NOT EXISTS;\n"
                 .formatted(
                     schema.unique(constraint, stored),
-                    list(constraint.columns(), CqlSchema::name),
-                    list(key, CqlSchema::name),
+                    CQL.names(constraint.columns()),
+                    CQL.names(key),
                     list(constraint.columns(), column -> value(prefix, column)),
                     list(key, column -> value("", column))))
         .collect(Collectors.joining());
@@ -218,7 +222,8 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
     return uniques.stream()
         .map(constraint ->
             "\nDELETE FROM %s WHERE %s IF %s;"
-                .formatted(schema.unique(constraint, stored), are(constraint.columns()), isKey()))
+                .formatted(
+                    schema.unique(constraint, stored), CQL.areBound(constraint.columns()), isKey()))
         .collect(Collectors.joining());
   }
 
@@ -227,7 +232,7 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
     return uniques().isEmpty()
         ? "EXISTS"
         : uniques().stream()
-            .map(constraint -> are(constraint.columns()))
+            .map(constraint -> CQL.areBound(constraint.columns()))
             .collect(Collectors.joining(" AND "));
   }
 
@@ -243,9 +248,8 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
     return "UPDATE %s SET %s\nWHERE %s IF %s;"
         .formatted(
             table,
-            stored.table().given().stream()
+            stored.table().overwritten().stream()
                 .map(Column::name)
-                .filter(column -> !stored.table().key().contains(column))
                 .map(column ->
                     CqlSchema.name(column)
                         + " = "
@@ -275,17 +279,11 @@ record CqlCalls(CqlSchema schema, StoredClass stored) {
             table,
             list(columns, column -> CqlSchema.name(column) + " = " + value("next_", column)),
             isKey(),
-            isConditional() ? "\nIF " + are(columns) : "");
+            isConditional() ? "\nIF " + CQL.areBound(columns) : "");
   }
 
   private String isKey() {
-    return are(stored.table().key());
-  }
-
-  private static String are(List<String> columns) {
-    return columns.stream()
-        .map(column -> CqlSchema.name(column) + " = " + value("", column))
-        .collect(Collectors.joining(" AND "));
+    return CQL.areBound(stored.table().key());
   }
 
   private static <T> String list(List<T> parts, Function<T, String> text) {

@@ -17,6 +17,9 @@ record CqlSchema(Cluster cluster) {
   private static final int LONGEST_NAME = 48;
   private static final String COUNTER = "counter";
 
+  /** CQL quotes names as PostgreSQL does. */
+  static final Dialect CQL = Dialect.POSTGRESQL;
+
   String text() {
     return places().stream().map(this::keyspace).collect(Collectors.joining("\n"));
   }
@@ -101,7 +104,7 @@ record CqlSchema(Cluster cluster) {
                 columns(stored).stream()
                     .map(column -> definition(stored, column))
                     .collect(Collectors.joining(",\n  ")),
-                names(table.key()),
+                CQL.names(table.key()),
                 table.expirySeconds() == null
                     ? ""
                     : " WITH default_time_to_live = " + table.expirySeconds())
@@ -125,7 +128,7 @@ record CqlSchema(Cluster cluster) {
             unique(constraint, stored),
             texts(stored.table(), constraint.columns()),
             texts(stored.table(), stored.table().key()),
-            names(constraint.columns()));
+            CQL.names(constraint.columns()));
   }
 
   private static String texts(Table table, List<String> columns) {
@@ -181,10 +184,6 @@ record CqlSchema(Cluster cluster) {
   }
 
   static String name(String name) {
-    return Dialect.POSTGRESQL.name(name);
-  }
-
-  private static String names(List<String> names) {
-    return names.stream().map(CqlSchema::name).collect(Collectors.joining(", "));
+    return CQL.name(name);
   }
 }

@@ -1,6 +1,8 @@
 package dev.synod.deployment;
 
 import dev.synod.deployment.Table.Kind;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** How engines differ in their SQL. */
 enum Dialect {
@@ -30,6 +32,18 @@ enum Dialect {
   String name(String name) {
     String text = this == SPANNER ? name.replaceAll("[^A-Za-z0-9_]", "_") : Escape.line(name);
     return quote + text.replace(quote, quote + quote) + quote;
+  }
+
+  /** Identifiers, separated by commas. */
+  String names(List<String> names) {
+    return String.join(", ", names.stream().map(this::name).toList());
+  }
+
+  /** The condition that columns have the values which the service binds. */
+  String areBound(List<String> columns) {
+    return columns.stream()
+        .map(column -> name(column) + " = :" + Escape.parameter(column))
+        .collect(Collectors.joining(" AND "));
   }
 
   /** A text as a literal, with escaped backslashes. */

@@ -154,12 +154,12 @@ record Dynamodb(Cluster cluster) implements EngineFiles, Runbook {
 
   @Override
   public @Nullable String keeps(Table table, TableConstraint constraint) {
-    String operations = SqlInvariants.operations(constraint);
+    String operations = constraint.operations();
     return switch (constraint) {
       case TableConstraint.Bound bound -> "the condition of " + operations;
       case TableConstraint.Transition transition ->
           "the condition of %s on the state".formatted(operations);
-      case TableConstraint.Unique unique when !table.uniques().contains(unique) ->
+      case TableConstraint.Unique unique when table.isOfKey(unique) ->
           "the key, which %s creates only if it is not there".formatted(operations);
       case TableConstraint.Unique unique ->
           together("a table that has it as its key", tables().name(table, unique), operations);

@@ -40,10 +40,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
               "No item: there is no such key.");
       case DELETE -> delete(table);
       case INSERT -> insert(table);
-      case WRITE ->
-          table.constraints(TableConstraint.Sequence.class).isEmpty()
-              ? write(table)
-              : insert(table);
+      case WRITE -> table.sequences().isEmpty() ? write(table) : insert(table);
       case RMW -> change(table, ValueUpdate.of(table, operation.id()));
     };
   }
@@ -62,7 +59,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
     List<TableConstraint.Unique> uniques = uniques(table);
     DynamodbRequest delete = item(table);
     if (uniques.isEmpty()) {
-      delete.condition("attribute_exists(%s)".formatted(delete.name(tables.attribute(table))));
+      delete.ifExists(tables.attribute(table));
       return single("DeleteItem", delete, "there is no such key, or it was deleted before.");
     }
     uniques.forEach(unique -> unchanged(table, unique, false, delete));
@@ -116,12 +113,9 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
   // ---- insert
 
   private Call insert(Table table) {
-    List<TableConstraint.Sequence> sequences =
-        transactions ? table.constraints(TableConstraint.Sequence.class) : List.of();
+    List<TableConstraint.Sequence> sequences = transactions ? table.sequences() : List.of();
     Map<String, Object> values = new LinkedHashMap<>(tables.key(table));
-    table.given().stream()
-        .filter(column -> !table.isKey(column))
-        .forEach(column -> values.put(column.name(), bound(column)));
+    table.overwritten().forEach(column -> values.put(column.name(), bound(column)));
     table
         .firstState()
         .ifPresent(
@@ -132,8 +126,8 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
     if (table.expirySeconds() != null) {
       values.put(EXPIRES, value(Kind.TIME, ":" + EXPIRES));
     }
-    DynamodbRequest put = new DynamodbRequest(tables.name(table)).item(values);
-    put.condition("attribute_not_exists(%s)".formatted(put.name(tables.attribute(table))));
+    DynamodbRequest put =
+        new DynamodbRequest(tables.name(table)).item(values).ifAbsent(tables.attribute(table));
     List<Object> others = references(table);
     String refusal =
         "in the order of the items: "
@@ -143,9 +137,8 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
                 : " Or another value has the same %s.".formatted(table.uniqueColumns()))
             + (others.isEmpty() ? "" : " Or what it refers to is not there.");
     for (TableConstraint.Unique unique : uniques(table)) {
-      DynamodbRequest reserve = reserve(table, unique);
-      String name = reserve.name(String.join("#", unique.columns()));
-      others.add(action("Put", reserve.condition("attribute_not_exists(%s)".formatted(name))));
+      others.add(
+          action("Put", reserve(table, unique).ifAbsent(String.join("#", unique.columns()))));
     }
     sequences.forEach(sequence -> others.add(action("Update", next(table, sequence))));
     if (others.isEmpty()) {
@@ -193,9 +186,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
                     object(
                         tables.attribute(target),
                         value(Kind.TEXT, ":" + Escape.parameter(reference.column()))));
-        String name = check.name(tables.attribute(target));
-        checks.add(
-            action("ConditionCheck", check.condition("attribute_exists(%s)".formatted(name))));
+        checks.add(action("ConditionCheck", check.ifExists(tables.attribute(target))));
       }
     }
     return checks;
@@ -205,14 +196,10 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
 
   private Call write(Table table) {
     DynamodbRequest update = item(table);
-    table.given().stream()
-        .filter(column -> !table.isKey(column))
-        .forEach(column ->
-            update.set(
-                "%s = %s"
-                    .formatted(
-                        update.name(column.name()),
-                        update.value(Escape.parameter(column.name()), bound(column)))));
+    table
+        .overwritten()
+        .forEach(
+            column -> update.set(column.name(), Escape.parameter(column.name()), bound(column)));
     table
         .firstState()
         .ifPresent(state -> {
@@ -251,10 +238,7 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
   /** Restarts the item's time to live. */
   private static void postpone(Table table, DynamodbRequest update) {
     if (table.expirySeconds() != null) {
-      update.set(
-          "%s = %s"
-              .formatted(
-                  update.name(EXPIRES), update.value(EXPIRES, value(Kind.TIME, ":" + EXPIRES))));
+      update.set(EXPIRES, EXPIRES, value(Kind.TIME, ":" + EXPIRES));
     }
   }
 
@@ -297,25 +281,17 @@ record DynamodbCalls(DynamodbTables tables, boolean transactions) {
       }
     }
     if (change.state()) {
-      String state = update.name(TableConstraint.Transition.COLUMN);
-      update.set(
-          "%s = %s".formatted(state, update.value("next", value(Kind.STATE, ":next_state"))));
-      update.condition(
-          "%s = %s".formatted(state, update.value("state", value(Kind.STATE, ":state"))));
+      update.set(TableConstraint.Transition.COLUMN, "next", value(Kind.STATE, ":next_state"));
+      update.expect(TableConstraint.Transition.COLUMN, "state", value(Kind.STATE, ":state"));
     }
     if (change.value()) {
-      String name = update.name(Table.VALUE);
-      update.set("%s = %s".formatted(name, update.value("value", value(Kind.VALUE, ":value"))));
+      update.set(Table.VALUE, "value", value(Kind.VALUE, ":value"));
       count(update, false);
-      update.condition(
-          "%s = %s"
-              .formatted(
-                  update.name(Table.VERSION),
-                  update.value("version", value(Kind.VERSION, ":version"))));
+      update.expect(Table.VERSION, "version", value(Kind.VERSION, ":version"));
     }
     postpone(table, update);
     if (update.parameters().get("ConditionExpression") == null) {
-      update.condition("attribute_exists(%s)".formatted(update.name(tables.attribute(table))));
+      update.ifExists(tables.attribute(table));
     }
     return single("UpdateItem", update, SqlCalls.refusals(change));
   }

@@ -63,6 +63,26 @@ final class DynamodbRequest {
     return this;
   }
 
+  /** Sets an attribute to a value with a name. */
+  DynamodbRequest set(String attribute, String name, Map<String, Object> value) {
+    return set(name(attribute) + " = " + value(name, value));
+  }
+
+  /** Refuses the request unless an attribute has a value. */
+  DynamodbRequest expect(String attribute, String name, Map<String, Object> value) {
+    return condition(name(attribute) + " = " + value(name, value));
+  }
+
+  /** Refuses the request unless the item has an attribute. */
+  DynamodbRequest ifExists(String attribute) {
+    return condition("attribute_exists(%s)".formatted(name(attribute)));
+  }
+
+  /** Refuses the request if the item has an attribute. */
+  DynamodbRequest ifAbsent(String attribute) {
+    return condition("attribute_not_exists(%s)".formatted(name(attribute)));
+  }
+
   /** A text or a number, with {@code :name} for a value that the service binds. */
   static Map<String, Object> value(Kind kind, String text) {
     return switch (kind) {

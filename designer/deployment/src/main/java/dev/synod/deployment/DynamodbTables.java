@@ -83,9 +83,7 @@ record DynamodbTables(String system, List<StoredClass> classes) {
       table
           .uniques()
           .forEach(unique -> all.put(name(table, unique), String.join("#", unique.columns())));
-      table
-          .constraints(TableConstraint.Sequence.class)
-          .forEach(sequence -> all.put(name(table, sequence), ID));
+      table.sequences().forEach(sequence -> all.put(name(table, sequence), ID));
     }
     return all;
   }

@@ -62,6 +62,11 @@ public final class Escape {
     return "'" + line(text).replace("'", "'\\''") + "'";
   }
 
+  /** A text as a literal of JSON or JavaScript. */
+  static String quoted(String text) {
+    return '"' + line(text).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
   /** A text in one line, so that it stays within a comment that ends with the line. */
   static String line(String text) {
     return text.replaceAll("[\\p{Cntrl}\\p{Zl}\\p{Zp}\\s]+", " ").strip();

@@ -32,10 +32,10 @@ final class JsonText {
     switch (value) {
       case Map<?, ?> map ->
           map.forEach(
-              (name, each) -> parts.add(quoted(name.toString()) + ": " + text(each, inner)));
+              (name, each) -> parts.add(Escape.quoted(name.toString()) + ": " + text(each, inner)));
       case List<?> list -> list.forEach(each -> parts.add(text(each, inner)));
       case String text -> {
-        return quoted(text);
+        return Escape.quoted(text);
       }
       default -> {
         return value.toString();
@@ -47,9 +47,5 @@ final class JsonText {
     return indent.length() + line.length() <= WIDTH && !line.contains("\n")
         ? line
         : open + "\n" + inner + String.join(",\n" + inner, parts) + "\n" + indent + close;
-  }
-
-  private static String quoted(String text) {
-    return '"' + Escape.line(text).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 }

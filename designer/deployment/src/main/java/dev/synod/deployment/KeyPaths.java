@@ -143,12 +143,12 @@ record KeyPaths(String system, Table table) {
 
   /** The key of the counter; null if the class has no sequence. */
   @Nullable String counter() {
-    return table.constraints(Sequence.class).stream().findFirst().map(this::folder).orElse(null);
+    return table.sequences().stream().findFirst().map(this::folder).orElse(null);
   }
 
   /** The name of the number that a sequence gives. */
   String number() {
-    return table.constraints(Sequence.class).stream()
+    return table.sequences().stream()
         .findFirst()
         .map(sequence -> ":" + Escape.parameter(sequence.column()))
         .orElseThrow();
@@ -166,7 +166,7 @@ record KeyPaths(String system, Table table) {
 
   /** How an invariant is kept; null if no statement does. */
   @Nullable String keeps(TableConstraint constraint) {
-    String operations = SqlInvariants.operations(constraint);
+    String operations = constraint.operations();
     return switch (constraint) {
       case Unique unique ->
           table.uniques().contains(unique)
@@ -188,6 +188,6 @@ record KeyPaths(String system, Table table) {
   /** Where clients compute the new value: the engine sees only whether the old one is there. */
   static String checked(TableConstraint constraint) {
     return "%s at the new value of %s first: it is written only if the old one is still there"
-        .formatted(TableConstraint.BY_SERVICE, SqlInvariants.operations(constraint));
+        .formatted(TableConstraint.BY_SERVICE, constraint.operations());
   }
 }

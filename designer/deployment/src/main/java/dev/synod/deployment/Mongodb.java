@@ -55,12 +55,12 @@ record Mongodb(Cluster cluster) implements EngineFiles {
 
   @Override
   public String keeps(Table table, TableConstraint constraint) {
-    String operations = SqlInvariants.operations(constraint);
+    String operations = constraint.operations();
     return switch (constraint) {
       case TableConstraint.Bound bound ->
           "the condition of %s, and the collection's validator".formatted(operations);
-      case TableConstraint.Unique(var of, List<String> columns) ->
-          columns.isEmpty() || columns.equals(table.key())
+      case TableConstraint.Unique unique ->
+          table.isOfKey(unique)
               ? "`_id`"
               : servers().isSharded()
                   ? "the key of another collection, in the same transaction"

@@ -1,6 +1,6 @@
 package dev.synod.deployment;
 
-import static dev.synod.deployment.MongodbText.text;
+import static dev.synod.deployment.Escape.quoted;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.deployment.EngineFiles.Call;
@@ -28,21 +28,18 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
               "js",
               "db[%s].find({%s})%s"
                   .formatted(
-                      text(table.name()),
+                      quoted(table.name()),
                       MongodbText.key(table),
                       near ? ".readPref(\"nearest\")" : ".readConcern(\"linearizable\")"),
               near ? "on the nearest server, which may be behind" : "on the primary",
               "Nothing: there is no such key.");
       case DELETE -> delete(table);
       case INSERT -> insert(table);
-      case WRITE ->
-          table.constraints(TableConstraint.Sequence.class).isEmpty()
-              ? write(table)
-              : insert(table);
+      case WRITE -> table.sequences().isEmpty() ? write(table) : insert(table);
       case RMW -> {
         ValueUpdate change = ValueUpdate.of(table, operation.id());
         yield onPrimary(
-            "db[%s]%s".formatted(text(table.name()), change(table, change)),
+            "db[%s]%s".formatted(quoted(table.name()), change(table, change)),
             "`modifiedCount` 0: " + SqlCalls.refusals(change));
       }
     };
@@ -56,7 +53,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
           {$set: {%2$s: new Date(Date.now() + %3$d)}},
           {sort: {%2$s: 1}})\
         """
-            .formatted(text(table.name()), text(pick.by()), 1_000 * Table.TAKEN_SECONDS),
+            .formatted(quoted(table.name()), quoted(pick.by()), 1_000 * Table.TAKEN_SECONDS),
         "`null`: nothing is due. " + SqlOrders.AFTERWARDS);
   }
 
@@ -65,8 +62,8 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
         "js",
         "db[%s].find().sort({%s: -1}).limit(%d)%s"
             .formatted(
-                text(table.name()),
-                text(pick.by()),
+                quoted(table.name()),
+                quoted(pick.by()),
                 pick.first(),
                 near ? ".readPref(\"nearest\")" : ""),
         near ? "on the nearest server, which may be behind" : "on the primary",
@@ -79,7 +76,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
 
   private Call insert(Table table) {
     List<String> before = new ArrayList<>(references(table));
-    for (TableConstraint.Sequence sequence : table.constraints(TableConstraint.Sequence.class)) {
+    for (TableConstraint.Sequence sequence : table.sequences()) {
       before.add(
           """
           const {last} = data[%s].findOneAndUpdate(
@@ -95,7 +92,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
                         MongodbText.proxy(table, unique), MongodbText.id(unique.columns(), ":"))));
     String insert =
         "[%s].insertOne({%s, %s})"
-            .formatted(text(table.name()), MongodbText.key(table), fields(table));
+            .formatted(quoted(table.name()), MongodbText.key(table), fields(table));
     return onPrimary(
         before.isEmpty() ? "db" + insert : transaction(before, "data" + insert + ";"),
         "Error 11000: " + SqlCalls.taken(table) + missing(table));
@@ -105,9 +102,8 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     return table.columns().stream()
         .filter(column -> !table.isKey(column))
         .map(column ->
-            table.constraints(TableConstraint.Sequence.class).stream()
-                    .anyMatch(sequence -> sequence.column().equals(column.name()))
-                ? text(column.name()) + ": last"
+            table.isCounted(column)
+                ? quoted(column.name()) + ": last"
                 : MongodbText.field(table, column))
         .collect(Collectors.joining(", "));
   }
@@ -129,8 +125,7 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
         "{%s},\n  {$set: {%s}, $inc: {version: 1}%s%s},\n  {upsert: true})"
             .formatted(
                 MongodbText.key(table),
-                table.given().stream()
-                    .filter(column -> !table.isKey(column))
+                table.overwritten().stream()
                     .map(column -> MongodbText.field(table, column))
                     .collect(Collectors.joining(", ")),
                 first(table),
@@ -141,13 +136,14 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     if (uniques.isEmpty()) {
       return onPrimary(
           before.isEmpty()
-              ? "db[%s].updateOne(\n  %s".formatted(text(table.name()), update)
+              ? "db[%s].updateOne(\n  %s".formatted(quoted(table.name()), update)
               : transaction(
-                  before, "data[%s].updateOne(\n  %s;".formatted(text(table.name()), update)),
+                  before, "data[%s].updateOne(\n  %s;".formatted(quoted(table.name()), update)),
           refusal);
     }
     List<String> all = new ArrayList<>(before);
-    all.add("const old = data[%s].findOneAndUpdate(\n  %s;".formatted(text(table.name()), update));
+    all.add(
+        "const old = data[%s].findOneAndUpdate(\n  %s;".formatted(quoted(table.name()), update));
     String moves =
         uniques.stream()
             .map(unique ->
@@ -188,10 +184,10 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
           after.add(
               "if (data[%s].findOne({%s: :%s})) throw new Error(%s);"
                   .formatted(
-                      text(other.table().name()),
-                      text(reference.column()),
+                      quoted(other.table().name()),
+                      quoted(reference.column()),
                       Escape.parameter(table.key().getFirst()),
-                      text(other.table().name() + " refers to it")));
+                      quoted(other.table().name() + " refers to it")));
         }
       }
     }
@@ -205,13 +201,13 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     String key = MongodbText.key(table);
     return after.isEmpty()
         ? onPrimary(
-            "db[%s].deleteOne({%s})".formatted(text(table.name()), key),
+            "db[%s].deleteOne({%s})".formatted(quoted(table.name()), key),
             "`deletedCount` 0: there is no such key, or it was deleted before.")
         : onPrimary(
             transaction(
                 List.of(
                     "const old = data[%s].findOneAndDelete({%s});"
-                        .formatted(text(table.name()), key)),
+                        .formatted(quoted(table.name()), key)),
                 String.join("\n", after)),
             "An error names what refers to it: delete that first.");
   }
@@ -232,9 +228,9 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
           }\
           """
               .formatted(
-                  text(target),
+                  quoted(target),
                   Escape.parameter(reference.column()),
-                  text("no such document in " + target));
+                  quoted("no such document in " + target));
         })
         .toList();
   }
@@ -273,11 +269,12 @@ record MongodbCalls(Cluster cluster, boolean sharded) {
     for (ValueUpdate.Addition addition : change.additions()) {
       String column = addition.column().name();
       String amount = addition.lowers() ? "-:amount" : ":amount";
-      increments.add("%s: %s".formatted(text(column), amount));
+      increments.add("%s: %s".formatted(quoted(column), amount));
       for (TableConstraint.Bound constraint : addition.bounds()) {
         bounds.add(
             "{%s: [{$add: [%s, %s]}, %s]}"
-                .formatted(comparison(constraint), text("$" + column), amount, constraint.limit()));
+                .formatted(
+                    comparison(constraint), quoted("$" + column), amount, constraint.limit()));
       }
     }
     if (!bounds.isEmpty()) {

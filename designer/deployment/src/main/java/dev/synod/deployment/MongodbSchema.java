@@ -1,6 +1,6 @@
 package dev.synod.deployment;
 
-import static dev.synod.deployment.MongodbText.text;
+import static dev.synod.deployment.Escape.quoted;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
         .formatted(
             Escape.line(table.name()),
             Escape.line(String.join(" and ", table.key())),
-            text(table.name()),
+            quoted(table.name()),
             rules.isEmpty()
                 ? ""
                 : ", {validator: {$and: [\n  %s\n]}}".formatted(String.join(",\n  ", rules)),
@@ -55,7 +55,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
           "{$expr: {%s: [%s, %s]}}"
               .formatted(
                   MongodbCalls.comparison(constraint),
-                  text("$" + constraint.column()),
+                  quoted("$" + constraint.column()),
                   constraint.limit()));
     }
     for (TableConstraint.Transition constraint :
@@ -66,7 +66,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
                 .formatted(
                     TableConstraint.Transition.COLUMN,
                     constraint.states().stream()
-                        .map(MongodbText::text)
+                        .map(Escape::quoted)
                         .collect(Collectors.joining(", "))));
       }
     }
@@ -76,7 +76,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
   private String shard(String collection, boolean ranges) {
     return sharded
         ? "sh.shardCollection(db.getName() + %s, {_id: %s});\n"
-            .formatted(text("." + collection), ranges ? "1" : "\"hashed\"")
+            .formatted(quoted("." + collection), ranges ? "1" : "\"hashed\"")
         : "";
   }
 
@@ -92,7 +92,7 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
               ? "// Has a document for each %s that is taken.\ndb.createCollection(%s);\n%s"
                   .formatted(
                       Escape.line(String.join(" and ", constraint.columns())),
-                      text(name),
+                      quoted(name),
                       shard(name, false))
               : index(table, constraint.columns(), ", {unique: true}");
         })
@@ -122,13 +122,15 @@ record MongodbSchema(Cluster cluster, boolean sharded) {
   private static String index(Table table, List<String> columns, String options) {
     return "db[%s].createIndex({%s}%s);\n"
         .formatted(
-            text(table.name()),
-            columns.stream().map(column -> text(column) + ": 1").collect(Collectors.joining(", ")),
+            quoted(table.name()),
+            columns.stream()
+                .map(column -> quoted(column) + ": 1")
+                .collect(Collectors.joining(", ")),
             options);
   }
 
   private static String counters(Table table) {
-    return table.constraints(TableConstraint.Sequence.class).stream()
+    return table.sequences().stream()
         .flatMap(constraint -> {
           String counter = MongodbText.counter(table, constraint);
           return Stream.of(

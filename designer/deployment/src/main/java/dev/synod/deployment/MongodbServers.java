@@ -1,5 +1,7 @@
 package dev.synod.deployment;
 
+import static dev.synod.deployment.Escape.quoted;
+
 import dev.synod.deployment.Cluster.Machine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,7 +108,7 @@ record MongodbServers(Cluster cluster) {
       sets.put(cluster.name() + "-config", members(configServers(), CONFIG));
     }
     return sets.entrySet().stream()
-        .map(set -> "  %s: [\n%s\n  ]".formatted(MongodbText.text(set.getKey()), set.getValue()))
+        .map(set -> "  %s: [\n%s\n  ]".formatted(quoted(set.getKey()), set.getValue()))
         .collect(Collectors.joining(",\n"));
   }
 
@@ -118,11 +120,7 @@ record MongodbServers(Cluster cluster) {
       members.add(
           "    {host: \"%s:%d\"%s, tags: {region: %s, zone: %s}}"
               .formatted(
-                  machine.name(),
-                  port,
-                  rank,
-                  MongodbText.text(machine.region()),
-                  MongodbText.text(machine.zone())));
+                  machine.name(), port, rank, quoted(machine.region()), quoted(machine.zone())));
     }
     return String.join(",\n", members);
   }

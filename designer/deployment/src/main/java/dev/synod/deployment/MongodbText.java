@@ -1,5 +1,7 @@
 package dev.synod.deployment;
 
+import static dev.synod.deployment.Escape.quoted;
+
 import dev.synod.deployment.Table.Column;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,11 +10,6 @@ import java.util.stream.Collectors;
 final class MongodbText {
 
   private MongodbText() {}
-
-  /** A text of JavaScript. */
-  static String text(String text) {
-    return "\"" + Escape.line(text).replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
-  }
 
   /** The field {@code _id}, which holds the whole key. */
   static String key(Table table) {
@@ -28,14 +25,14 @@ final class MongodbText {
     return columns.size() == 1
         ? "_id: " + value(columns.getFirst(), from)
         : columns.stream()
-            .map(column -> "%s: %s".formatted(text(column), value(column, from)))
+            .map(column -> "%s: %s".formatted(quoted(column), value(column, from)))
             .collect(Collectors.joining(", ", "_id: {", "}"));
   }
 
   private static String value(String column, String from) {
     return from.equals(":")
         ? ":" + Escape.parameter(column)
-        : "%s[%s]".formatted(from, text(column));
+        : "%s[%s]".formatted(from, quoted(column));
   }
 
   /** A field with the value that a new document has there. */
@@ -43,10 +40,10 @@ final class MongodbText {
     String parameter = ":" + Escape.parameter(column.name());
     return "%s: %s"
         .formatted(
-            text(column.name()),
+            quoted(column.name()),
             switch (column.kind()) {
               case VERSION -> "0";
-              case STATE -> table.firstState().map(MongodbText::text).orElse(parameter);
+              case STATE -> table.firstState().map(Escape::quoted).orElse(parameter);
               case TIME -> "new Date()";
               case TEXT, NUMBER, DECIMAL, SCORE, VALUE -> parameter;
             });
@@ -54,10 +51,10 @@ final class MongodbText {
 
   /** The collection that has a document for each value of a unique column. */
   static String proxy(Table table, TableConstraint.Unique constraint) {
-    return text(table.name(constraint));
+    return quoted(table.name(constraint));
   }
 
   static String counter(Table table, TableConstraint.Sequence constraint) {
-    return text(table.counter(constraint));
+    return quoted(table.counter(constraint));
   }
 }

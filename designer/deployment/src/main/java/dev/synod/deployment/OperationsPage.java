@@ -2,6 +2,7 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import dev.synod.design.architecture.CallPolicy;
+import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import java.util.ArrayList;
@@ -135,16 +136,14 @@ record OperationsPage(Cluster cluster, EngineFiles engine) {
             does(operation),
             call.where(),
             call.language(),
-            operation.isTake() ? "take" : operation.isTop() ? "top" : word(operation.kind()),
-            word(stored.answeredBy(operation)),
+            operation.isTake()
+                ? "take"
+                : operation.isTop() ? "top" : RecordCodec.word(operation.kind()),
+            RecordCodec.word(stored.answeredBy(operation)),
             call.statement(),
             call.refusal(),
             scan(stored, operation, call.language()),
             calls(stored.calls(operation)));
-  }
-
-  private static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private String scan(StoredClass stored, Operation operation, String language) {

@@ -120,7 +120,7 @@ record QueriesCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
         stored.table().key().stream()
             .map(column ->
                 "          statement.setObject(%d, row.get(%s));\n"
-                    .formatted(stored.table().key().indexOf(column) + 1, literal(column)))
+                    .formatted(stored.table().key().indexOf(column) + 1, Escape.quoted(column)))
             .collect(Collectors.joining());
     return """
 
@@ -178,9 +178,5 @@ record QueriesCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
             + "\\\n\"\"\"")
         .indent(indent)
         .stripTrailing();
-  }
-
-  private static String literal(String text) {
-    return "\"%s\"".formatted(text.replace("\\", "\\\\").replace("\"", "\\\""));
   }
 }

@@ -47,11 +47,11 @@ record RedisScripts(Cluster cluster, Table table, boolean sharded) {
 
   /** How an invariant is kept; null if no script can. */
   @Nullable String keeps(TableConstraint constraint) {
-    String operations = SqlInvariants.operations(constraint);
+    String operations = constraint.operations();
     return switch (constraint) {
       case TableConstraint.Bound bound -> "a condition of each script that could break it";
       case Transition transition -> "conditions of " + operations;
-      case TableConstraint.Unique unique when !table.uniques().contains(unique) ->
+      case TableConstraint.Unique unique when table.isOfKey(unique) ->
           "the key: %s creates it only if it is not there".formatted(operations);
       case TableConstraint.Unique unique when sharded -> null;
       case TableConstraint.Unique unique ->
@@ -238,21 +238,13 @@ record RedisScripts(Cluster cluster, Table table, boolean sharded) {
   /** The columns that whoever stores a value gives, and that are in its hash. */
   private List<Column> given() {
     return table.columns().stream()
-        .filter(column -> table.given().contains(column) || isCountedElsewhere(column))
+        .filter(column -> table.given().contains(column) || (sharded && table.isCounted(column)))
         .filter(column -> !table.isKey(column) || isUnique(column))
         .toList();
   }
 
-  private boolean isCountedElsewhere(Column column) {
-    return sharded
-        && table.constraints(TableConstraint.Sequence.class).stream()
-            .anyMatch(sequence -> sequence.column().equals(column.name()));
-  }
-
   private TableConstraint.@Nullable Sequence sequence() {
-    return sharded
-        ? null
-        : table.constraints(TableConstraint.Sequence.class).stream().findFirst().orElse(null);
+    return sharded ? null : table.sequences().stream().findFirst().orElse(null);
   }
 
   private static void limit(RedisScript script, TableConstraint.Bound bound, String value) {

@@ -159,11 +159,7 @@ record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
     Set<String> taken = new LinkedHashSet<>(Set.of("idempotency", "locks", ALONE));
     List<Method> methods = new ArrayList<>();
     for (Operation operation : operations) {
-      String name = Escape.member(operation.id());
-      while (!taken.add(name)) {
-        name += "_";
-      }
-      methods.add(new Method(name, operation));
+      methods.add(new Method(Escape.unique(taken, Escape.member(operation.id())), operation));
     }
     return methods;
   }

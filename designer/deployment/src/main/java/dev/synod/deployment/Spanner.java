@@ -74,9 +74,7 @@ record Spanner(Cluster cluster) implements EngineFiles, Runbook {
   private String counters() {
     return cluster.classes().stream()
         .map(StoredClass::table)
-        .flatMap(table ->
-            table.constraints(TableConstraint.Sequence.class).stream()
-                .map(sequence -> table.counter(sequence)))
+        .flatMap(table -> table.sequences().stream().map(sequence -> table.counter(sequence)))
         .map(counter ->
             "gcloud spanner databases execute-sql $database --instance=$instance \\\n  --sql=%s\n"
                 .formatted(

@@ -20,7 +20,7 @@ record SpannerCalls(Table table) {
           + " no gap.";
 
   Statement of(Operation operation) {
-    boolean counts = !table.constraints(TableConstraint.Sequence.class).isEmpty();
+    boolean counts = !table.sequences().isEmpty();
     return switch (operation.kind()) {
       case WRITE -> write();
       case INSERT -> counts ? new Statement(transaction(number("")), TAKEN) : insert();
@@ -35,7 +35,7 @@ record SpannerCalls(Table table) {
 
   private String insertion() {
     return "%s\nON CONFLICT (%s) DO NOTHING"
-        .formatted(SQL.insertion(table), SQL.names(table.key()));
+        .formatted(SQL.insertion(table), Dialect.SPANNER.names(table.key()));
   }
 
   private String uniques() {
@@ -47,15 +47,14 @@ record SpannerCalls(Table table) {
   /** Two statements, of which one changes the row, depending on whether it exists. */
   private Statement write() {
     String changes =
-        table.given().stream()
-            .filter(column -> !table.isKey(column))
+        table.overwritten().stream()
             .map(column -> "%s = %s, ".formatted(name(column.name()), SqlCalls.value(column)))
             .collect(Collectors.joining());
     String isKey = SQL.isKey(table);
     String update =
         "UPDATE %s SET %s%s = %3$s + 1\nWHERE %s;\n"
             .formatted(name(table.name()), changes, name(Table.VERSION), isKey);
-    boolean counts = !table.constraints(TableConstraint.Sequence.class).isEmpty();
+    boolean counts = !table.sequences().isEmpty();
     String isNew = "NOT EXISTS (SELECT 1 FROM %s WHERE %s)".formatted(name(table.name()), isKey);
     return new Statement(
         transaction(update + (counts ? number(isNew) : insertion() + ";")),
@@ -68,8 +67,7 @@ record SpannerCalls(Table table) {
 
   /** Inserts a row with the next number, if a condition holds. */
   private String number(String condition) {
-    TableConstraint.Sequence sequence =
-        table.constraints(TableConstraint.Sequence.class).getFirst();
+    TableConstraint.Sequence sequence = table.sequences().getFirst();
     return """
     UPDATE %1$s SET %2$s = %2$s + 1 WHERE %3$s = 1%8$s;
     INSERT INTO %4$s (%5$s, %6$s)

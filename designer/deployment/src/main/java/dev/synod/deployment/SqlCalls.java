@@ -73,7 +73,8 @@ record SqlCalls(Dialect dialect) {
     String span =
         table.timeInKey() == null ? "" : " AND %1$s >= :since AND %1$s < :until".formatted(last);
     return "SELECT * FROM %s WHERE %s%s ORDER BY %s;"
-        .formatted(name(table.name()), are(key.subList(0, key.size() - 1)), span, last);
+        .formatted(
+            name(table.name()), dialect.areBound(key.subList(0, key.size() - 1)), span, last);
   }
 
   private String referred(Table table) {
@@ -85,7 +86,7 @@ record SqlCalls(Dialect dialect) {
   }
 
   private Statement write(Table table) {
-    List<TableConstraint.Sequence> sequences = table.constraints(TableConstraint.Sequence.class);
+    List<TableConstraint.Sequence> sequences = table.sequences();
     if (sequences.stream().anyMatch(sequence -> table.key().contains(sequence.column()))) {
       return insert(table);
     }
@@ -112,15 +113,14 @@ record SqlCalls(Dialect dialect) {
   private String overwriting(Table table) {
     String version = "%s.%s + 1".formatted(name(table.name()), name(Table.VERSION));
     String changes =
-        table.given().stream()
-                .filter(column -> !table.isKey(column))
+        table.overwritten().stream()
                 .map(column -> assignment(column.name(), value(column)) + ", ")
                 .collect(Collectors.joining())
             + (table.expirySeconds() == null ? "" : written() + ", ");
     return switch (dialect) {
       case POSTGRESQL, SPANNER ->
           "ON CONFLICT (%s) DO UPDATE SET %s%s"
-              .formatted(names(table.key()), changes, assignment(Table.VERSION, version));
+              .formatted(dialect.names(table.key()), changes, assignment(Table.VERSION, version));
       // The row may be another one, with the same value in a unique column.
       case MARIADB ->
           "ON DUPLICATE KEY UPDATE %s%s"
@@ -148,7 +148,7 @@ record SqlCalls(Dialect dialect) {
                 && table.constraints(TableConstraint.Reference.class).isEmpty()
             ? ""
             : " " + BROKEN;
-    List<TableConstraint.Sequence> sequences = table.constraints(TableConstraint.Sequence.class);
+    List<TableConstraint.Sequence> sequences = table.sequences();
     if (!sequences.isEmpty()) {
       return new Statement(
           numbered(table, sequences.getFirst(), false),
@@ -278,20 +278,10 @@ record SqlCalls(Dialect dialect) {
   }
 
   String isKey(Table table) {
-    return are(table.key());
-  }
-
-  private String are(List<String> columns) {
-    return columns.stream()
-        .map(column -> name(column) + " = :" + Escape.parameter(column))
-        .collect(Collectors.joining(" AND "));
+    return dialect.areBound(table.key());
   }
 
   private String name(String name) {
     return dialect.name(name);
-  }
-
-  String names(List<String> names) {
-    return names.stream().map(dialect::name).collect(Collectors.joining(", "));
   }
 }

@@ -2,7 +2,6 @@ package dev.synod.deployment;
 
 import dev.synod.deployment.Cluster.StoredClass;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Describes how to enforce invariants in a database with constraints and transactions.
@@ -21,37 +20,29 @@ record SqlInvariants(List<StoredClass> classes, boolean triggers) {
     return switch (constraint) {
       case TableConstraint.Bound bound ->
           "constraint %s; the condition of %s refuses without an error"
-              .formatted(name, operations(constraint));
-      case TableConstraint.Unique(var of, List<String> columns) ->
-          columns.isEmpty() || columns.equals(table.key())
-              ? "the primary key"
-              : "unique index " + name;
+              .formatted(name, constraint.operations());
+      case TableConstraint.Unique unique ->
+          table.isOfKey(unique) ? "the primary key" : "unique index " + name;
       case TableConstraint.Reference reference ->
           SqlSchema.target(classes, reference).isPresent()
               ? "constraint " + name
               : TableConstraint.BY_SERVICE + " there first: no constraint can do it";
       case TableConstraint.Sequence sequence ->
           "the row that counts: it is locked until the commit, so %s comes one at a time"
-              .formatted(operations(constraint));
+              .formatted(constraint.operations());
       case TableConstraint.Sum sum ->
           "one transaction that changes both %s and what it is the sum of"
               .formatted(Escape.code(sum.column()));
       case TableConstraint.Transition transition ->
           transition.arrows().isEmpty() || !triggers
               ? "the condition of %s on the state: no other statement may change it"
-                  .formatted(operations(constraint))
+                  .formatted(constraint.operations())
               : "trigger and constraint %s; the condition of %s refuses without an error"
-                  .formatted(name, operations(constraint));
+                  .formatted(name, constraint.operations());
       case TableConstraint.InWords inWords ->
           "isolation level SERIALIZABLE for %s, run again after error 40001. It is in words: if one"
-                  .formatted(operations(constraint))
+                  .formatted(constraint.operations())
               + " row shows it, add a CHECK in place of that";
     };
-  }
-
-  static String operations(TableConstraint constraint) {
-    return constraint.invariant().ops().stream()
-        .map(Escape::code)
-        .collect(Collectors.joining(", "));
   }
 }

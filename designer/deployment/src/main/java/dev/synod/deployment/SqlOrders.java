@@ -3,7 +3,6 @@ package dev.synod.deployment;
 import dev.synod.deployment.SqlCalls.Statement;
 import dev.synod.deployment.Table.Column;
 import dev.synod.design.requirements.DataClass.Pick;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -123,7 +122,12 @@ record SqlOrders(Dialect dialect) {
     )\
     """
         .formatted(
-            first(table), names(table.key()), name(table.name()), condition, name(by), count);
+            first(table),
+            dialect.names(table.key()),
+            name(table.name()),
+            condition,
+            name(by),
+            count);
   }
 
   /** The name of the chosen rows, which is not that of the table. */
@@ -139,9 +143,5 @@ record SqlOrders(Dialect dialect) {
 
   private String name(String name) {
     return dialect.name(name);
-  }
-
-  private String names(List<String> names) {
-    return names.stream().map(this::name).collect(Collectors.joining(", "));
   }
 }

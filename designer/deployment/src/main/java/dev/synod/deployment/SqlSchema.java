@@ -66,7 +66,7 @@ record SqlSchema(
               + " NOT NULL"
               + usual(table, column));
     }
-    parts.add("PRIMARY KEY (%s)".formatted(names(table.key())));
+    parts.add("PRIMARY KEY (%s)".formatted(dialect.names(table.key())));
     table.constraints().forEach(constraint -> parts.addAll(constraints(table, constraint)));
     String description = stored.data().description();
     Optional<TimePartitions> byTime = partitions ? TimePartitions.of(stored) : Optional.empty();
@@ -126,7 +126,7 @@ record SqlSchema(
     table
         .uniques()
         .forEach(constraint -> indexes.append(index(stored, constraint, constraint.columns())));
-    table.constraints(TableConstraint.Sequence.class).stream()
+    table.sequences().stream()
         .filter(constraint -> !table.key().equals(List.of(constraint.column())))
         .forEach(
             constraint -> indexes.append(index(stored, constraint, List.of(constraint.column()))));
@@ -142,14 +142,14 @@ record SqlSchema(
         .formatted(
             name(stored.table().name(constraint)),
             name(stored.table().name()),
-            names(columns),
+            dialect.names(columns),
             options.apply(stored));
   }
 
   /** A counter row for each sequence without gaps. */
   private String counters(StoredClass stored) {
     Table table = stored.table();
-    return table.constraints(TableConstraint.Sequence.class).stream()
+    return table.sequences().stream()
         .map(constraint ->
             """
 
@@ -173,9 +173,7 @@ record SqlSchema(
 
   /** The tables of a class, that of its values first. */
   static List<String> tables(Table table) {
-    return Stream.concat(
-            Stream.of(table.name()),
-            table.constraints(TableConstraint.Sequence.class).stream().map(table::counter))
+    return Stream.concat(Stream.of(table.name()), table.sequences().stream().map(table::counter))
         .toList();
   }
 
@@ -194,7 +192,7 @@ record SqlSchema(
                             name(table.name(constraint)),
                             name(constraint.column()),
                             name(target.name()),
-                            names(target.key())))
+                            dialect.names(target.key())))
                 .orElseGet(() ->
                     "\n"
                         + Escape.comment(
@@ -284,9 +282,5 @@ record SqlSchema(
 
   private String name(String name) {
     return dialect.name(name);
-  }
-
-  private String names(List<String> names) {
-    return names.stream().map(dialect::name).collect(Collectors.joining(", "));
   }
 }

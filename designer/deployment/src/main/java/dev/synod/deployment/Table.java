@@ -7,7 +7,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -175,8 +174,13 @@ public record Table(
   /** The rules that values of columns are unique which are not the key. */
   List<TableConstraint.Unique> uniques() {
     return constraints(TableConstraint.Unique.class).stream()
-        .filter(unique -> !unique.columns().isEmpty() && !unique.columns().equals(key))
+        .filter(unique -> !isOfKey(unique))
         .toList();
+  }
+
+  /** Whether the key keeps a rule, since the rule names no other columns. */
+  boolean isOfKey(TableConstraint.Unique unique) {
+    return unique.columns().isEmpty() || unique.columns().equals(key);
   }
 
   /** The columns of these rules, as in "`email` or `name`". */
@@ -216,10 +220,22 @@ public record Table(
   /** The columns that an insert has to set. */
   List<Column> given() {
     return columns.stream()
-        .filter(column -> !OWN.contains(column.kind()))
-        .filter(column ->
-            constraints(TableConstraint.Sequence.class).stream()
-                .noneMatch(constraint -> Objects.equals(constraint.column(), column.name())))
+        .filter(column -> !OWN.contains(column.kind()) && !isCounted(column))
         .toList();
+  }
+
+  /** Those of them that a write changes: all but the key. */
+  List<Column> overwritten() {
+    return given().stream().filter(column -> !isKey(column)).toList();
+  }
+
+  /** The sequences without gaps. */
+  List<TableConstraint.Sequence> sequences() {
+    return constraints(TableConstraint.Sequence.class);
+  }
+
+  /** Whether a sequence gives the values of a column. */
+  boolean isCounted(Column column) {
+    return sequences().stream().anyMatch(sequence -> sequence.column().equals(column.name()));
   }
 }

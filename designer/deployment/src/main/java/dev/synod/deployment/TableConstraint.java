@@ -23,6 +23,11 @@ public sealed interface TableConstraint {
   /** The invariant. */
   Invariant invariant();
 
+  /** The operations that could break it, in Markdown. */
+  default String operations() {
+    return String.join(", ", invariant().ops().stream().map(Escape::code).toList());
+  }
+
   /**
    * A number has a limit.
    *

@@ -33,8 +33,7 @@ record TimePartitions(Table table, String column) {
     Long seconds = table.expirySeconds();
     boolean large =
         gigabytes != null && gigabytes >= LEAST_GB && (seconds == null || seconds >= LEAST_SECONDS);
-    boolean indexed =
-        !table.uniques().isEmpty() || !table.constraints(TableConstraint.Sequence.class).isEmpty();
+    boolean indexed = !table.uniques().isEmpty() || !table.sequences().isEmpty();
     return column == null || !large || indexed || table.name().length() > LONGEST_NAME
         ? Optional.empty()
         : Optional.of(new TimePartitions(table, column));

@@ -1,12 +1,9 @@
 package dev.synod.deployment.migration;
 
 import dev.synod.deployment.BuildFile;
-import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode.Mapping;
-import dev.synod.design.document.YamlReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,15 +60,10 @@ final class MoveDraft {
 
   /** Adds steps of a resource, by their ids with spaces between them. */
   MoveDraft steps(String resource, String ids) {
-    String name = "steps/" + resource + ".yaml";
-    try {
-      Mapping all = (Mapping) YamlReader.read(name, text(name).getBytes(StandardCharsets.UTF_8));
-      for (String id : ids.split(" ", -1)) {
-        steps.add(RecordCodec.read(Step.class, Objects.requireNonNull(all.get(id), id)));
-        value("#" + id, steps.size());
-      }
-    } catch (DocumentException wrong) {
-      throw new IllegalStateException(wrong);
+    Mapping all = (Mapping) Resources.yaml(MoveDraft.class, "steps/" + resource + ".yaml");
+    for (String id : ids.split(" ", -1)) {
+      steps.add(RecordCodec.readOwn(Step.class, Objects.requireNonNull(all.get(id), id)));
+      value("#" + id, steps.size());
     }
     return this;
   }

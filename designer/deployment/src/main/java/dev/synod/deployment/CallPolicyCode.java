@@ -56,26 +56,10 @@ record CallPolicyCode(String system, ClassDesign data, String type) {
     for (CallPolicy policy : data.calls()) {
       methods.append(method(names.next().name(), policy));
     }
-    String pack = Escape.pack(system);
-    return new BuildFile(
-        "java/%s/%s.java".formatted(pack, type),
-        """
-        package %s;
-
-        import dev.synod.patterns.call.Calls;
-        import dev.synod.patterns.call.CallsBuilder;
-        import java.time.Duration;
-
-        /**
-         * How %s is called, with the values of the design. Build each once for a process:
-         * its calls share a budget.
-         */
-        public final class %s {
-
-          private %3$s() {}
-        %s}
-        """
-            .formatted(pack, Escape.javadoc(data.id()), type, methods));
+    return Templates.java(system, type)
+        .with("data", Escape.javadoc(data.id()))
+        .with("methods", methods)
+        .joined(type + ".java", "Calls.template");
   }
 
   private String method(String name, CallPolicy policy) {

@@ -30,67 +30,14 @@ record QueriesCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
     if (table.expirySeconds() != null) {
       methods.append(expiry(new SqlOrders(dialect).expire(table)));
     }
-    String pack = Escape.pack(cluster.system());
+
     String type = stored.type().replaceFirst("Requests(?=_*$)", "Queries");
     return Optional.of(
-        new BuildFile(
-            "java/%s/%s.java".formatted(pack, type),
-            program(pack, type, methods.toString(), !operations.isEmpty())));
+        Templates.java(cluster.system(), type)
+            .with("data", Escape.javadoc(stored.data().id()))
+            .with("methods", methods)
+            .joined(type + ".java", operations.isEmpty() ? "Expiry.template" : "Queries.template"));
   }
-
-  private String program(String pack, String type, String methods, boolean reads) {
-    return """
-    package %s;
-
-    import java.sql.Connection;
-    import java.sql.PreparedStatement;
-    %simport java.sql.SQLException;
-    %s
-    /**
-     * Finds rows of %s without their keys, by the statements of operations.md. Connections
-     * commit by themselves. Rows have their columns by name.
-     */
-    public final class %s {
-
-      private %5$s() {}
-    %s%s}
-    """
-        .formatted(
-            pack,
-            reads ? "import java.sql.ResultSet;\n" : "",
-            reads
-                ? """
-                import java.util.ArrayList;
-                import java.util.LinkedHashMap;
-                import java.util.List;
-                import java.util.Map;
-                """
-                : "",
-            Escape.javadoc(stored.data().id()),
-            type,
-            methods,
-            reads ? ROWS : "");
-  }
-
-  private static final String ROWS =
-      """
-
-        private static List<Map<String, Object>> rows(Connection connection, String sql)
-            throws SQLException {
-          try (PreparedStatement statement = connection.prepareStatement(sql);
-              ResultSet found = statement.executeQuery()) {
-            List<Map<String, Object>> rows = new ArrayList<>();
-            while (found.next()) {
-              Map<String, Object> row = new LinkedHashMap<>();
-              for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
-                row.put(found.getMetaData().getColumnLabel(i), found.getObject(i));
-              }
-              rows.add(row);
-            }
-            return rows;
-          }
-        }
-      """;
 
   private String documentation(Operation operation) {
     return operation.isTake()

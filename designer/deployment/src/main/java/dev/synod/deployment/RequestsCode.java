@@ -28,6 +28,13 @@ record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
        * auto-commit\
       """;
 
+  private static final String LOCKING =
+      """
+      import dev.synod.patterns.lock.Action;
+      import dev.synod.patterns.lock.DistributedLock;
+      import dev.synod.patterns.lock.Purpose;
+      """;
+
   /** Empty if no operation needs it. */
   Optional<BuildFile> file() {
     List<Operation> operations = stored.data().ops().stream().filter(this::needsKey).toList();
@@ -38,12 +45,7 @@ record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
     if (operations.isEmpty() && locked.isEmpty()) {
       return Optional.empty();
     }
-    String pack = Escape.pack(cluster.system());
-    String type = stored.type();
-    return Optional.of(
-        new BuildFile(
-            "java/%s/%s.java".formatted(pack, type),
-            program(pack, type, methods(operations), locked)));
+    return Optional.of(program(methods(operations), locked));
   }
 
   private boolean needsKey(Operation operation) {
@@ -53,103 +55,44 @@ record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
         : calls.stream().anyMatch(CallPolicy::idempotencyKey);
   }
 
-  private String program(
-      String pack, String type, List<Method> methods, List<TableConstraint> locked) {
-    return head(pack, !locked.isEmpty(), joins())
-        + documentation()
-        + """
-        public final class %1$s {
+  private BuildFile program(List<Method> methods, List<TableConstraint> locked) {
+    StringBuilder fields = new StringBuilder();
+    StringBuilder constructor = new StringBuilder();
+    StringBuilder members = new StringBuilder();
+    for (Method method : methods) {
+      fields.append("  private final Idempotency %s;\n".formatted(method.name()));
+      constructor.append(field(method));
+      members.append(method(method));
+    }
+    if (!locked.isEmpty()) {
+      fields.append("  private final DistributedLock locks;\n");
+      constructor.append(
+          "    this.locks =\n        new DistributedLock(Leases.over(store, host),"
+              + " Purpose.GUARDED_CORRECTNESS);\n");
+      members.append(alone(locked));
+    }
+    return Templates.java(cluster.system(), stored.type())
+        .with("locking", locked.isEmpty() ? "" : LOCKING)
+        .with("connection", joins() ? "import java.sql.Connection;" : "")
+        .with("data", Escape.javadoc(stored.data().id()))
+        .with("store", store())
+        .with("fields", fields)
+        .with("constructor", constructor)
+        .with("methods", members)
+        .joined(stored.type() + ".java", "Requests.template");
+  }
 
-        %2$s
-          /** With the records of requests in a store that all instances of the service share. */
-          public %1$s(CoordinationStore store) {
-            JvmHost host = new JvmHost();
-        %3$s  }
-
-          private static Idempotency idempotency(
-              CoordinationStore store, JvmHost host, Duration deadline, Backoff pauses) {
-            LeaseOptions options = new LeaseOptions(pauses, deadline, 1_000, 3);
-            return new Idempotency(
-                new Leases(store, host, Observer.none(), options),
-                IdempotencyOptions.USUAL,
-                FailureClassifier.cautious());
-          }
-        %4$s}
-        """
-            .formatted(
-                type,
-                methods.stream()
-                        .map(method -> "  private final Idempotency %s;\n".formatted(method.name()))
-                        .collect(Collectors.joining())
-                    + (locked.isEmpty() ? "" : "  private final DistributedLock locks;\n"),
-                methods.stream().map(this::field).collect(Collectors.joining())
-                    + (locked.isEmpty()
-                        ? ""
-                        : "    this.locks =\n        new DistributedLock(Leases.over(store, host),"
-                            + " Purpose.GUARDED_CORRECTNESS);\n"),
-                methods.stream().map(this::method).collect(Collectors.joining())
-                    + (locked.isEmpty() ? "" : alone(locked)));
+  private String store() {
+    EngineFiles.Store store = engine.store();
+    return store == null
+        ? "on another engine: see the artifacts synod-store-*"
+        : "{@code %s} of %s%s"
+            .formatted(store.type(), store.artifact(), store.joins() ? JOINED : "");
   }
 
   private boolean joins() {
     EngineFiles.Store store = engine.store();
     return store != null && store.joins();
-  }
-
-  private static String head(String pack, boolean locks, boolean joins) {
-    return """
-    package %s;
-
-    import dev.synod.patterns.host.JvmHost;
-    import dev.synod.patterns.idempotency.FailureClassifier;
-    import dev.synod.patterns.idempotency.Fingerprint;
-    import dev.synod.patterns.idempotency.Idempotency;
-    import dev.synod.patterns.idempotency.IdempotencyKey;
-    import dev.synod.patterns.idempotency.IdempotencyOptions;
-    import dev.synod.patterns.idempotency.IdempotencyScope;
-    import dev.synod.patterns.idempotency.IdempotentAction;
-    import dev.synod.patterns.idempotency.Outcome;
-    import dev.synod.patterns.idempotency.ResultCodec;
-    import dev.synod.patterns.lease.Backoff;
-    import dev.synod.patterns.lease.LeaseOptions;
-    import dev.synod.patterns.lease.Leases;
-    %simport dev.synod.patterns.observation.Observer;
-    import dev.synod.patterns.store.Bytes;
-    import dev.synod.patterns.store.CoordinationStore;
-    %simport java.time.Duration;
-
-    """
-        .formatted(
-            pack,
-            locks
-                ? """
-                import dev.synod.patterns.lock.Action;
-                import dev.synod.patterns.lock.DistributedLock;
-                import dev.synod.patterns.lock.Purpose;
-                """
-                : "",
-            joins ? "import java.sql.Connection;\n" : "");
-  }
-
-  private String documentation() {
-    EngineFiles.Store store = engine.store();
-    return """
-    /**
-     * Requests on %s that a client may repeat: each has its effect once.
-     *
-     * <p>The tenant is on whose behalf, as authenticated. The client draws the key for a request,
-     * and sends it again with each repetition; another request with the same key is refused. The
-     * action runs the statement of operations.md.
-     *
-     * <p>The store is %s.
-     */
-    """
-        .formatted(
-            Escape.javadoc(stored.data().id()),
-            store == null
-                ? "on another engine: see the artifacts synod-store-*"
-                : "{@code %s} of %s%s"
-                    .formatted(store.type(), store.artifact(), store.joins() ? JOINED : ""));
   }
 
   /** A method for an operation. */

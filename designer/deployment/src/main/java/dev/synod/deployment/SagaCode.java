@@ -74,44 +74,12 @@ record SagaCode(String system, TransactionDesign transaction, String type) {
       methods.append(methods(call));
       steps.append("\n        ").append(step(call));
     }
-    String pack = Escape.pack(system);
-    return new BuildFile(
-        "java/%s/%s.java".formatted(pack, type),
-        """
-        package %1$s;
-
-        import dev.synod.patterns.idempotency.ResultCodec;
-        import dev.synod.patterns.saga.Saga;
-        import dev.synod.patterns.saga.StepKey;
-
-        /**
-         * The transaction %2$s as a saga. {@code Sagas.over(store, saga).run(id, data)} carries
-         * it out: all of it, or what was done is undone.
-         */
-        public final class %3$s {
-
-          /**
-           * What the services do. Each call may come more than once, and a compensation without its
-           * action: {@code StepGuard} of synod-patterns sees to that in the service's database.
-           */
-          public interface Services<T> {
-        %4$s  }
-
-          private %3$s() {}
-
-          /** The steps, which hand on data that the codec stores. */
-          public static <T> Saga<T> of(ResultCodec<T> codec, Services<T> services) {
-            return Saga.of("%5$s", codec)%6$s;
-          }
-        }
-        """
-            .formatted(
-                pack,
-                Escape.javadoc(transaction.id()),
-                type,
-                methods,
-                name(new LinkedHashSet<>(), transaction.id()),
-                steps));
+    return Templates.java(system, type)
+        .with("transaction", Escape.javadoc(transaction.id()))
+        .with("methods", methods)
+        .with("name", name(new LinkedHashSet<>(), transaction.id()))
+        .with("steps", steps)
+        .joined(type + ".java", "Saga.template");
   }
 
   private static String methods(Call call) {

@@ -13,16 +13,18 @@ import java.util.stream.Stream;
 /**
  * A folder of resources from which files are made. In a resource, {@code @name@} stands for a
  * value. If it is alone in its line, it stands for any number of lines, also for none.
+ *
+ * @param target the folder of the files that are made
  */
-record Templates(Cluster cluster, String folder, Map<String, String> values) {
+record Templates(String folder, String target, Map<String, String> values) {
 
   private static final Pattern NAME = Pattern.compile("(?m)^@([a-z]+)@\n|@([a-z]+)@");
 
   /** With the values that all clusters have. */
   Templates(Cluster cluster, String folder) {
     this(
-        cluster,
         folder,
+        cluster.name(),
         Map.of(
             "cluster",
             cluster.name(),
@@ -32,11 +34,22 @@ record Templates(Cluster cluster, String folder, Map<String, String> values) {
             cluster.first().name()));
   }
 
+  /** For parts of files. */
+  Templates(String folder) {
+    this(folder, "", Map.of());
+  }
+
+  /** For a class in the package of a system. */
+  static Templates java(String system, String type) {
+    String pack = Escape.pack(system);
+    return new Templates("java", "java/" + pack, Map.of("package", pack, "type", type));
+  }
+
   /** The same with a further value. */
   Templates with(String name, Object value) {
     Map<String, String> more = new LinkedHashMap<>(values);
     more.put(name, value.toString());
-    return new Templates(cluster, folder, more);
+    return new Templates(folder, target, more);
   }
 
   /** The file that has the name of its resource. */
@@ -50,7 +63,8 @@ record Templates(Cluster cluster, String folder, Map<String, String> values) {
 
   /** A file of resources, one after the other. */
   BuildFile joined(String path, String... resources) {
-    return cluster.file(path, Stream.of(resources).map(this::text).collect(Collectors.joining()));
+    return new BuildFile(
+        target + "/" + path, Stream.of(resources).map(this::text).collect(Collectors.joining()));
   }
 
   /** In one pass, so that a user's text in a value is never taken for a name. */

@@ -49,84 +49,36 @@ record TimePartitions(Table table, String column) {
     return seconds != null && seconds <= MOST_SECONDS_BY_DAY ? "day" : "month";
   }
 
-  private String other() {
-    return SQL.name(table.name() + "_other");
-  }
-
   private String procedure() {
     return SQL.name(table.name() + "_partitions");
   }
 
   /** The first partitions, and the procedure that makes the next ones. */
   String schema() {
-    return """
-
-    -- For times that have no partition.
-    CREATE TABLE %1$s PARTITION OF %2$s DEFAULT;
-    CREATE PROCEDURE %3$s(since timestamptz DEFAULT now()) LANGUAGE plpgsql
-    SET timezone = 'UTC' SET lock_timeout = '250ms' AS $partitions$
-    DECLARE
-      step constant interval := '1 %4$s';
-      first timestamptz;
-      part text;
-      written_lately boolean;
-    BEGIN
-      FOR first IN SELECT generate_series(date_trunc('%4$s', since), now() + 7 * step, step) LOOP
-        part := %5$s || to_char(first, 'YYYYMMDD');
-        CONTINUE WHEN to_regclass(quote_ident(part)) IS NOT NULL;
-        LOCK TABLE %1$s IN EXCLUSIVE MODE;
-        EXECUTE format('CREATE TABLE %%I (LIKE %%I INCLUDING ALL)', part, %6$s);
-        EXECUTE format(
-          'WITH moved AS (DELETE FROM %%I WHERE %%I >= $1 AND %%2$I < $2 RETURNING *)'
-          ' INSERT INTO %%3$I SELECT * FROM moved', %7$s, %8$s, part) USING first, first + step;
-        EXECUTE format('ALTER TABLE %%I ATTACH PARTITION %%I FOR VALUES FROM (%%L) TO (%%L)',
-          %6$s, part, first, first + step);
-      END LOOP;
-    %9$sEND $partitions$;
-    CALL %3$s();
-    """
-        .formatted(
-            other(),
-            SQL.name(table.name()),
-            procedure(),
-            period(),
-            Dialect.literal(table.name() + "_"),
-            Dialect.literal(table.name()),
-            Dialect.literal(table.name() + "_other"),
-            Dialect.literal(column),
-            expiry());
+    Templates templates =
+        new Templates("postgresql")
+            .with("table", SQL.name(table.name()))
+            .with("other", SQL.name(table.name() + "_other"))
+            .with("procedure", procedure())
+            .with("period", period())
+            // The names as texts.
+            .with("name", Dialect.literal(table.name()))
+            .with("rest", Dialect.literal(table.name() + "_other"))
+            .with("prefix", Dialect.literal(table.name() + "_"))
+            .with("column", Dialect.literal(column));
+    return templates.with("expiry", expiry(templates)).text("partitions.sql");
   }
 
   /** A partition stays while somebody has written one of its values lately. */
-  private String expiry() {
+  private String expiry(Templates templates) {
     Long seconds = table.expirySeconds();
     return seconds == null
         ? ""
-        : """
-          DELETE FROM %1$s WHERE %2$s < now() - %3$s;
-          FOR part IN
-            SELECT relname FROM pg_inherits JOIN pg_class ON oid = inhrelid
-            WHERE inhparent = %4$s::regclass AND relname ~ '_[0-9]{8}$'
-              AND right(relname, 8) <= to_char(now() - %3$s - step, 'YYYYMMDD')
-          LOOP
-            -- Looks again with the lock, which stops all calls.
-            FOR look IN 1..2 LOOP
-              EXECUTE format('SELECT EXISTS (SELECT FROM %%I WHERE %2$s >= $1)', part)
-                INTO written_lately USING now() - %3$s;
-              EXIT WHEN written_lately;
-              LOCK TABLE ONLY %5$s;
-            END LOOP;
-            IF NOT written_lately THEN
-              EXECUTE format('DROP TABLE %%I', part);
-            END IF;
-          END LOOP;
-        """
-            .formatted(
-                other(),
-                SQL.name(Table.WRITTEN),
-                SQL.seconds(seconds),
-                Dialect.literal(SQL.name(table.name())),
-                SQL.name(table.name()));
+        : templates
+            .with("written", SQL.name(Table.WRITTEN))
+            .with("lifetime", SQL.seconds(seconds))
+            .with("regclass", Dialect.literal(SQL.name(table.name())))
+            .text("partitions-expiry.sql");
   }
 
   /** What the service has to do, in Markdown. */

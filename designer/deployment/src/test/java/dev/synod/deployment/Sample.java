@@ -20,12 +20,11 @@ import dev.synod.design.architecture.OperationDesign;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.document.DocumentException;
+import dev.synod.design.document.RecordCodec;
+import dev.synod.design.document.Resources;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,11 @@ public record Sample(
     List<String> nearest,
     Machines... machines) {
 
-  static final Requirements REQUIREMENTS = requirements();
+  static final Requirements REQUIREMENTS = read(Resources.text(Sample.class, "requirements.yaml"));
+
+  private static final DataClass PLAIN =
+      classes("{system: shop, regions: [eu-west-1], dataClasses: [{id: plain, reads: 1}]}")
+          .getFirst();
 
   static Sample oneServer(String id, String engine, String version) {
     return new Sample(
@@ -65,57 +68,21 @@ public record Sample(
       @Nullable String description,
       List<DataClass.Operation> operations,
       List<DataClass.Invariant> invariants) {
-    return new DataClass(
-        id,
-        description,
-        operations,
-        invariants,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        false,
-        null,
-        List.of());
+    DataClass data = RecordCodec.with(DataClass.class, PLAIN, "id", id);
+    data = RecordCodec.with(DataClass.class, data, "description", description);
+    data = RecordCodec.with(DataClass.class, data, "ops", operations);
+    return RecordCodec.with(DataClass.class, data, "invariants", invariants);
   }
 
   /** The same with other classes of data. */
   public static Requirements requirements(List<DataClass> data) {
-    return new Requirements(
-        REQUIREMENTS.apiVersion(),
-        List.of(),
-        List.of(),
-        REQUIREMENTS.system(),
-        REQUIREMENTS.regions(),
-        REQUIREMENTS.network(),
-        null,
-        null,
-        null,
-        null,
-        data,
-        List.of(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        true);
+    return RecordCodec.with(Requirements.class, REQUIREMENTS, "dataClasses", data);
   }
 
-  private static Requirements requirements() {
-    try (InputStream stream = Sample.class.getResourceAsStream("requirements.yaml")) {
+  private static Requirements read(String document) {
+    try {
       return RequirementsReader.read(
-          "requirements.yaml",
-          stream.readAllBytes(),
-          name -> {
-            throw new IOException("no files");
-          });
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+          "requirements.yaml", document.getBytes(StandardCharsets.UTF_8), name -> new byte[0]);
     } catch (DocumentException wrong) {
       throw new IllegalStateException(wrong);
     }
@@ -123,15 +90,12 @@ public record Sample(
 
   /** The files for the classes of data of a document. */
   Files files(String requirements) {
-    try {
-      List<DataClass> data =
-          RequirementsReader.read(
-                  "data.yaml", requirements.getBytes(StandardCharsets.UTF_8), name -> new byte[0])
-              .dataClasses();
-      return new Files(BuildFiles.of(design(data), requirements(data)));
-    } catch (DocumentException wrong) {
-      throw new IllegalStateException(wrong);
-    }
+    List<DataClass> data = classes(requirements);
+    return new Files(BuildFiles.of(design(data), requirements(data)));
+  }
+
+  private static List<DataClass> classes(String requirements) {
+    return read(requirements).dataClasses();
   }
 
   /** The files of it, by their paths. */
@@ -194,19 +158,13 @@ public record Sample(
 
   /** The deployments and classes of two designs in one. */
   public static Design together(Design one, Design other) {
-    return new Design(
-        Design.API_VERSION,
-        one.design(),
-        List.of(),
-        one.environment(),
-        Stream.concat(one.classes().stream(), other.classes().stream()).toList(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        Stream.concat(one.deployments().stream(), other.deployments().stream()).toList(),
-        List.of(),
-        null);
+    Design both =
+        one.withClasses(Stream.concat(one.classes().stream(), other.classes().stream()).toList());
+    return RecordCodec.with(
+        Design.class,
+        both,
+        "deployments",
+        Stream.concat(one.deployments().stream(), other.deployments().stream()).toList());
   }
 
   /** A large volume, if the machines are instances of a cloud's database. */

@@ -9,7 +9,6 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Engines;
 import dev.synod.design.requirements.Requirements.NodeOverride;
-import dev.synod.design.requirements.Requirements.Nodes;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ public final class Advisor {
    * @param toolVersion the version of Synod, which the design names
    */
   public static Design advise(Requirements requirements, String toolVersion) {
-    return advise(requirements, toolVersion, (what, done, of) -> {});
+    return advise(requirements, toolVersion, Progress.NONE);
   }
 
   /** The same, with progress reports. */
@@ -55,12 +54,11 @@ public final class Advisor {
    * null if all are known.
    */
   public static @Nullable String unknownName(Requirements requirements) {
-    Engines engines = requirements.engines();
-    Nodes nodes = requirements.nodes();
-    List<NodeOverride> overrides = nodes == null ? List.of() : nodes.overrides();
+    Engines engines = requirements.givenEngines();
+    List<NodeOverride> overrides = requirements.givenNodes().overrides();
     return Stream.of(
-            unknownEngine("engines.have", engines == null ? List.of() : engines.have()),
-            unknownEngine("engines.avoid", engines == null ? List.of() : engines.avoid()),
+            unknownEngine("engines.have", engines.have()),
+            unknownEngine("engines.avoid", engines.avoid()),
             unknownEngine(
                 "nodes.overrides.engine",
                 overrides.stream().map(NodeOverride::engine).filter(Objects::nonNull).toList()),

@@ -95,7 +95,6 @@ record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stored) {
     return store != null && store.joins();
   }
 
-  /** A method for an operation. */
   private record Method(String name, Operation operation) {}
 
   private static List<Method> methods(List<Operation> operations) {

@@ -73,7 +73,6 @@ public record Table(
     }
   }
 
-  /** A column. */
   public record Column(String name, Kind kind) {}
 
   /** The content of a column. */

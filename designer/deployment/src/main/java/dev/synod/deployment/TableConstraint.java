@@ -20,7 +20,6 @@ public sealed interface TableConstraint {
   /** How pages begin to say that the service keeps an invariant: it looks before it writes. */
   String BY_SERVICE = "the service, which has to look";
 
-  /** The invariant. */
   Invariant invariant();
 
   /** The operations that could break it, in Markdown. */

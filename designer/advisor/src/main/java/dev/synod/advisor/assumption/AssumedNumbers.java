@@ -18,7 +18,6 @@ import dev.synod.design.requirements.Requirements.Region;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.DoubleFunction;
 
 /**
@@ -62,22 +61,20 @@ final class AssumedNumbers {
   }
 
   private void machines() {
-    Nodes given = requirements.nodes();
+    Nodes given = requirements.givenNodes();
     boolean described = new MachineOffers(requirements).isDescribed();
     if (described) {
-      described(Objects.requireNonNull(given, "it describes the machines"));
+      described(given);
     } else {
-      numbers.add(
-          new AssumedNumber(
-              "ops.work",
-              "processor time of an operation, relative to a usual one on the same engine",
-              new Quantity(1, "times", Basis.ASSUMED),
-              "benchmarks of each engine; queries over many rows take more, and single rows less",
-              MACHINES,
-              factor -> factor,
-              this::withWork));
+      scaled(
+          "ops.work",
+          "processor time of an operation, relative to a usual one on the same engine",
+          new Quantity(1, "times", Basis.ASSUMED),
+          "benchmarks of each engine; queries over many rows take more, and single rows less",
+          MACHINES,
+          this::withWork);
     }
-    if (given == null || given.maxUtilisation() == null) {
+    if (given.maxUtilisation() == null) {
       double usual = described ? Machine.MAX_UTILISATION : Machine.USUAL_UTILISATION;
       numbers.add(
           new AssumedNumber(
@@ -89,7 +86,7 @@ final class AssumedNumbers {
               factor -> Math.min(BUSIEST, usual * factor),
               value -> with("nodes.maxUtilisation", value)));
     }
-    if (given == null || given.availability() == null) {
+    if (given.availability() == null) {
       availability(
           "nodes.availability",
           "availability of a machine",
@@ -135,7 +132,7 @@ final class AssumedNumbers {
   }
 
   private void delays() {
-    if (requirements.nodes() == null || requirements.nodes().fsyncMs() == null) {
+    if (requirements.givenNodes().fsyncMs() == null) {
       delay(
           "fsync-p99",
           "99th percentile of an fsync; the median is 1 ms",
@@ -169,15 +166,13 @@ final class AssumedNumbers {
         new Quantity(each.value(), each.unit(), each.published() ? Basis.PUBLISHED : Basis.ASSUMED);
     switch (each.key()) {
       case "network.rtt" ->
-          numbers.add(
-              new AssumedNumber(
-                  each.key(),
-                  each.statement(),
-                  value,
-                  each.source(),
-                  LATENCIES + ", and where copies are",
-                  factor -> each.value() * factor,
-                  percent -> withRoundTrips(each, percent / each.value())));
+          scaled(
+              each.key(),
+              each.statement(),
+              value,
+              each.source(),
+              LATENCIES + ", and where copies are",
+              percent -> withRoundTrips(each, percent / each.value()));
       case "regions.zoneAvailability", "regions.regionAvailability" ->
           availability(
               each.key(),
@@ -186,15 +181,13 @@ final class AssumedNumbers {
               each.source(),
               share -> withRegions(each, share));
       default ->
-          numbers.add(
-              new AssumedNumber(
-                  each.key(),
-                  each.statement(),
-                  value,
-                  each.source(),
-                  COSTS,
-                  factor -> each.value() * factor,
-                  dollars -> with(each.key(), dollars)));
+          scaled(
+              each.key(),
+              each.statement(),
+              value,
+              each.source(),
+              COSTS,
+              dollars -> with(each.key(), dollars));
     }
   }
 
@@ -222,28 +215,26 @@ final class AssumedNumbers {
   }
 
   private void machineFigure(String path, String statement, double usual, String unit) {
-    numbers.add(
-        new AssumedNumber(
-            path,
-            statement,
-            new Quantity(usual, unit, Basis.ASSUMED),
-            SERVER,
-            MACHINES,
-            factor -> usual * factor,
-            value -> with(path, value)));
+    Quantity figure = new Quantity(usual, unit, Basis.ASSUMED);
+    scaled(path, statement, figure, SERVER, MACHINES, value -> with(path, value));
   }
 
   private void delay(
       String id, String statement, double millis, DoubleFunction<Requirements> with) {
+    scaled(id, statement, new Quantity(millis, "ms", Basis.ASSUMED), USUAL, LATENCIES, with);
+  }
+
+  /** A number that a factor multiplies. */
+  private void scaled(
+      String id,
+      String statement,
+      Quantity value,
+      String source,
+      String affects,
+      DoubleFunction<Requirements> with) {
     numbers.add(
         new AssumedNumber(
-            id,
-            statement,
-            new Quantity(millis, "ms", Basis.ASSUMED),
-            USUAL,
-            LATENCIES,
-            factor -> millis * factor,
-            with));
+            id, statement, value, source, affects, factor -> value.value() * factor, with));
   }
 
   /** An availability; a factor scales the downtime. */

@@ -230,7 +230,8 @@ public final class Constraints {
       Placement placement, ReadPolicy readPolicy, int most, FailureCost bound) {
     int count = 0;
     while (count < most) {
-      FailureCost cost = cost(placement, readPolicy, FailureDomain.NODE, count + 1);
+      FailureCost cost =
+          infrastructure.failureCost(placement, readPolicy, FailureDomain.NODE, count + 1);
       if (cost.lostWorkSeconds() > bound.lostWorkSeconds()
           || cost.pauseSeconds() > bound.pauseSeconds()) {
         break;
@@ -253,7 +254,8 @@ public final class Constraints {
               lostWorkSeconds,
               "s",
               Basis.HEURISTIC,
-              (placement, readPolicy) -> cost(placement, readPolicy, domain, 1).lostWorkSeconds(),
+              (placement, readPolicy) ->
+                  infrastructure.failureCost(placement, readPolicy, domain, 1).lostWorkSeconds(),
               "acknowledged writes of this time span are lost with " + what));
     }
     if (pauseSeconds != null) {
@@ -263,14 +265,10 @@ public final class Constraints {
               pauseSeconds,
               "s",
               Basis.HEURISTIC,
-              (placement, readPolicy) -> cost(placement, readPolicy, domain, 1).pauseSeconds(),
+              (placement, readPolicy) ->
+                  infrastructure.failureCost(placement, readPolicy, domain, 1).pauseSeconds(),
               "operations stop for this long after the loss of " + what));
     }
-  }
-
-  private FailureCost cost(
-      Placement placement, ReadPolicy readPolicy, FailureDomain domain, int count) {
-    return infrastructure.failureCost(placement, readPolicy, domain, count);
   }
 
   // ---- latency and staleness

@@ -91,13 +91,8 @@ public record DesignChoice(
 
   /** What the same search decides for other requirements, without load and reasons; fast. */
   public String decisionFor(Requirements requirements) {
-    return of(
-            requirements,
-            search.infrastructure().with(requirements),
-            search.goals(),
-            (what, done, of) -> {},
-            Depth.POSSIBLE)
-        .decision();
+    Infrastructure other = search.infrastructure().with(requirements);
+    return of(requirements, other, search.goals(), Progress.NONE, Depth.POSSIBLE).decision();
   }
 
   /**
@@ -107,23 +102,19 @@ public record DesignChoice(
    */
   static DesignChoice cheapest(
       Requirements requirements, Infrastructure infrastructure, int usualFailures) {
-    return cheapest(requirements, infrastructure, usualFailures, Depth.PREDICTED);
-  }
-
-  /** The lowest bill; infinite if some class cannot be designed. */
-  static double bill(Requirements requirements, Infrastructure infrastructure) {
-    DesignChoice choice = cheapest(requirements, infrastructure, 0, Depth.POSSIBLE);
-    return choice.conflicts().isEmpty() ? choice.bill() : Double.POSITIVE_INFINITY;
-  }
-
-  private static DesignChoice cheapest(
-      Requirements requirements, Infrastructure infrastructure, int usualFailures, Depth depth) {
     return of(
         requirements,
         infrastructure,
         SearchGoals.cheapest(usualFailures),
-        (what, done, of) -> {},
-        depth);
+        Progress.NONE,
+        Depth.PREDICTED);
+  }
+
+  /** The lowest bill; infinite if some class cannot be designed. */
+  static double bill(Requirements requirements, Infrastructure infrastructure) {
+    DesignChoice choice =
+        of(requirements, infrastructure, SearchGoals.cheapest(0), Progress.NONE, Depth.POSSIBLE);
+    return choice.conflicts().isEmpty() ? choice.bill() : Double.POSITIVE_INFINITY;
   }
 
   private static DesignChoice of(

@@ -23,11 +23,9 @@ public record EnginePreferences(
   }
 
   public static EnginePreferences of(Requirements requirements) {
-    Engines engines = requirements.engines();
+    Engines engines = requirements.givenEngines();
     return new EnginePreferences(
-        named(engines == null ? List.of() : engines.have()),
-        named(engines == null ? List.of() : engines.avoid()),
-        requirements.platform());
+        named(engines.have()), named(engines.avoid()), requirements.platform());
   }
 
   private static List<EngineConfiguration> named(List<String> names) {

@@ -8,12 +8,11 @@ import dev.synod.design.requirements.Network.Direction;
 import dev.synod.design.requirements.Network.Link;
 import dev.synod.design.requirements.Network.RoundTrip;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.design.requirements.Requirements.Nodes;
 import dev.synod.design.requirements.Requirements.Percentiles;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the environment of a design from the requirements, with defaults for missing values. */
-public final class EnvironmentDefaults {
+public record EnvironmentDefaults(Requirements requirements) {
 
   /** Default values for missing requirements. */
   public static final double FSYNC_P50_MS = 1;
@@ -37,15 +36,9 @@ public final class EnvironmentDefaults {
 
   private static final double MICROS_PER_SECOND = 1e6;
 
-  private final Requirements requirements;
-
-  EnvironmentDefaults(Requirements requirements) {
-    this.requirements = requirements;
-  }
-
   /** The environment, with defaults for missing values. */
   Environment usual() {
-    Percentiles fsync = requirements.nodes() == null ? null : requirements.nodes().fsyncMs();
+    Percentiles fsync = requirements.givenNodes().fsyncMs();
     RoundTrip betweenZones = requirements.network().interZoneRttMs();
     RoundTrip withinZone = requirements.network().intraZoneRttMs();
     boolean measured =
@@ -71,9 +64,9 @@ public final class EnvironmentDefaults {
 
   /** A node that does so many a second takes the inverse for each. */
   private Environment.Speed service() {
-    Nodes nodes = requirements.nodes();
-    Double reads = nodes == null ? null : nodes.readsPerSecond();
-    Double writes = nodes == null ? null : nodes.writesPerSecond();
+
+    Double reads = requirements.givenNodes().readsPerSecond();
+    Double writes = requirements.givenNodes().writesPerSecond();
     return new Environment.Speed(
         micros(reads == null ? Machine.READS_PER_SECOND : reads),
         micros(writes == null ? Machine.WRITES_PER_SECOND : writes),

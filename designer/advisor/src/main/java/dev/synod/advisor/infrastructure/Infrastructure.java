@@ -100,8 +100,8 @@ public record Infrastructure(
         zones.put(new Place(region.id(), zone), always(region.zoneAvailability()));
       }
     }
-    Double node = requirements.nodes() == null ? null : requirements.nodes().availability();
-    Double repair = requirements.nodes() == null ? null : requirements.nodes().mttrMinutes();
+    Double node = requirements.givenNodes().availability();
+    Double repair = requirements.givenNodes().mttrMinutes();
     return new PlacementAvailability(
         Availability.of(node == null ? NODE_AVAILABILITY : node),
         60 * (repair == null ? REPAIR_MINUTES : repair),

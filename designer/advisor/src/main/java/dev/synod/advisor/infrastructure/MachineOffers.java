@@ -44,7 +44,7 @@ public final class MachineOffers {
   /** For each processor. */
   private static final double USUAL_MEMORY_GB = 4;
 
-  private final @Nullable Nodes nodes;
+  private final Nodes nodes;
   private final Prices prices;
 
   /** How the given price of a machine compares with the list. */
@@ -69,14 +69,12 @@ public final class MachineOffers {
       @Nullable Cloud cloud, EngineConfiguration engine, List<NodeOverride> overrides) {}
 
   public MachineOffers(Requirements requirements) {
-    this.nodes = requirements.nodes();
+    this.nodes = requirements.givenNodes();
     this.prices = Objects.requireNonNull(requirements.prices(), "the reader fills prices in");
     double listed =
         Clouds.prices(requirements.regions().stream().map(Region::id).toList()).nodeHour();
     this.factor = prices.nodeHour() / listed;
-    if (nodes != null) {
-      nodes.types().stream().filter(MachineOffers::isOwn).forEach(this::own);
-    }
+    nodes.types().stream().filter(MachineOffers::isOwn).forEach(this::own);
   }
 
   public Prices prices() {
@@ -85,7 +83,7 @@ public final class MachineOffers {
 
   /** Whether the requirements say what a machine does, so that there is one type. */
   public boolean isDescribed() {
-    return nodes != null && isDescribed(nodes);
+    return isDescribed(nodes);
   }
 
   private static boolean isDescribed(Nodes nodes) {
@@ -102,13 +100,11 @@ public final class MachineOffers {
    */
   public List<Machine> of(EngineConfiguration engine, String region, List<String> classes) {
     List<NodeOverride> overrides =
-        nodes == null
-            ? List.of()
-            : nodes.overrides().stream()
-                .filter(each -> each.dataClass() == null || classes.contains(each.dataClass()))
-                .filter(each ->
-                    each.engine() == null || EngineCatalogue.named(each.engine()).contains(engine))
-                .toList();
+        nodes.overrides().stream()
+            .filter(each -> each.dataClass() == null || classes.contains(each.dataClass()))
+            .filter(each ->
+                each.engine() == null || EngineCatalogue.named(each.engine()).contains(engine))
+            .toList();
     return offers.computeIfAbsent(new Offer(cloud(region), engine, overrides), this::overridden);
   }
 
@@ -134,10 +130,8 @@ public final class MachineOffers {
 
   /** An error message for a type that is missing or that nobody knows; null if there is none. */
   public static @Nullable String unknownType(Requirements requirements) {
-    Nodes nodes = requirements.nodes();
-    if (nodes == null) {
-      return null;
-    }
+    Nodes nodes = requirements.givenNodes();
+
     if (nodes.types().size() != 1
         && !isDescribed(nodes)
         && nodes.overrides().stream().anyMatch(MachineOffers::isOfAnyType)) {
@@ -194,7 +188,7 @@ public final class MachineOffers {
 
   /** Those of the cloud, unless the requirements list some. */
   private List<MachineType> types(@Nullable Cloud cloud) {
-    if (nodes == null || nodes.types().isEmpty()) {
+    if (nodes.types().isEmpty()) {
       return Clouds.machines(cloud);
     }
     List<MachineType> types = new ArrayList<>(own.keySet());
@@ -210,8 +204,7 @@ public final class MachineOffers {
     if (work == null || (isDescribed() && classes.isEmpty())) {
       return List.of(described(engine));
     }
-    Double given = nodes == null ? null : nodes.maxUtilisation();
-    double most = given == null ? Machine.USUAL_UTILISATION : given;
+    double most = or(nodes.maxUtilisation(), Machine.USUAL_UTILISATION);
     List<Machine> machines = new ArrayList<>();
     List<MachineType> types =
         classes.isEmpty() ? types(cloud) : classes.stream().map(InstanceClass::type).toList();
@@ -225,14 +218,14 @@ public final class MachineOffers {
   }
 
   private Machine described(EngineConfiguration engine) {
-    double stored = or(nodes == null ? null : nodes.storageGb(), Machine.STORAGE_GB);
+    double stored = or(nodes.storageGb(), Machine.STORAGE_GB);
     return new Machine(
         null,
-        or(nodes == null ? null : nodes.readsPerSecond(), Machine.READS_PER_SECOND),
-        or(nodes == null ? null : nodes.writesPerSecond(), Machine.WRITES_PER_SECOND),
+        or(nodes.readsPerSecond(), Machine.READS_PER_SECOND),
+        or(nodes.writesPerSecond(), Machine.WRITES_PER_SECOND),
         Double.POSITIVE_INFINITY,
         engine.mostGb() == null ? stored : Math.min(stored, engine.mostGb()),
-        or(nodes == null ? null : nodes.maxUtilisation(), Machine.MAX_UTILISATION),
+        or(nodes.maxUtilisation(), Machine.MAX_UTILISATION),
         false,
         Machine.Measured.NOTHING);
   }

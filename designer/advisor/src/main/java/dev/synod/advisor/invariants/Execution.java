@@ -75,8 +75,7 @@ final class Execution {
 
   /** All arguments that a caller may give, in this state. */
   List<long[]> arguments(int index, ReplicaState replica, Snapshot state) {
-    List<long[]> tuples = new ArrayList<>();
-    tuples.add(new long[0]);
+    List<long[]> tuples = List.of(new long[0]);
     int fresh = 0;
     for (Parameter parameter : operation(index).parameters()) {
       long[] choices =
@@ -85,16 +84,7 @@ final class Execution {
             case Operation.Choice.Present(Term.Column column) -> present(column, state);
             case Operation.Choice.Fresh() -> new long[] {replica.freshValue(fresh++)};
           };
-      List<long[]> longer = new ArrayList<>();
-      for (long[] tuple : tuples) {
-        for (long choice : choices) {
-          budget.spend();
-          long[] next = Arrays.copyOf(tuple, tuple.length + 1);
-          next[tuple.length] = choice;
-          longer.add(next);
-        }
-      }
-      tuples = longer;
+      tuples = ValidStates.extended(tuples, choices, budget);
     }
     return tuples;
   }

@@ -61,21 +61,25 @@ final class ValidStates {
   }
 
   private List<long[]> tuples(Collection collection, FormulaCompiler compiler) {
-    List<long[]> tuples = new ArrayList<>();
-    tuples.add(new long[0]);
+    List<long[]> tuples = List.of(new long[0]);
     for (Field field : collection.fields()) {
-      List<long[]> longer = new ArrayList<>();
-      for (long[] tuple : tuples) {
-        for (long value : compiler.values(field.domain())) {
-          budget.spend();
-          long[] next = Arrays.copyOf(tuple, tuple.length + 1);
-          next[tuple.length] = value;
-          longer.add(next);
-        }
-      }
-      tuples = longer;
+      tuples = extended(tuples, compiler.values(field.domain()), budget);
     }
     return tuples;
+  }
+
+  /** Each tuple followed by each of the values. */
+  static List<long[]> extended(List<long[]> tuples, long[] values, WorkLimit budget) {
+    List<long[]> longer = new ArrayList<>();
+    for (long[] tuple : tuples) {
+      for (long value : values) {
+        budget.spend();
+        long[] next = Arrays.copyOf(tuple, tuple.length + 1);
+        next[tuple.length] = value;
+        longer.add(next);
+      }
+    }
+    return longer;
   }
 
   /** All contents of so many rows, for each number of rows. */

@@ -5,7 +5,6 @@ import java.util.List;
 /** A named part of the state. */
 sealed interface Variable {
 
-  /** Its name. */
   String name();
 
   /** One value. */

@@ -12,7 +12,6 @@ import java.util.Set;
 /** Determines in which direction a value has to change to violate a formula. */
 final class ViolatingDirection {
 
-  /** A way. */
   enum Way {
     UP,
     DOWN

@@ -105,16 +105,7 @@ public final class SchemeLatency {
 
   /** The replica that is nearest to the clients of a region, as said above. */
   public Place nearest(ReplicaGroup configuration, String region) {
-    Place nearest = configuration.replicas().getFirst();
-    double least = meanTrip(region, nearest);
-    for (Place replica : configuration.replicas()) {
-      double mean = meanTrip(region, replica);
-      if (mean < least || (mean == least && replica.compareTo(nearest) < 0)) {
-        nearest = replica;
-        least = mean;
-      }
-    }
-    return nearest;
+    return configuration.nearest(replica -> meanTrip(region, replica));
   }
 
   private void turnTo(ReplicaGroup configuration) {

@@ -86,14 +86,9 @@ public record ClassNeeds(
     return operations.stream().anyMatch(need -> need.mayLag(readPolicy));
   }
 
-  /** Whether writes may be acknowledged before they are on a disk. */
-  public boolean mayLoseASecond() {
-    return data.mayLoseASecond();
-  }
-
   /** Whether it is of the kind that people keep in memory: sessions, caches, rankings, counters. */
   public boolean isCache() {
-    return mayLoseASecond()
+    return data.mayLoseASecond()
         && (data.isShortLived()
             || data.ops().stream().anyMatch(Operation::isTop)
             || CACHES.matcher(data.id()).find());

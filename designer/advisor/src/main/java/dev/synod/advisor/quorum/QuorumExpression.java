@@ -122,7 +122,6 @@ public sealed interface QuorumExpression {
     return QuorumExpressionParser.parse(text);
   }
 
-  /** A node. */
   static QuorumExpression node(String name) {
     return new Node(name);
   }

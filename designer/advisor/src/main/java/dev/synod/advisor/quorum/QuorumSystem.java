@@ -76,12 +76,10 @@ public final class QuorumSystem {
     }
   }
 
-  /** The read quorums. */
   public QuorumExpression reads() {
     return reads;
   }
 
-  /** The write quorums. */
   public QuorumExpression writes() {
     return writes;
   }

@@ -2,6 +2,8 @@ package dev.synod.advisor.replication;
 
 import dev.synod.core.topology.Place;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * A scheme and the places of its replicas.
@@ -36,5 +38,14 @@ public record ReplicaGroup(Scheme scheme, List<Place> replicas) {
   /** The number of replicas. */
   public int size() {
     return replicas.size();
+  }
+
+  /** The replica with the shortest round trip; of equal ones, the one whose place comes first. */
+  public Place nearest(ToDoubleFunction<Place> roundTrip) {
+    return replicas.stream()
+        .map(replica -> Map.entry(roundTrip.applyAsDouble(replica), replica))
+        .min(Map.Entry.<Double, Place>comparingByKey().thenComparing(Map.Entry::getValue))
+        .orElseThrow()
+        .getValue();
   }
 }

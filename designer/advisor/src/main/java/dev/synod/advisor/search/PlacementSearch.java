@@ -118,7 +118,7 @@ public final class PlacementSearch {
                 byzantineNodes));
       }
     }
-    if (classes.stream().anyMatch(ClassNeeds::mayLoseASecond)) {
+    if (classes.stream().anyMatch(needs -> needs.data().mayLoseASecond())) {
       all.addAll(EngineFit.acknowledgingInMemory(all));
     }
     return List.copyOf(all);
@@ -175,7 +175,8 @@ public final class PlacementSearch {
         }
       }
     });
-    IntPredicate allowed = index -> needs.mayLoseASecond() || !placements.get(index).inMemory();
+    IntPredicate allowed =
+        index -> needs.data().mayLoseASecond() || !placements.get(index).inMemory();
     Map<Integer, PlacementOption> options = new TreeMap<>();
     for (int index : inTime.stream().filter(allowed).toArray()) {
       PlacementOption option =

@@ -4,6 +4,9 @@ package dev.synod.advisor.search;
 @FunctionalInterface
 public interface Progress {
 
+  /** Ignores the reports. */
+  Progress NONE = (what, done, of) -> {};
+
   /**
    * A step is complete.
    *

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -242,25 +243,12 @@ public final class SchemeStaleness {
     return shares;
   }
 
+  /** The index of the replica that a zone's clients ask. */
   private int nearest(ReplicaGroup configuration, Results kept, Place zone) {
-    return kept.nearest().computeIfAbsent(zone, key -> nearest(configuration, zone));
-  }
-
-  /** The replica that a zone's clients ask; of equal ones the first place. */
-  private int nearest(ReplicaGroup configuration, Place zone) {
-    int nearest = 0;
-    double least = Double.POSITIVE_INFINITY;
-    Place chosen = configuration.replicas().getFirst();
-    for (int i = 0; i < configuration.size(); i++) {
-      Place place = configuration.replicas().get(i);
-      double mean = tables.meanRoundTrip(zone, place);
-      if (mean < least || (mean == least && place.compareTo(chosen) < 0)) {
-        nearest = i;
-        least = mean;
-        chosen = place;
-      }
-    }
-    return nearest;
+    ToDoubleFunction<Place> roundTrip = replica -> tables.meanRoundTrip(zone, replica);
+    return kept.nearest()
+        .computeIfAbsent(
+            zone, key -> configuration.replicas().indexOf(configuration.nearest(roundTrip)));
   }
 
   /** Computed once for all that have the same delays: zones and regions often are alike. */

@@ -49,39 +49,19 @@ import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.Requirements;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the design of one class of data. */
-final class ClassDesignWriter {
-
-  private final Requirements requirements;
-  private final DesignChoice choice;
-  private final Infrastructure infrastructure;
-  private final List<Placement> placements;
-
-  ClassDesignWriter(Requirements requirements, DesignChoice choice) {
-    this.requirements = requirements;
-    this.choice = choice;
-    this.infrastructure = choice.search().infrastructure();
-    this.placements = choice.search().placements();
-  }
+record ClassDesignWriter(Requirements requirements, DesignChoice choice) {
 
   /** The design of the class with this index in the choice. */
   ClassDesign of(int index) {
     SelectedDeployment selected = choice.holding(index);
-    return of(
-        choice.dataClasses().get(index),
-        selected.option(index),
-        selected,
-        choice.predictions().get(index));
-  }
+    ClassOptions dataClass = choice.dataClasses().get(index);
+    PlacementOption option = selected.option(index);
+    Predictions predictions = choice.predictions().get(index);
+    Infrastructure infrastructure = choice.search().infrastructure();
 
-  private ClassDesign of(
-      ClassOptions dataClass,
-      PlacementOption option,
-      SelectedDeployment selected,
-      Predictions predictions) {
     EngineConfiguration engine = selected.engine();
     ClassNeeds needs = dataClass.needs();
     Placement placement = option.placement();
@@ -90,7 +70,8 @@ final class ClassDesignWriter {
         new PlacementGuarantees(needs, placement, readPolicy, infrastructure);
     Predicted predicted = predictions.all();
     ClassDesign.Pacelc pacelc = outcomes.pacelc(predictions);
-    List<ClassDesign.Rejected> rejected = RejectedPlacements.of(dataClass, placements, option);
+    List<ClassDesign.Rejected> rejected =
+        RejectedPlacements.of(dataClass, choice.search().placements(), option);
     ClassDesign design =
         new ClassDesign(
             needs.data().id(),
@@ -107,13 +88,7 @@ final class ClassDesignWriter {
             outcomes.partitions(),
             outcomes.failover(engine),
             pacelc,
-            new Candidates(
-                "one server; a primary with standbys; three or more voters; one to three copies"
-                    + " in each of several regions; each with the leader in every allowed"
-                    + " region",
-                placements.size(),
-                dataClass.options().size(),
-                criterion()),
+            candidates(dataClass),
             rejected,
             operations(needs, placement, readPolicy, engine),
             partitioning(needs, placement, selected, option),
@@ -357,12 +332,15 @@ final class ClassDesignWriter {
     return help;
   }
 
-  /** The goals in words. */
-  private String criterion() {
-    return "all requirements met, then "
-        + choice.search().goals().goals().stream()
-            .map(RecordCodec::word)
-            .collect(Collectors.joining(", "))
-        + " of all classes together, then the lower latency";
+  /** What was considered, and by which goals one was chosen. */
+  private Candidates candidates(ClassOptions dataClass) {
+    List<String> goals = choice.search().goals().goals().stream().map(RecordCodec::word).toList();
+    return new Candidates(
+        "one server; a primary with standbys; three or more voters; one to three copies in each of"
+            + " several regions; each with the leader in every allowed region",
+        choice.search().placements().size(),
+        dataClass.options().size(),
+        "all requirements met, then %s of all classes together, then the lower latency"
+            .formatted(String.join(", ", goals)));
   }
 }

@@ -9,7 +9,6 @@ public final class Problems {
 
   private final List<Problem> problems = new ArrayList<>();
 
-  /** Adds a problem. */
   public void add(Position position, String found, String expected) {
     problems.add(new Problem(position, found, expected));
   }

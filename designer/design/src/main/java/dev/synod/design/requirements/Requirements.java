@@ -49,6 +49,16 @@ public record Requirements(
     transactions = List.copyOf(transactions);
   }
 
+  /** What is given of the machines, which is nothing if the key is missing. */
+  public Nodes givenNodes() {
+    return nodes == null ? Nodes.NOT_GIVEN : nodes;
+  }
+
+  /** The engines that are named, which are none if the key is missing. */
+  public Engines givenEngines() {
+    return engines == null ? new Engines(List.of(), List.of()) : engines;
+  }
+
   /** The system's name, and the seed of all that is drawn by chance in its proofs. */
   public record Identity(String name, long seed) {}
 
@@ -121,6 +131,9 @@ public record Requirements(
       @Nullable Percentiles fsyncMs,
       List<NodeType> types,
       List<NodeOverride> overrides) {
+
+    private static final Nodes NOT_GIVEN =
+        new Nodes(null, null, null, null, null, null, null, List.of(), List.of());
 
     public Nodes {
       types = List.copyOf(types);

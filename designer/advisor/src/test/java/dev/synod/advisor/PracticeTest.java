@@ -250,6 +250,26 @@ class PracticeTest {
     assertThat(accounts.partitioning().partitions()).isEqualTo(accounts.partitioning().groups());
   }
 
+  /** Cassandra reads more slowly than it writes, and a promise needs both. */
+  @Test
+  void whereAnyCopyProposesTheMachinesAlsoCarryTheReadsOfPromises() throws Exception {
+    Design design =
+        design(
+            ONE_REGION
+                + """
+                engines: {have: [Cassandra]}
+                dataClasses:
+                  - {id: accounts, reads: 30k, writes: 8k}
+                """);
+
+    Deployment cassandra = design.deployments().getFirst();
+    assertThat(cassandra.id()).isEqualTo("cassandra-transactions");
+    double groups = cassandra.machines().getFirst().count();
+    double readMicros = 38_000 * cassandra.speed().readMicros();
+    double writeMicros = (30_000 + 3 * 8_000) * cassandra.speed().writeMicros();
+    assertThat((readMicros + writeMicros) / 1e6 / groups).isLessThanOrEqualTo(0.5);
+  }
+
   private static double slowestWrite(Design design) {
     return design.classes().getFirst().predicted().latency().stream()
         .filter(latency -> latency.access() == ClassDesign.Access.WRITE)

@@ -121,16 +121,21 @@ public record ReplicaLoad(List<Requests> copies, Requests leading, Requests hott
   public Shares on(Machine machine, Ordering ordering) {
     boolean led = ordering == Ordering.LED;
     // Where any copy proposes, each stores a promise, the proposal and the result.
-    int stores = ordering == Ordering.PROPOSED ? 3 : 1;
+    boolean proposed = ordering == Ordering.PROPOSED;
+    int stores = proposed ? 3 : 1;
+    // A promise comes with the value, so each copy also reads for every call.
+    double readSeconds = proposed ? 1 / machine.readsPerSecond() : 0;
     double slower = machine.readsPerSecond() / machine.writesPerSecond();
-    double ordered = led ? 0 : slower * leading.on(machine);
+    double ordered = led ? 0 : slower * leading.on(machine) + readSeconds * leading.reads;
     List<Double> shares = new ArrayList<>(copies.size());
     for (Requests copy : copies) {
-      shares.add(stores * copy.on(machine) + ordered);
+      shares.add(stores * copy.on(machine) + readSeconds * copy.writes + ordered);
     }
-    return led
-        ? new Shares(shares, leading.on(machine), hottest.on(machine))
-        : new Shares(shares, 0, Math.max(stores, slower) * hottest.on(machine));
+    if (led) {
+      return new Shares(shares, leading.on(machine), hottest.on(machine));
+    }
+    double hottestReads = readSeconds * (hottest.reads + hottest.writes);
+    return new Shares(shares, 0, Math.max(stores, slower) * hottest.on(machine) + hottestReads);
   }
 
   /** So many times the load. */

@@ -10,6 +10,7 @@ import dev.synod.core.protocol.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The PBFT protocol with its configuration. */
@@ -78,20 +79,35 @@ final class Pbft implements Protocol {
   /** A member that has left the view alone waits there for the others, as in the paper. */
   @Override
   public @Nullable String unfinished(SortedMap<NodeId, Node> running) {
-    long last = running.values().stream().mapToLong(node -> replica(node).executed).max().orElse(0);
-    for (var each : running.entrySet()) {
-      PbftState replica = replica(each.getValue());
-      if (replica.active && replica.executed < last) {
-        return "%s has executed %d of %d batches".formatted(each.getKey(), replica.executed, last);
+    List<PbftState> honest = running.values().stream().map(Pbft::replica).toList();
+    long last = honest.stream().mapToLong(replica -> replica.executed).max().orElse(0);
+    boolean catchesUp = running.size() == config.members().size() || needsNoLiar(honest);
+    for (PbftState replica : honest) {
+      if (replica.active && replica.executed < last && catchesUp) {
+        return "%s has executed %d of %d batches".formatted(replica.self, replica.executed, last);
       }
       long next = replica.stable + config.checkpointInterval();
-      long reached = running.values().stream().filter(it -> replica(it).executed >= next).count();
-      if (replica.active && replica.executed >= next && reached >= config.quorum()) {
+      if (replica.active && isQuorum(honest, other -> other.executed >= next)) {
         return "%s has executed %d batches, but its stable checkpoint is at %d"
-            .formatted(each.getKey(), replica.executed, replica.stable);
+            .formatted(replica.self, replica.executed, replica.stable);
       }
     }
     return null;
+  }
+
+  /**
+   * Whether an honest primary and a quorum of honest members are in one view. Otherwise a liar can
+   * keep the last batches from up to f members, until a checkpoint or the next view: a primary
+   * sends them other batches, or a backup withholds the commit that they lack.
+   */
+  private boolean needsNoLiar(List<PbftState> honest) {
+    return honest.stream()
+        .filter(primary -> primary.active && primary.isPrimary())
+        .anyMatch(primary -> isQuorum(honest, it -> it.active && it.view == primary.view));
+  }
+
+  private boolean isQuorum(List<PbftState> members, Predicate<PbftState> counts) {
+    return members.stream().filter(counts).count() >= config.quorum();
   }
 
   private static PbftState replica(Node node) {

@@ -10,8 +10,10 @@ import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Timer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of all nodes of a world: what they reached, and limits that end endless ones. */
@@ -32,7 +34,11 @@ public final class Steps {
   }
 
   private final Map<String, long[]> milestones = new HashMap<>();
-  private Class<?>[] messages = {};
+  private final Set<Class<?>> messages = new LinkedHashSet<>();
+
+  /** Types that are in {@link #messages}, by their hash: a look-up without a search. */
+  private final @Nullable Class<?>[] known = new Class<?>[256];
+
   private @Nullable Observer observer;
   private long instant;
   private int atInstant;
@@ -58,7 +64,7 @@ public final class Steps {
 
   /** The types of messages that nodes have sent, in the order of their first use. */
   public List<Class<?>> messages() {
-    return List.of(messages);
+    return List.copyOf(messages);
   }
 
   /** An event in words that follow the name of its node, such as «received Vote from n1». */
@@ -111,8 +117,6 @@ public final class Steps {
     }
     if (effect instanceof Effect.Send send) {
       sent(send.message().getClass());
-    } else if (effect instanceof Effect.Announce announce) {
-      milestones.computeIfAbsent(announce.milestone().kind(), kind -> new long[1])[0]++;
     }
     if (observer != null) {
       observer.emitted(effect);
@@ -120,12 +124,20 @@ public final class Steps {
   }
 
   private void sent(Class<?> type) {
-    for (Class<?> known : messages) {
-      if (known == type) {
-        return;
-      }
+    int place = type.hashCode() & known.length - 1;
+    if (known[place] != type) {
+      known[place] = type;
+      messages.add(type);
     }
-    messages = Arrays.copyOf(messages, messages.length + 1);
-    messages[messages.length - 1] = type;
+  }
+
+  /** Counts a milestone. */
+  void announce(String kind) {
+    long[] count = milestones.get(kind);
+    if (count == null) {
+      milestones.put(kind, new long[] {1});
+    } else {
+      count[0]++;
+    }
   }
 }

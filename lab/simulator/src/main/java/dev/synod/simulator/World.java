@@ -372,6 +372,7 @@ public final class World {
   /** A node reached a milestone. */
   void announced(Machine machine, Milestone milestone) {
     String kind = milestone.kind();
+    steps.announce(kind);
     mix(kind.hashCode());
     if (recorder != null) {
       recorder.mark(machine.index(), now, milestone.toString(), SpaceTime.Sign.MILESTONE);

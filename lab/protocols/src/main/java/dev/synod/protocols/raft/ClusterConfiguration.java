@@ -58,12 +58,21 @@ public record ClusterConfiguration(
 
   /** Whether the node is a voter. */
   public boolean isVoter(NodeId node) {
-    return voters.contains(node) || oldVoters.contains(node);
+    return has(voters, node) || has(oldVoters, node);
   }
 
   /** Whether the node is a member. */
   public boolean isMember(NodeId node) {
-    return isVoter(node) || learners.contains(node);
+    return isVoter(node) || has(learners, node);
+  }
+
+  /** Most steps ask this, and {@link List#contains} takes a virtual call for each element. */
+  private static boolean has(List<NodeId> nodes, NodeId node) {
+    boolean found = false;
+    for (int i = 0; i < nodes.size(); i++) {
+      found |= nodes.get(i).number() == node.number();
+    }
+    return found;
   }
 
   /** All members, each once, ascending. */

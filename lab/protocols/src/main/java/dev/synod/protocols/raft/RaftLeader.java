@@ -194,7 +194,7 @@ final class RaftLeader {
 
   /** Commits entries, and continues what waits for them. */
   private void commit() {
-    if (replication.commitByCounting()) {
+    if (state.commit < state.log.lastIndex() && replication.commitByCounting()) {
       state.outbox.announce(new RaftMilestone.Committed(state.commit));
       applier.applyCommitted();
       reads.advance();

@@ -10,6 +10,10 @@ final class Replication {
   private final RaftState state;
   private final Applier applier;
   private Progress[] others = new Progress[0];
+
+  /** The same by their numbers, since each count of a quorum looks up all voters. */
+  private @Nullable Progress[] byNumber = new Progress[0];
+
   private long round;
 
   Replication(RaftState state, Applier applier) {
@@ -19,7 +23,7 @@ final class Replication {
 
   /** Starts a term as leader, without knowledge of the other logs. */
   void begin() {
-    others = new Progress[0];
+    track(new Progress[0]);
     round = 0;
   }
 
@@ -37,7 +41,15 @@ final class Replication {
         tracked[count++] = known != null ? known : newcomer(member);
       }
     }
-    others = tracked;
+    track(tracked);
+  }
+
+  private void track(Progress[] ascending) {
+    others = ascending;
+    byNumber = new Progress[others.length == 0 ? 0 : others[others.length - 1].node.number() + 1];
+    for (Progress progress : others) {
+      byNumber[progress.node.number()] = progress;
+    }
   }
 
   private Progress newcomer(NodeId member) {
@@ -49,12 +61,7 @@ final class Replication {
   }
 
   @Nullable Progress progress(NodeId node) {
-    for (Progress progress : others) {
-      if (progress.node.number() == node.number()) {
-        return progress;
-      }
-    }
-    return null;
+    return node.number() < byNumber.length ? byNumber[node.number()] : null;
   }
 
   // Sending

@@ -54,10 +54,8 @@ final class Server implements JournaledNode.Member {
     state.nowNanos = nowNanos;
     switch (event) {
       case Event.Started started -> throw new IllegalStateException("started twice: " + started);
-      case Event.Received(NodeId from, RaftMessage message) -> received(from, message);
-      case Event.Received other -> throw new IllegalArgumentException("not of Raft: " + other);
-      case Event.Fired(RaftTimer timer) -> fired(timer);
-      case Event.Fired other -> throw new IllegalArgumentException("not of Raft: " + other);
+      case Event.Received it -> received(it.from(), (RaftMessage) it.message());
+      case Event.Fired it -> fired((RaftTimer) it.timer());
       case Event.Flushed(long writes) -> flushed(writes);
       case Event.Requested(long ticket, Request request) -> requested(ticket, request);
     }

@@ -62,7 +62,8 @@ final class Spans {
 
   private static String decimal(long number, long unit) {
     long thousandths = Math.abs(number) % unit * 1000 / unit;
-    String digits = String.valueOf(1000 + thousandths).substring(1).replaceAll("0+$", "");
+    int places = thousandths == 0 ? 0 : thousandths % 100 == 0 ? 1 : thousandths % 10 == 0 ? 2 : 3;
+    String digits = String.valueOf(1000 + thousandths).substring(1, 1 + places);
     String sign = number < 0 ? "-" : "";
     return sign + Math.abs(number) / unit + (digits.isEmpty() ? "" : "." + digits);
   }

@@ -187,7 +187,14 @@ public final class Links {
     return true;
   }
 
+  /** Delays are drawn one message ahead, so that the event queue need not wait for the table. */
   private long delay(Link link) {
+    long delay = link.nextDelay;
+    link.nextDelay = draw(link);
+    return delay;
+  }
+
+  private long draw(Link link) {
     long drawn = link.table.sample(link.delays.nextLong());
     int percent = network.delayPercent();
     return Math.max(1, percent == 100 ? drawn : drawn * percent / 100);
@@ -203,6 +210,7 @@ public final class Links {
     if (link == null) {
       DelayTable table = latencies.between(places.get(from), places.get(to));
       link = new Link(random.split(index), table, sides[from] * nodes + sides[to]);
+      link.nextDelay = draw(link);
       links[index] = link;
     }
     return link;
@@ -251,6 +259,7 @@ public final class Links {
     /** The index of the link between the sides of its ends, which partitions cut. */
     private final int side;
 
+    private long nextDelay;
     private long lastArrival;
     private int sent;
     private int arrived;

@@ -55,7 +55,7 @@
  * <table>
  *   <caption>Guarantees besides eventual consistency</caption>
  *   <tr><th>configuration</th><th>guarantees for clients</th></tr>
- *   <tr><td>R + W &gt; N, or {@code each}</td><td>read your writes</td></tr>
+ *   <tr><td>R + W &gt; N or {@code each}, without {@code sloppy}</td><td>read your writes</td></tr>
  *   <tr><td>the same with blocking read repair</td>
  *       <td>all four session guarantees, for clients that ask for them</td></tr>
  *   <tr><td>the same with hybrid clocks</td><td>causal convergence</td></tr>

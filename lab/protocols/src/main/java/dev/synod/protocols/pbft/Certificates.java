@@ -1,6 +1,5 @@
 package dev.synod.protocols.pbft;
 
-import dev.synod.core.protocol.NodeId;
 import dev.synod.protocols.pbft.PbftMessage.Checkpoint;
 import dev.synod.protocols.pbft.PbftMessage.NewView;
 import dev.synod.protocols.pbft.PbftMessage.PrePrepare;
@@ -8,6 +7,7 @@ import dev.synod.protocols.pbft.PbftMessage.Prepare;
 import dev.synod.protocols.pbft.PbftMessage.Signed;
 import dev.synod.protocols.pbft.PbftMessage.ViewChange;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,14 +58,14 @@ final class Certificates {
    * more} others.
    */
   private boolean isQuorum(List<? extends Signed> messages, int more) {
-    List<NodeId> replicas = new ArrayList<>();
+    BitSet replicas = new BitSet();
     for (Signed message : messages) {
-      if (!authentic(message) || replicas.contains(message.replica())) {
+      if (!authentic(message) || replicas.get(message.replica().number())) {
         return false;
       }
-      replicas.add(message.replica());
+      replicas.set(message.replica().number());
     }
-    return replicas.size() + more >= config.quorum();
+    return messages.size() + more >= config.quorum();
   }
 
   private boolean prepared(PreparedCertificate certificate) {

@@ -31,6 +31,9 @@ final class Checkpoints {
   /** Proves a stable checkpoint that this member has not reached; empty if there is none. */
   private List<Checkpoint> ahead = List.of();
 
+  /** The last key of {@link #saved}, which the invariants read after each step. */
+  private long latest;
+
   private int asked;
 
   Checkpoints(PbftState replica) {
@@ -52,16 +55,21 @@ final class Checkpoints {
 
   /** The sequence number of the latest stored state. */
   long latest() {
-    return saved.lastKey();
+    return latest;
   }
 
   /** Takes a checkpoint of the current state. */
   void take() {
     PbftSnapshot snapshot = replica.service.snapshot(replica.executed);
-    saved.put(replica.executed, new Saved(snapshot, replica.service.digest()));
+    save(snapshot);
     replica.outbox.announce(PbftMilestone.CHECKPOINT_TAKEN);
     replica.outbox.append(new PbftRecord.Saved(snapshot));
     replica.multicast(claim(saved.lastEntry().getValue()));
+  }
+
+  private void save(PbftSnapshot current) {
+    latest = current.sequence();
+    saved.put(latest, new Saved(current, replica.service.digest()));
   }
 
   private Checkpoint claim(Saved state) {
@@ -103,8 +111,8 @@ final class Checkpoints {
   /** Moves the low watermark to a proven checkpoint, once this member has its state. */
   void catchUp() {
     long sequence = sequence(ahead);
-    Saved own = saved.get(sequence);
-    if (sequence > replica.stable && own != null && own.digest() == ahead.getFirst().digest()) {
+    Saved own = sequence > replica.stable ? saved.get(sequence) : null;
+    if (own != null && own.digest() == ahead.getFirst().digest()) {
       stabilize(ahead);
     }
   }
@@ -138,11 +146,15 @@ final class Checkpoints {
     return journal;
   }
 
-  /** Repeats messages that may be lost, and requests missing states. */
-  void tick() {
-    for (Saved state : saved.tailMap(replica.stable, false).values()) {
-      replica.multicast(claim(state));
+  /** Repeats the checkpoints that are not stable. */
+  void repeat() {
+    if (latest > replica.stable) {
+      saved.tailMap(replica.stable, false).values().forEach(it -> replica.multicast(claim(it)));
     }
+  }
+
+  /** Requests a state that this member lacks. */
+  void fetch() {
     if (sequence(ahead) > replica.executed) {
       NodeId holder = ahead.get(asked++ % ahead.size()).replica();
       replica.outbox.send(holder, new Fetch(sequence(ahead)));
@@ -168,7 +180,7 @@ final class Checkpoints {
     }
     replica.service = service;
     replica.executed = snapshot.sequence();
-    saved.put(snapshot.sequence(), new Saved(snapshot, service.digest()));
+    save(snapshot);
     replica.outbox.announce(PbftMilestone.STATE_TRANSFERRED);
     stabilize(message.proof());
     return true;
@@ -178,7 +190,7 @@ final class Checkpoints {
   void restore(PbftSnapshot snapshot) {
     replica.service = new Service(snapshot, replica.config);
     replica.executed = snapshot.sequence();
-    saved.put(snapshot.sequence(), new Saved(snapshot, replica.service.digest()));
+    save(snapshot);
   }
 
   /** Restores the stable checkpoint from the journal. */

@@ -11,6 +11,20 @@ import dev.synod.protocols.store.Command;
  */
 record ClientRequest(long ticket, Command command, boolean signed) {
 
+  /** What all attempts of a request have in common, like the client and timestamp of the paper. */
+  record Id(long session, long number) {
+
+    private static final long NO_SESSION = -1;
+  }
+
+  /** Each attempt to open a session is a request of its own. */
+  Id id() {
+    return switch (command) {
+      case Command.OpenSession open -> new Id(Id.NO_SESSION, ticket);
+      case Command.Operate operate -> new Id(operate.session(), operate.sequence());
+    };
+  }
+
   @Override
   public String toString() {
     return command + (signed ? "" : " (forged)");

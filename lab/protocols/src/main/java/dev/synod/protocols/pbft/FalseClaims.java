@@ -80,7 +80,8 @@ record FalseClaims(PbftConfig config, Signature own, long chance) {
     int later = config.checkpointInterval();
     return switch (choice(1, 3)) {
       case 0 -> emptyState(honest.proof(), later);
-      case 1 -> new Status(honest.view(), honest.executed(), falseProof(honest.proof(), later, 1));
+      case 1 ->
+          new Status(honest.view(), honest.executed(), true, falseProof(honest.proof(), later, 1));
       default -> {
         Command write = new Command.Operate(0, 1, 0, new Operation.Write("k0", Value.FALSE));
         yield new Relay(List.of(new ClientRequest(-1, write, false)));

@@ -49,7 +49,7 @@ final class Ordering {
   void on(PrePrepare message) {
     if (replica.active
         && message.view() == replica.view
-        && message.replica().equals(replica.config.primary(replica.view))
+        && message.replica().equals(replica.primary)
         && replica.inWindow(message.sequence())
         && !replica.slot(message.sequence()).acceptedIn(replica.view)
         && replica.certificates.fromClients(message)) {
@@ -86,18 +86,22 @@ final class Ordering {
   void on(Prepare message) {
     if (message.view() >= replica.view
         && replica.inWindow(message.sequence())
-        && !message.replica().equals(replica.config.primary(message.view()))) {
+        && !message.replica().equals(replica.primary(message.view()))) {
       Slot slot = replica.slot(message.sequence());
-      slot.add(message);
-      advance(slot);
+      if (!slot.preparedIn(message.view())) {
+        slot.add(message);
+        advance(slot);
+      }
     }
   }
 
   void on(Commit message) {
     if (message.view() >= replica.view && replica.inWindow(message.sequence())) {
       Slot slot = replica.slot(message.sequence());
-      slot.add(message);
-      advance(slot);
+      if (slot.committed == null) {
+        slot.add(message);
+        advance(slot);
+      }
     }
   }
 
@@ -135,11 +139,7 @@ final class Ordering {
       execute(next.committed);
       next = replica.log.get(replica.executed + 1);
     }
-    if (replica.executed == before) {
-      return false;
-    }
-    requests.settle();
-    return true;
+    return replica.executed > before;
   }
 
   private void execute(PrePrepare committed) {

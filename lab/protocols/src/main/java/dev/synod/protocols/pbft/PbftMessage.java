@@ -124,9 +124,11 @@ sealed interface PbftMessage extends Message {
    * The progress of a member, so that others can send what it lacks.
    *
    * @param executed the sequence number up to which it lacks nothing
+   * @param stalled whether it has made no progress for a while
    * @param proof of its last stable checkpoint
    */
-  record Status(long view, long executed, List<Checkpoint> proof) implements PbftMessage {
+  record Status(long view, long executed, boolean stalled, List<Checkpoint> proof)
+      implements PbftMessage {
     public Status {
       proof = List.copyOf(proof);
     }

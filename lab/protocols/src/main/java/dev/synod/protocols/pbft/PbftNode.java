@@ -16,21 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** A PBFT member: passes each event to the responsible part. */
 final class PbftNode implements Node {
 
-  private static final int STATUSES_A_TIMEOUT = 4;
-
   private final PbftState replica;
   private final Requests requests;
   private final Checkpoints checkpoints;
   private final Ordering ordering;
   private final ViewChanges viewChanges;
-
-  /** The last status of each other member. */
-  private final ByMember<Report> reports = new ByMember<>(new Report[0]);
+  private final Statuses statuses;
 
   private long nowNanos;
-
-  /** The progress of a member, and when it was last sent what it lacked. */
-  private record Report(long executed, long helpedNanos) {}
 
   PbftNode(NodeId self, PbftConfig config) {
     replica = new PbftState(self, config);
@@ -38,6 +31,7 @@ final class PbftNode implements Node {
     checkpoints = new Checkpoints(replica);
     ordering = new Ordering(replica, requests, checkpoints);
     viewChanges = new ViewChanges(replica, requests, checkpoints);
+    statuses = new Statuses(replica, requests, checkpoints, ordering, viewChanges);
   }
 
   @Override
@@ -45,12 +39,10 @@ final class PbftNode implements Node {
     nowNanos = clockNanos;
     replica.outbox.beginStep(effects);
     switch (event) {
+      case Event.Received it -> received(it.from(), (PbftMessage) it.message());
       case Event.Started(List<JournalRecord> journal) -> start(journal);
       case Event.Requested(long ticket, Request request) -> requested(ticket, request);
-      case Event.Received(NodeId from, PbftMessage message) -> received(from, message);
-      case Event.Received other -> throw new IllegalArgumentException("not of PBFT: " + other);
-      case Event.Fired(PbftTimer timer) -> fired(timer);
-      case Event.Fired other -> throw new IllegalArgumentException("not of PBFT: " + other);
+      case Event.Fired it -> fired((PbftTimer) it.timer());
       case Event.Flushed flushed -> {}
     }
     goOn();
@@ -71,13 +63,11 @@ final class PbftNode implements Node {
     }
     replica.log.discardUpTo(replica.stable);
     ordering.resume();
-    fired(PbftTimer.STATUS);
+    statuses.tick();
   }
 
   private void restore(long view, @Nullable NewView begun) {
-    replica.view = view;
-    replica.active = begun != null;
-    replica.begun = begun;
+    replica.enter(view, begun);
     if (begun != null) {
       begun.prePrepares().forEach(each -> replica.slot(each.sequence()).accepted = each);
     }
@@ -103,10 +93,10 @@ final class PbftNode implements Node {
       return;
     }
     switch (received) {
-      case PbftMessage.Relay relay -> relay.requests().forEach(requests::add);
-      case PbftMessage.PrePrepare message -> ordering.on(message);
-      case PbftMessage.Prepare message -> ordering.on(message);
       case PbftMessage.Commit message -> ordering.on(message);
+      case PbftMessage.Prepare message -> ordering.on(message);
+      case PbftMessage.PrePrepare message -> ordering.on(message);
+      case PbftMessage.Relay relay -> relay.requests().forEach(requests::add);
       case PbftMessage.Checkpoint message -> checkpoints.on(message);
       case PbftMessage.ViewChange message -> viewChanges.on(message);
       case NewView message -> {
@@ -115,7 +105,7 @@ final class PbftNode implements Node {
           ordering.begin(message);
         }
       }
-      case Status message -> status(from, message);
+      case Status message -> statuses.on(from, message, nowNanos);
       case PbftMessage.Fetch message -> checkpoints.on(from, message);
       case PbftMessage.State message -> {
         if (checkpoints.on(message)) {
@@ -125,54 +115,10 @@ final class PbftNode implements Node {
     }
   }
 
-  /**
-   * Helps a member that is behind, unless it has made progress since its last status, or was helped
-   * just before: it may restart repeatedly.
-   */
-  private void status(NodeId from, Status message) {
-    if (!message.proof().isEmpty()) {
-      checkpoints.learn(message.proof().getFirst().sequence(), message.proof());
-    }
-    if (!replica.active || message.view() > replica.view) {
-      return;
-    }
-    Report before = reports.get(from);
-    long helped = before == null ? nowNanos - statusNanos() : before.helpedNanos;
-    if (message.view() < replica.view) {
-      viewChanges.showView(from);
-    } else if (before != null
-        && before.executed == message.executed()
-        && nowNanos - helped >= statusNanos() / 2) {
-      helped = nowNanos;
-      ordering.sendAgain(from, message.executed());
-    }
-    reports.put(from, new Report(message.executed(), helped));
-  }
-
-  private long statusNanos() {
-    return replica.config.timeoutNanos() / STATUSES_A_TIMEOUT;
-  }
-
   private void fired(PbftTimer timer) {
     switch (timer) {
       case VIEW_CHANGE -> viewChanges.timedOut();
-      case STATUS -> {
-        replica.multicast(new Status(replica.view, ordering.complete(), checkpoints.proof()));
-        checkpoints.tick();
-        viewChanges.tick();
-        requests.tick();
-        relay();
-        long span = statusNanos();
-        replica.outbox.setTimer(PbftTimer.STATUS, span, span * 5 / 4);
-      }
-    }
-  }
-
-  private void relay() {
-    List<ClientRequest> unordered = requests.unordered();
-    if (replica.active && !replica.isPrimary() && !unordered.isEmpty()) {
-      NodeId primary = replica.config.primary(replica.view);
-      replica.outbox.send(primary, new PbftMessage.Relay(unordered));
+      case STATUS -> statuses.tick();
     }
   }
 

@@ -16,7 +16,11 @@ final class PbftState {
   /** The slots above the stable checkpoint. */
   final SlotLog log = new SlotLog();
 
+  /** Set by {@link #enter}. */
   long view;
+
+  /** The primary of the view. */
+  NodeId primary;
 
   /** Whether the view has started. Otherwise this member has left the last view and waits. */
   boolean active = true;
@@ -36,6 +40,7 @@ final class PbftState {
     this.self = self;
     this.config = config;
     view = config.firstView();
+    primary = config.primary(view);
     outbox = new Outbox();
     signature = Signature.of(self);
     certificates = new Certificates(config);
@@ -52,8 +57,24 @@ final class PbftState {
     }
   }
 
+  /**
+   * Moves to a view.
+   *
+   * @param start the message that started it; null if this member waits for that
+   */
+  void enter(long next, PbftMessage.@Nullable NewView start) {
+    view = next;
+    primary = config.primary(next);
+    active = start != null;
+    begun = start;
+  }
+
   boolean isPrimary() {
-    return config.primary(view).equals(self);
+    return primary.number() == self.number();
+  }
+
+  NodeId primary(long ofView) {
+    return ofView == view ? primary : config.primary(ofView);
   }
 
   /** Whether a sequence number is between the watermarks. */

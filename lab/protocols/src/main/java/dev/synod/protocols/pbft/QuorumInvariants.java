@@ -15,9 +15,11 @@ import dev.synod.protocols.pbft.PbftMessage.ViewChange;
 import dev.synod.protocols.replication.Restarts;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -169,10 +171,9 @@ final class QuorumInvariants {
     boolean isOfEarlierView = message.view() < state.view;
     boolean valid =
         slot == null
-            || isOfEarlierView
             || slot.accepted != message
             || (message.signature().equals(Signature.of(state.config.primary(message.view())))
-                && message.sequence() <= highWatermark(state)
+                && (isOfEarlierView || message.sequence() <= highWatermark(state))
                 && message.requests().size() <= state.config.batchRequests());
     return valid
         ? null
@@ -265,7 +266,8 @@ final class QuorumInvariants {
   // View changes
 
   private static @Nullable Breach checkReport(Watched member, ViewChange change) {
-    List<Long> reported = change.prepared().stream().map(PreparedCertificate::sequence).toList();
+    Set<Long> reported = new HashSet<>();
+    change.prepared().forEach(certificate -> reported.add(certificate.sequence()));
     for (Slot slot : member.state.log.after(change.stable())) {
       if (slot.prepared != null
           && slot.prepared.view() < change.view()

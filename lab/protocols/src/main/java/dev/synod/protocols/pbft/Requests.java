@@ -2,7 +2,6 @@ package dev.synod.protocols.pbft;
 
 import dev.synod.core.protocol.Response;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -17,8 +16,8 @@ final class Requests {
 
   private final PbftState replica;
 
-  /** By ticket, the oldest first. */
-  private final SequencedMap<Long, Waiting> waiting = new LinkedHashMap<>();
+  /** The oldest first. */
+  private final SequencedMap<ClientRequest.Id, Waiting> waiting = new LinkedHashMap<>();
 
   private long statuses;
 
@@ -29,26 +28,35 @@ final class Requests {
     this.replica = replica;
   }
 
-  private static final class Waiting {
+  /** A request with all its attempts. */
+  static final class Waiting {
     private final ClientRequest request;
-    private final long since;
+
+    /** The status interval of its last attempt. */
+    private long since;
+
+    private boolean over;
 
     /** Whether a pre-prepare of the current view contains it. */
     private boolean ordered;
 
-    private Waiting(ClientRequest request, long since) {
+    private Waiting(ClientRequest request) {
       this.request = request;
-      this.since = since;
+    }
+
+    /** Whether it was executed, or its client has given up. */
+    boolean isOver() {
+      return over;
     }
   }
 
-  /** Adds a request, or answers it if it was executed before. */
+  /** Adds a request, or answers it if it was executed before. Attempts are ordered only once. */
   void add(ClientRequest request) {
     Response earlier = replica.service.answer(request);
     if (earlier != null) {
       replica.outbox.reply(request.ticket(), earlier);
     } else if (request.signed() && waiting.size() < MOST) {
-      waiting.putIfAbsent(request.ticket(), new Waiting(request, statuses));
+      waiting.computeIfAbsent(request.id(), id -> new Waiting(request)).since = statuses;
       allOrdered = false;
     }
   }
@@ -57,13 +65,9 @@ final class Requests {
     return waiting.isEmpty();
   }
 
-  boolean has(Long ticket) {
-    return waiting.containsKey(ticket);
-  }
-
-  /** The ticket of the request that has waited longest. There has to be one. */
-  Long oldest() {
-    return waiting.firstEntry().getKey();
+  /** The request that has waited longest. There has to be one. */
+  Waiting oldest() {
+    return waiting.firstEntry().getValue();
   }
 
   /** The oldest requests without a pre-prepare. They have one from now on. */
@@ -88,7 +92,8 @@ final class Requests {
   /** A status interval has passed. Drops requests whose clients have given up. */
   void tick() {
     statuses++;
-    waiting.values().removeIf(each -> statuses - each.since > MOST_STATUSES);
+    waiting.values().forEach(each -> each.over = statuses - each.since > MOST_STATUSES);
+    waiting.values().removeIf(Waiting::isOver);
   }
 
   /** The requests without a pre-prepare. */
@@ -110,28 +115,29 @@ final class Requests {
 
   void ordered(PbftMessage.PrePrepare prePrepare) {
     for (ClientRequest request : prePrepare.requests()) {
-      Waiting known = waiting.get(request.ticket());
+      Waiting known = waiting.get(request.id());
       if (known != null) {
         known.ordered = true;
       }
     }
   }
 
-  /** Answers the executed requests, whatever their tickets. */
+  /** Answers the requests that a fetched state has executed. */
   void settle() {
-    for (Iterator<Waiting> each = waiting.values().iterator(); each.hasNext(); ) {
-      ClientRequest request = each.next().request;
-      Response response = replica.service.answer(request);
+    for (Waiting each : List.copyOf(waiting.values())) {
+      Response response = replica.service.answer(each.request);
       if (response != null) {
-        replica.outbox.reply(request.ticket(), response);
-        each.remove();
+        executed(each.request, response);
       }
     }
   }
 
   /** A request was executed. If its session has expired, it had no effect. */
   void executed(ClientRequest request, Response response) {
-    waiting.remove(request.ticket());
+    Waiting known = waiting.remove(request.id());
+    if (known != null) {
+      known.over = true;
+    }
     replica.outbox.reply(request.ticket(), response);
   }
 }

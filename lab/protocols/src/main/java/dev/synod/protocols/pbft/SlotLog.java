@@ -10,21 +10,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotLog {
 
+  private static final int RECENT = 64;
+
   private final List<Slot> slots = new ArrayList<>();
+
+  /** The latest slots, at the last bits of their numbers. */
+  private final @Nullable Slot[] recent = new Slot[RECENT];
+
+  private long last;
 
   /** The slot of a sequence number; null if there is none. */
   @Nullable Slot get(long sequence) {
+    Slot slot = recent[(int) sequence & RECENT - 1];
+    if (slot != null && slot.sequence == sequence) {
+      return slot;
+    }
     int index = index(sequence);
     return has(index, sequence) ? slots.get(index) : null;
   }
 
   /** The slot of a sequence number, which is added if there is none. */
   Slot getOrAdd(long sequence) {
-    int index = index(sequence);
-    if (!has(index, sequence)) {
-      slots.add(index, new Slot(sequence));
+    Slot slot = get(sequence);
+    if (slot == null) {
+      slot = new Slot(sequence);
+      slots.add(index(sequence), slot);
+      recent[(int) sequence & RECENT - 1] = slot;
+      last = Math.max(last, sequence);
     }
-    return slots.get(index);
+    return slot;
   }
 
   /** All slots, as a view. */
@@ -39,7 +53,9 @@ final class SlotLog {
 
   /** Removes the slots up to a sequence number. */
   void discardUpTo(long sequence) {
-    slots.subList(0, index(sequence + 1)).clear();
+    List<Slot> discarded = slots.subList(0, index(sequence + 1));
+    discarded.forEach(slot -> recent[(int) slot.sequence & RECENT - 1] = null);
+    discarded.clear();
   }
 
   private boolean has(int index, long sequence) {
@@ -48,11 +64,11 @@ final class SlotLog {
 
   /** The number of slots before a sequence number. */
   private int index(long sequence) {
-    if (slots.isEmpty() || sequence > slots.getLast().sequence) {
+    if (sequence > last || slots.isEmpty()) {
       return slots.size();
     }
     // Where the slot is if no later one is missing. Each gap moves it towards the end.
-    int index = (int) Math.max(0, slots.size() - 1 - (slots.getLast().sequence - sequence));
+    int index = (int) Math.max(0, slots.size() - 1 - (last - sequence));
     while (slots.get(index).sequence < sequence) {
       index++;
     }

@@ -26,8 +26,8 @@ final class ViewChanges {
 
   private boolean timing;
 
-  /** The ticket of the request whose execution the timer awaits. Boxed once, not at each step. */
-  private Long awaited = 0L;
+  /** The request whose execution the timer awaits. */
+  private Requests.@Nullable Waiting awaited;
 
   /** This member's own view change, while it waits for the next view. */
   private @Nullable ViewChange own;
@@ -50,7 +50,7 @@ final class ViewChanges {
     } else if (!timing && !replica.isPrimary()) {
       setTimer();
       awaited = requests.oldest();
-    } else if (!requests.has(awaited)) {
+    } else if (awaitsNothing()) {
       // Its client has given up, which is no progress: the timer goes on for the next one.
       awaited = requests.oldest();
     }
@@ -62,10 +62,14 @@ final class ViewChanges {
    * forever.
    */
   void progressed() {
-    if (replica.active && !requests.has(awaited)) {
+    if (replica.active && awaitsNothing()) {
       failures = 0;
       stopTimer();
     }
+  }
+
+  private boolean awaitsNothing() {
+    return awaited == null || awaited.isOver();
   }
 
   private void setTimer() {
@@ -90,9 +94,7 @@ final class ViewChanges {
   // ---- leaving a view
 
   private void leaveFor(long next) {
-    replica.view = next;
-    replica.active = false;
-    replica.begun = null;
+    replica.enter(next, null);
     stopTimer();
     replica.outbox.announce(PbftMilestone.VIEW_CHANGE);
     replica.outbox.append(new PbftRecord.View(next, null));
@@ -112,7 +114,7 @@ final class ViewChanges {
   }
 
   /** Repeats the view change while this member waits. */
-  void tick() {
+  void repeat() {
     if (!replica.active) {
       if (own == null || own.stable() != replica.stable) {
         own = viewChange();
@@ -208,9 +210,7 @@ final class ViewChanges {
   }
 
   void enter(NewView newView) {
-    replica.view = newView.view();
-    replica.active = true;
-    replica.begun = newView;
+    replica.enter(newView.view(), newView);
     stopTimer();
     replica.outbox.announce(PbftMilestone.NEW_VIEW);
     replica.outbox.append(new PbftRecord.View(newView.view(), newView));

@@ -57,7 +57,8 @@
  *   <li>Prepares and certificates bring the requests along, where the paper fetches those that are
  *       missing by their digest. A state is fetched as a whole.
  *   <li>A client sends its request to all members at once, not first to the primary. It has
- *       sessions ({@link dev.synod.protocols.store.Store}) where the paper has timestamps.
+ *       sessions ({@link dev.synod.protocols.store.Store}) where the paper has timestamps. Each
+ *       attempt to open a session is a request of its own.
  *   <li>A member that waits for a view counts members that wait for a later one too: the paper
  *       assumes that every view change arrives.
  *   <li>Reads are ordered like writes.

@@ -1,5 +1,8 @@
 package dev.synod.protocols.pbft;
 
+import dev.synod.core.guarantee.Consistency;
+import dev.synod.core.history.Operation;
+import dev.synod.core.history.Value;
 import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.JournalRecord;
@@ -7,6 +10,7 @@ import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
+import dev.synod.core.protocol.SessionToken;
 import dev.synod.protocols.store.Command;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayDeque;
@@ -82,6 +86,16 @@ final class Member {
     happens(new Event.Requested(ticket, new Request.OpenSession()));
   }
 
+  /** A client's attempt to write. */
+  void isAskedToWrite(long ticket, long session) {
+    Operation write = new Operation.Write("k", Value.of(1));
+    happens(
+        new Event.Requested(
+            ticket,
+            new Request.Operate(
+                session, 1, 0, SessionToken.NOTHING, write, Consistency.LINEARIZABLE)));
+  }
+
   void timesOut(PbftTimer timer) {
     timers.remove(timer);
     happens(new Event.Fired(timer));
@@ -134,6 +148,10 @@ final class Member {
   /** What it has sent of a kind, each once whomever it went to. */
   <T extends PbftMessage> List<T> sent(Class<T> kind) {
     return sent.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  PbftNode node() {
+    return node;
   }
 
   long executed() {

@@ -63,6 +63,28 @@ class NormalCasePaperTest {
       assertThat(backup.sent(Relay.class)).containsExactly(new Relay(List.of(Member.request(7))));
     }
 
+    /** 4.1: The client and the timestamp identify a request, however often it is sent. */
+    @Test
+    void getsOneSequenceNumberForAllAttempts() {
+      primary.isAskedToWrite(7, 1024);
+      primary.isAskedToWrite(8, 1024);
+      assertThat(primary.sent(PrePrepare.class)).hasSize(1);
+
+      primary.isAskedToWrite(9, 2048);
+      assertThat(primary.sent(PrePrepare.class)).hasSize(2);
+    }
+
+    /** 4.4: A backup waits for a request if it has not executed it. */
+    @Test
+    void isNotAwaitedOnceAnotherAttemptIsExecuted() {
+      primary.isAskedToWrite(7, 1024);
+      backup.isAskedToWrite(8, 1024);
+      backup.commits(0, 1, primary.sent(PrePrepare.class).getFirst().digest());
+
+      assertThat(backup.replies).containsOnlyKeys(7L);
+      assertThat(backup.timers).doesNotContainKey(PbftTimer.VIEW_CHANGE);
+    }
+
     /** 4.1: The timestamp is used to ensure exactly-once semantics. */
     @Test
     void writesOnceThoughItsRequestIsOrderedTwice() {

@@ -216,7 +216,7 @@ class ViewChangePaperTest {
     /** TOCS: It learns of a stable checkpoint, and fetches the state. */
     @Test
     void fetchesTheState() {
-      backup.hears(3, new Status(0, 9, proof));
+      backup.hears(3, new Status(0, 9, false, proof));
       backup.timesOut(PbftTimer.STATUS);
       assertThat(backup.sent(Fetch.class)).containsExactly(new Fetch(8));
       backup.hears(0, new State(proof, snapshot));

@@ -22,15 +22,10 @@ record RandomChoices(Prng random) implements Family.Choices {
   private static final int TIGHT_PER_MILLION = 100_000;
   private static final int TIGHT_PART = 32;
 
-  /** With tiny batches in a tiny window, PBFT is too slow for the load and misses its recovery. */
-  private static final String NEVER_TIGHT = "batch-requests";
-
   @Override
   public long between(String what, long low, long high, long usual) {
     Prng stream = random.split(what);
-    if (!what.equals(NEVER_TIGHT)
-        && random.split("tight").chance(TIGHT_PER_MILLION)
-        && stream.split("tight").chance(700_000)) {
+    if (random.split("tight").chance(TIGHT_PER_MILLION) && stream.split("tight").chance(700_000)) {
       return stream.between(low, low + (high - low) / TIGHT_PART);
     }
     return stream.chance(250_000) ? usual : stream.between(low, high);

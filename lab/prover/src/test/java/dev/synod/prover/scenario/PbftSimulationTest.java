@@ -74,7 +74,7 @@ class PbftSimulationTest {
   /** In this run, a member gets a pre-prepare of a new view again after it has left that view. */
   @Test
   void aLateDuplicateAboveTheWatermarkIsNoViolation() {
-    assertThat(Run.of(new SwarmScenario(PBFT, 5, FaultMix.all()).spec(88)).failure()).isNull();
+    assertThat(Run.of(new SwarmScenario(PBFT, 5, FaultMix.all()).spec(1246)).failure()).isNull();
   }
 
   /** The first runs in which so many members are honest until a milestone. */

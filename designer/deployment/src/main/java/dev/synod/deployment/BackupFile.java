@@ -20,8 +20,7 @@ record BackupFile(Cluster cluster, String ending) {
    * @param commands for a machine, in its folder; they print the data, or fail
    */
   Step make(List<Machine> machines, String commands) {
-    return Step.at(
-        Step.HERE,
+    return Step.here(
         """
         Copy the data to this computer. Let `cron` do that as often as you need it, and delete old \
         files:\
@@ -58,8 +57,7 @@ record BackupFile(Cluster cluster, String ending) {
   /** Copies the last backup to new machines. */
   Step copyTo(List<Machine> machines) {
     String copy = send("$machine", "cat > /srv/%s/backup.%s".formatted(cluster.name(), ending));
-    return Step.at(
-        Step.HERE,
+    return Step.here(
         "Copy the last backup to %s:".formatted(cluster.ranges(machines)),
         machines.size() == 1
             ? copy.replace("$machine", machines.getFirst().name())

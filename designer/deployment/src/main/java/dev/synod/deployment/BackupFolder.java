@@ -12,8 +12,7 @@ record BackupFolder(Cluster cluster) {
    * @param commands for each machine; they print the archive
    */
   Step make(String commands) {
-    return Step.at(
-        Step.HERE,
+    return Step.here(
         """
         Fetch the data of each machine, into a new folder. Let `cron` do that every night, and \
         delete old folders:\

@@ -93,8 +93,7 @@ record Bftsmart(Cluster cluster) implements EngineFiles, Runbook {
             different people run the machines: who holds more than a third of them can lie for all.\
             """
                 .formatted(cluster.name())),
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Compile it, and copy all to the machines, with the certificates of all replicas:",
             """
             ls %1$s/lib/BFT-SMaRt.jar
@@ -143,7 +142,7 @@ record Bftsmart(Cluster cluster) implements EngineFiles, Runbook {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(Step.LOST, "On the new machine: install the replica:", INSTALL),
+        Step.onLost("On the new machine: install the replica:", INSTALL),
         Step.note(
             """
             Version 2.0 does not bring a replica with an empty disk up to date: it ends with an \

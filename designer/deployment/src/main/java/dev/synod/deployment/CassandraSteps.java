@@ -51,10 +51,8 @@ record CassandraSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> setUp() {
     List<Machine> all = cluster.machines();
-    List<Machine> first = all.subList(0, 1);
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             """
             These machines need Debian 12, which has the versions of Java and Python that \
             Cassandra runs on. Download Cassandra, and copy it to them:\
@@ -66,9 +64,8 @@ record CassandraSteps(Cluster cluster) implements Runbook {
             """
                 .formatted(cluster.name(), RELEASE, machines())),
         Step.on(cluster, all, "install it, with a user of its own:", INSTALL),
-        Step.on(
+        Step.onFirst(
             cluster,
-            first,
             "start the first node, and replace the user that everybody knows:",
             START + roles()),
         Step.on(
@@ -79,9 +76,8 @@ record CassandraSteps(Cluster cluster) implements Runbook {
             cannot be a seed itself:\
             """,
             JOIN),
-        Step.on(
+        Step.onFirst(
             cluster,
-            first,
             "make the tables, and keep the roles in as many copies as the data:",
             schema()),
         Step.on(
@@ -141,8 +137,7 @@ record CassandraSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> replace() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             """
             Copy the files to the new machine. Let the machines that are left compare their \
             copies, once they see that the old one is down (DN): each value comes from one of them \
@@ -163,9 +158,8 @@ record CassandraSteps(Cluster cluster) implements Runbook {
             )
             """
                 .formatted(machines(), cluster.name())),
-        Step.at(Step.LOST, "Install it there, as on the others:", INSTALL),
-        Step.at(
-            Step.LOST,
+        Step.onLost("Install it there, as on the others:", INSTALL),
+        Step.onLost(
             "Start it in the place of the lost one:",
             """
             echo "JVM_EXTRA_OPTS=-Dcassandra.replace_address_first_boot=$(cat lost-address)" \\
@@ -187,8 +181,7 @@ record CassandraSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Copy the last backup to the machines:",
             """
             last=$(%s)
@@ -197,9 +190,8 @@ record CassandraSteps(Cluster cluster) implements Runbook {
             done
             """
                 .formatted(backups().last(), machines(), cluster.name())),
-        Step.on(
+        Step.onFirst(
             cluster,
-            cluster.machines().subList(0, 1),
             "empty the tables. Otherwise later changes and deletions win over the backup:",
             """
             for table in backup/*/*; do

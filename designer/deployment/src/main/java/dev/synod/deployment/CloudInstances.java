@@ -151,7 +151,7 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) impleme
   @Override
   public List<Step> setUp() {
     List<Step> steps = new ArrayList<>();
-    steps.add(Step.at(Step.HERE, words.create(), command("create.sh")));
+    steps.add(Step.here(words.create(), command("create.sh")));
     if (words.tables() != null) {
       steps.add(Step.note(words.tables()));
     }
@@ -169,7 +169,7 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) impleme
   public List<Step> backUp() {
     return List.of(
         words.files().containsKey(BACK_UP)
-            ? Step.at(Step.HERE, words.backUp(), command(BACK_UP))
+            ? Step.here(words.backUp(), command(BACK_UP))
             : Step.note(words.backUp()));
   }
 
@@ -179,8 +179,7 @@ record CloudInstances(Cluster cluster, Templates templates, Words words) impleme
       return List.of();
     }
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Make another database with the data of an earlier time. Copy from it what was lost, or"
                 + " let the service use it.",
             command(RESTORE)));

@@ -36,8 +36,7 @@ record CockroachdbSteps(Cluster cluster) implements Runbook {
   public List<Step> setUp() {
     List<Machine> all = cluster.machines();
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Download CockroachDB, and copy it to the machines:",
             """
             curl -fLo %s/cockroach.tgz \\
@@ -53,7 +52,7 @@ record CockroachdbSteps(Cluster cluster) implements Runbook {
             itself. The nodes wait for the next step.\
             """,
             INSTALL),
-        Step.on(cluster, all.subList(0, 1), "make the cluster and its tables:", schema()),
+        Step.onFirst(cluster, "make the cluster and its tables:", schema()),
         Step.note(licence()));
   }
 
@@ -117,9 +116,8 @@ record CockroachdbSteps(Cluster cluster) implements Runbook {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(Step.LOST, "On the new machine: install and start it, as a further node:", INSTALL),
-        Step.at(
-            Step.LEFT,
+        Step.onLost("On the new machine: install and start it, as a further node:", INSTALL),
+        Step.onLeft(
             """
             On any other machine: remove the old node, which ends when the new one has its data:\
             """,
@@ -137,9 +135,8 @@ record CockroachdbSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> backUp() {
     return List.of(
-        Step.on(
+        Step.onFirst(
             cluster,
-            cluster.machines().subList(0, 1),
             "write a backup to its disk:",
             """
             node=$(cockroach sql --format=csv -e 'SHOW node_id' | tail -n 1)
@@ -159,16 +156,14 @@ record CockroachdbSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Copy the backup to `%s`:".formatted(cluster.first().name()),
             backupFile()
                 .send(
                     cluster.first().name(),
                     "install -d -o cockroach %s && tar -C %<s -xz".formatted(FILES))),
-        Step.on(
+        Step.onFirst(
             cluster,
-            cluster.machines().subList(0, 1),
             "put its data in the place of the empty tables:",
             """
             chown -R cockroach %s

@@ -23,8 +23,7 @@ record CopyScript(List<Section> sections) {
 
   /** The step of the README that runs it. */
   static Step step() {
-    return Step.at(
-        Step.HERE,
+    return Step.here(
         """
         Copy the files to the machines. This makes passwords and certificates, in the folder \
         `secrets`: keep it, and keep it to yourself. Commands for which this page names no \

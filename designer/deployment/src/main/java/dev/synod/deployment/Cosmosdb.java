@@ -182,8 +182,7 @@ record Cosmosdb(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> setUp() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "With Microsoft's program `az`, and an account that may make databases, make them."
                 + " These commands follow Azure's documentation; Synod has not run them.",
             commands("create.sh \"$account\" \"$group\"")),
@@ -202,8 +201,7 @@ record Cosmosdb(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Make another account with the data of an earlier time. Copy from it what was lost, or"
                 + " let the service use it.",
             commands("restore.sh \"$account\" \"$group\" \"$(date -u +%FT%TZ)\"")));

@@ -196,15 +196,15 @@ record Dynamodb(Cluster cluster) implements EngineFiles, Runbook {
             .flatMap(stored -> cluster.throughput(stored).stream())
             .anyMatch(load -> Math.max(load.reads(), load.writes()) > QUOTA);
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "With Amazon's program `aws`, and an account that may make tables, make them%s."
                 .formatted(
                     large
                         ? ". First ask AWS for a higher quota: a table may take 40,000 units a"
                             + " second, and this load needs more"
                         : ""),
-            "sh %s/tables.sh".formatted(cluster.name())),
+            "tables.sh"),
         Step.note(
             "Give the service a role with the policy `%s/policy.json`, and nobody else."
                 .formatted(cluster.name())));
@@ -213,21 +213,21 @@ record Dynamodb(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> backUp() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "DynamoDB keeps each second of the last 35 days. Make a backup that it keeps longer,"
                 + " once a month and before each large change.",
-            "sh %s/back-up.sh".formatted(cluster.name())));
+            "back-up.sh"));
   }
 
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "Make tables with the data of an earlier time, beside the others. Copy from them what"
                 + " was lost, or let the service use them.",
-            "sh %s/restore.sh".formatted(cluster.name())));
+            "restore.sh"));
   }
 
   /** The store refuses a global table. */

@@ -79,9 +79,8 @@ record Etcd(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> leadAgain() {
     return List.of(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "after it was lost, another member leads. This gives it the lead again:",
             """
             . ./etcdctl.sh

@@ -115,8 +115,7 @@ record EtcdMembers(
             "sed s/STATE=new/STATE=existing/ etcd.conf >"
                 + " /etc/systemd/system/etcd.service.d/etcd.conf");
     return List.of(
-        Step.at(
-            Step.LEFT,
+        Step.onLeft(
             "On one of the members that are left, put a new one in the place of the lost one:",
             """
             . ./etcdctl.sh
@@ -125,8 +124,7 @@ record EtcdMembers(
               etcdctl member add $lost --peer-urls=https://$lost:2380
             done\
             """),
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine, start it. It copies the data from the others:",
             members.equals(cluster.machines())
                 ? start + "\nsystemctl start etcd"

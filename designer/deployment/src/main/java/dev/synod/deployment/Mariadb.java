@@ -168,8 +168,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
     List<Step> steps = new ArrayList<>();
     if (mysql) {
       steps.add(
-          Step.at(
-              Step.HERE,
+          Step.here(
               "Debian has no MySQL. Get the key of its maker's packages, and copy it to the"
                   + " machines:",
               """
@@ -194,9 +193,8 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
               ". ./servers.sh; follow \"$me\" " + cluster.first().name()));
     }
     steps.add(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "make the users and the database, with its tables and those of the classes in `java/`:",
             "sh create.sh"));
     return steps;
@@ -217,8 +215,7 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
     return cluster.others().isEmpty()
         ? List.of()
         : List.of(
-            Step.at(
-                Step.LEFT,
+            Step.onLeft(
                 """
                 If the primary is lost, switch its machine off if you can. Then, on any server \
                 that \
@@ -260,19 +257,18 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
     }
     List<Step> steps = new ArrayList<>(SqlServers.beforeReplacement());
     steps.add(
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine, install %s:"
                 .formatted(Escape.markdown(cluster.deployment().engine())),
             install()));
     steps.add(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             """
             Give it the data of another server. This changes nothing if the machine came back with \
             its disk and follows the primary already:\
             """,
-            "sh %s/clone.sh $lost".formatted(cluster.name())));
+            "clone.sh $lost"));
     steps.add(shared().backUpAgain());
     return steps;
   }
@@ -286,13 +282,13 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
   public List<Step> restore() {
     return List.of(
         shared().copyLastChanges(),
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             """
             Bring back the last backup. To restore an earlier moment, add that in UTC, as in \
             `restore.sh '2027-01-31 18:00:00'`:\
             """,
-            "sh %s/restore.sh".formatted(cluster.name())),
+            "restore.sh"),
         shared().backUpAgain());
   }
 

@@ -85,8 +85,7 @@ record MongodbSteps(Cluster cluster) implements Runbook {
         downloads.append(
             "curl -fLo %s/%s.tgz \\\n  %s\n".formatted(cluster.name(), name, address)));
     steps.add(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Download MongoDB, and copy it to the machines:",
             downloads + "sh copy.sh %s".formatted(Cluster.words(all))));
     steps.add(
@@ -109,9 +108,7 @@ record MongodbSteps(Cluster cluster) implements Runbook {
             servers().shards().values().stream().map(List::getFirst).toList(),
             servers().isSharded() ? "make the replica set of each shard:" : "make the replica set:",
             initiate(". /etc/default/mongodb", servers().port())));
-    steps.add(
-        Step.on(
-            cluster, all.subList(0, 1), "make the collections, and a user for clients:", schema()));
+    steps.add(Step.onFirst(cluster, "make the collections, and a user for clients:", schema()));
     return steps;
   }
 
@@ -169,8 +166,7 @@ record MongodbSteps(Cluster cluster) implements Runbook {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine: install it. It gets the data from the others by itself:",
             INSTALL + "systemctl enable --now %s\n".formatted(services())));
   }
@@ -193,8 +189,7 @@ record MongodbSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Put the data of the backup in the place of the empty collections:",
             backupFile()
                 .send(

@@ -116,9 +116,8 @@ record Patroni(Cluster cluster) implements SqlEngine, Runbook {
             INSTALL));
     steps.addAll(commitsWait());
     steps.add(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "make the users and the database:",
             """
             set -a; . ./passwords
@@ -159,9 +158,8 @@ record Patroni(Cluster cluster) implements SqlEngine, Runbook {
   @Override
   public List<Step> leadAgain() {
     return List.of(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             """
             after it was lost, another one is the primary%s. This lets it be the primary again:\
             """
@@ -182,9 +180,8 @@ record Patroni(Cluster cluster) implements SqlEngine, Runbook {
     return server().synchronousCopies() == 0
         ? List.of()
         : List.of(
-            Step.on(
+            Step.onFirst(
                 cluster,
-                List.of(cluster.first()),
                 "wait until commits wait for the standbys. Before that, no client may write:",
                 "until %s; do sleep 1; done".formatted(quorum())));
   }
@@ -200,12 +197,11 @@ record Patroni(Cluster cluster) implements SqlEngine, Runbook {
     steps.add(Step.copyFiles());
     steps.addAll(etcd().replace());
     steps.add(
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "If it had data, install Patroni, which copies them from the primary:",
             Step.ifLost(cluster.copies(), INSTALL)));
     Step backUp = server().sql().backUpAgain();
-    steps.add(Step.at(Step.HERE, backUp.text(), Step.ifLost(cluster.copies(), backUp.commands())));
+    steps.add(Step.here(backUp.text(), Step.ifLost(cluster.copies(), backUp.commands())));
     return steps;
   }
 

@@ -79,8 +79,7 @@ record PatroniRegions(Patroni patroni) {
     lost.removeAll(left);
     List<Step> steps = new ArrayList<>();
     steps.add(
-        Step.at(
-            Step.HERE,
+        Step.here(
             """
             Put new machines in the place of those in %s, and copy the files to all. From the next \
             step on, nobody can write for some minutes:\

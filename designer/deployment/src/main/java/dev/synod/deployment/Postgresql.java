@@ -1,6 +1,5 @@
 package dev.synod.deployment;
 
-import dev.synod.deployment.Cluster.Machine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -120,7 +119,6 @@ record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
 
   @Override
   public List<Step> setUp() {
-    List<Machine> first = List.of(cluster.first());
     List<Step> steps = new ArrayList<>();
     steps.add(
         Step.on(
@@ -129,9 +127,8 @@ record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
             "install PostgreSQL, with the settings of this folder:",
             INSTALL));
     steps.add(
-        Step.on(
+        Step.onFirst(
             cluster,
-            first,
             "start the primary, and make the users and the database:",
             """
             systemctl restart postgresql@%s-main
@@ -148,9 +145,8 @@ record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
 
   /** Makes the tables, as the service does it: by TLS and with a password. */
   Step tables() {
-    return Step.on(
+    return Step.onFirst(
         cluster,
-        List.of(cluster.first()),
         "make the tables, as the service's user:",
         "psql 'service=primary user=service dbname=%s' -v ON_ERROR_STOP=1 -f schema.sql"
             .formatted(cluster.database()));
@@ -173,8 +169,7 @@ record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
     return cluster.others().isEmpty()
         ? List.of()
         : List.of(
-            Step.at(
-                Step.LEFT,
+            Step.onLeft(
                 """
                 If the primary is lost, first switch its machine off, by its provider if you do \
                 not reach it. If it was only cut off, it goes on %s. Then, on any server that is \
@@ -196,15 +191,13 @@ record Postgresql(Cluster cluster) implements SqlEngine, Runbook {
     }
     List<Step> steps = new ArrayList<>(SqlServers.beforeReplacement());
     steps.add(
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             """
             On the new machine, install PostgreSQL and copy the primary's data. On a machine that \
             comes back with its old data, do the same:\
             """,
             INSTALL + "\nsh follow.sh"));
-    steps.add(
-        Step.at(Step.LEFT, "On any other server, let commits wait for it:", SqlServers.TAKE_OVER));
+    steps.add(Step.onLeft("On any other server, let commits wait for it:", SqlServers.TAKE_OVER));
     steps.add(server().sql().backUpAgain());
     return steps;
   }

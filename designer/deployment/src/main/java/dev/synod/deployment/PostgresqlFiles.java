@@ -105,8 +105,7 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
           Step.on(cluster, cluster.others(), "stop the server:", "systemctl stop " + service));
     }
     steps.add(
-        Step.at(
-            Step.HERE,
+        Step.here(
             """
             Copy the last backup to `%s`. For a moment before it, let `last` be the last folder \
             before that moment:\
@@ -119,9 +118,8 @@ record PostgresqlFiles(Cluster cluster, String service, String settings) {
             """
                 .formatted(cluster.name(), cluster.first().name())));
     steps.add(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             """
             restore it. To restore an earlier moment, add that, as in \
             `sh restore.sh '2027-01-31 18:00:00 UTC'`:\

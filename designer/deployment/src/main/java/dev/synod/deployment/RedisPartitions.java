@@ -110,9 +110,8 @@ record RedisPartitions(Cluster cluster) implements RedisServers {
   public List<Step> setUp() {
     return List.of(
         Step.on(cluster, cluster.copies(), "install Redis, and start a server:", START),
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "make a cluster of those that should lead, in different zones:",
             "sh cli.sh --cluster create %s --cluster-yes"
                 .formatted(Cluster.names(primaries(), "", ":6379", " "))),
@@ -123,12 +122,9 @@ record RedisPartitions(Cluster cluster) implements RedisServers {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(
-            Step.LEFT,
-            "On one of the machines that are left, let all forget the lost one:",
-            "sh forget.sh"),
-        Step.at(
-            Step.LOST,
+        Step.onLeft(
+            "On one of the machines that are left, let all forget the lost one:", "sh forget.sh"),
+        Step.onLost(
             "On the new machine, start a replica. Some seconds later it leads again, if it did:",
             START + "sh join.sh"));
   }
@@ -170,9 +166,8 @@ record RedisPartitions(Cluster cluster) implements RedisServers {
   @Override
   public List<Step> healthy() {
     return List.of(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "look whether the machines that should lead do, and have their replicas:",
             """
             sh cli.sh CLUSTER INFO | grep cluster_state:ok

@@ -46,7 +46,7 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
   @Override
   public List<Step> setUp() {
     return List.of(
-        Step.on(cluster, List.of(cluster.first()), "install Redis, and start the primary:", START),
+        Step.onFirst(cluster, "install Redis, and start the primary:", START),
         Step.on(cluster, cluster.others(), "start a replica:", follow()),
         Step.on(cluster, sentinels(), "start a Sentinel:", startSentinel()));
   }
@@ -72,9 +72,8 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
   public List<Step> replace() {
     List<Step> steps = new ArrayList<>();
     steps.add(Step.copyFiles());
-    steps.add(
-        Step.at(Step.LOST, "On the new machine, start a replica:", on(cluster.copies(), follow())));
-    steps.add(Step.at(Step.LOST, "Start its Sentinel:", on(sentinels(), startSentinel())));
+    steps.add(Step.onLost("On the new machine, start a replica:", on(cluster.copies(), follow())));
+    steps.add(Step.onLost("Start its Sentinel:", on(sentinels(), startSentinel())));
     return steps;
   }
 
@@ -101,9 +100,8 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
             sentinels(),
             "stop the Sentinel, which might promote an empty replica meanwhile:",
             "systemctl stop redis-sentinel"),
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "lead, with the data of the backup:",
             """
             sh cli.sh REPLICAOF NO ONE
@@ -131,9 +129,8 @@ record RedisSentinels(Cluster cluster) implements RedisServers {
   @Override
   public List<Step> healthy() {
     return List.of(
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             """
             look whether the replicas have all data, and all Sentinels are there. That takes some \
             seconds after a start:\

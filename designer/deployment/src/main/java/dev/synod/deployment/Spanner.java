@@ -132,11 +132,11 @@ record Spanner(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> setUp() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "With Google's program `gcloud`, its current project, and an account that may make"
                 + " instances, make the instance and the database.",
-            "sh %s/create.sh".formatted(cluster.name())),
+            "create.sh"),
         Step.note(
             """
             Let the service use the database, and nobody else: `gcloud spanner databases \
@@ -149,18 +149,17 @@ record Spanner(Cluster cluster) implements EngineFiles, Runbook {
   @Override
   public List<Step> backUp() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "Spanner makes a backup each night, and keeps it for 30 days. Make a further one before"
                 + " each large change.",
-            "sh %s/back-up.sh".formatted(cluster.name())));
+            "back-up.sh"));
   }
 
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Make another database with the data of an earlier time. Copy from it what was lost, or"
                 + " let the service use it.",
             "sh %s/restore.sh \"$(date -u +%%FT%%TZ)\"".formatted(cluster.name())));

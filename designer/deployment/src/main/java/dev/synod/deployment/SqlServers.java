@@ -14,11 +14,11 @@ record SqlServers(Cluster cluster) {
    */
   List<Step> backUp(String log) {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.script(
+            cluster,
             "Copy the data and the log since then to this computer, into `backup/%s`:"
                 .formatted(cluster.name()),
-            "sh %s/back-up.sh".formatted(cluster.name())),
+            "back-up.sh"),
         Step.note(
             """
             Let `cron` do that each night, and `sh %s/back-up.sh log` every five minutes: it \
@@ -39,20 +39,17 @@ record SqlServers(Cluster cluster) {
 
   /** The last step where a server has got its data from elsewhere. */
   Step backUpAgain() {
-    return Step.at(
-        Step.HERE,
+    return Step.script(
+        cluster,
         "Make a full backup: copies of the log do not go on from those of before.",
-        "sh %s/back-up.sh".formatted(cluster.name()));
+        "back-up.sh");
   }
 
   /** The first steps with a new machine: there has to be a primary that it can follow. */
   static List<Step> beforeReplacement() {
     return List.of(
         Step.copyFiles(),
-        Step.at(
-            Step.LEFT,
-            "On any server that is left, make sure that there is a primary:",
-            TAKE_OVER));
+        Step.onLeft("On any server that is left, make sure that there is a primary:", TAKE_OVER));
   }
 
   /** The checks of a single server. */

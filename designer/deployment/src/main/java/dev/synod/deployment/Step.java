@@ -9,19 +9,11 @@ import java.util.List;
  * types the commands there.
  *
  * @param text in Markdown; commands follow it after a colon
- * @param on names of machines, or one of the constants; empty if there is nothing to type
+ * @param on names of machines, or {@code here}, {@code lost} or {@code left}; empty if there is
+ *     nothing to type
  * @param commands for a shell, as root in the folder of the cluster's files
  */
 record Step(String text, List<String> on, String commands) {
-
-  /** The reader's own computer, in the folder of the README. */
-  static final String HERE = "here";
-
-  /** A machine that was lost, or its replacement with the same name. */
-  static final String LOST = "lost";
-
-  /** One of the machines that are left; the commands are the same on each. */
-  static final String LEFT = "left";
 
   Step {
     on = List.copyOf(on);
@@ -32,14 +24,29 @@ record Step(String text, List<String> on, String commands) {
     return new Step(text, List.of(), "");
   }
 
-  /** Commands for one of the places that the constants name. */
-  static Step at(String place, String text, String commands) {
-    return new Step(text, List.of(place), commands);
+  /** Commands for the reader's own computer, in the folder of the README. */
+  static Step here(String text, String commands) {
+    return new Step(text, List.of("here"), commands);
+  }
+
+  /** Runs a script of the cluster's folder there, with its arguments. */
+  static Step script(Cluster cluster, String text, String script) {
+    return here(text, "sh %s/%s".formatted(cluster.name(), script));
+  }
+
+  /** Commands for a machine that was lost, or its replacement with the same name. */
+  static Step onLost(String text, String commands) {
+    return new Step(text, List.of("lost"), commands);
+  }
+
+  /** Commands for one of the machines that are left; they are the same on each. */
+  static Step onLeft(String text, String commands) {
+    return new Step(text, List.of("left"), commands);
   }
 
   /** Copies the cluster's files to the machine that takes the place of a lost one. */
   static Step copyFiles() {
-    return at(HERE, "Copy the files to the new machine:", "sh copy.sh $lost");
+    return here("Copy the files to the new machine:", "sh copy.sh $lost");
   }
 
   /** Commands that do nothing unless one of these machines was lost. */
@@ -58,6 +65,11 @@ record Step(String text, List<String> on, String commands) {
         "On %s: %s".formatted(where(cluster, machines), text),
         machines.stream().map(Machine::name).toList(),
         commands);
+  }
+
+  /** The same for the machine that leads at first. */
+  static Step onFirst(Cluster cluster, String text, String commands) {
+    return on(cluster, List.of(cluster.first()), text, commands);
   }
 
   private static String where(Cluster cluster, List<Machine> machines) {

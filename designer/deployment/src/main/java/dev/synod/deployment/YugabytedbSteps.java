@@ -36,10 +36,8 @@ record YugabytedbSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> setUp() {
     List<Machine> all = cluster.machines();
-    List<Machine> first = all.subList(0, 1);
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             """
             Its maker tests YugabyteDB on Ubuntu and Red Hat, not on Debian; the commands are the \
             same on Ubuntu 22. Download it, and copy it to the machines:\
@@ -55,13 +53,10 @@ record YugabytedbSteps(Cluster cluster) implements Runbook {
             all,
             "install it with a user of its own, and start what keeps the catalogue of tables:",
             INSTALL + "systemctl enable --now yb-master\n"),
-        Step.on(cluster, first, "say where the copies are:", placement()),
+        Step.onFirst(cluster, "say where the copies are:", placement()),
         Step.on(cluster, all, "start what keeps the tables:", "systemctl enable --now yb-tserver"),
-        Step.on(
-            cluster,
-            first,
-            "replace the password that everybody knows, and make tables:",
-            schema()));
+        Step.onFirst(
+            cluster, "replace the password that everybody knows, and make tables:", schema()));
   }
 
   private String placement() {
@@ -130,32 +125,28 @@ record YugabytedbSteps(Cluster cluster) implements Runbook {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(
-            Step.LEFT,
+        Step.onLeft(
             "On any other machine: let the catalogue go on without the old one:",
             """
             if grep -q "$lost:7100" admin.sh; then
               sh admin.sh change_master_config REMOVE_SERVER "$lost" 7100
             fi
             """),
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine: install it, and start it alone:",
             INSTALL
                 + """
                 sed -i 's/^MASTERS=.*/MASTERS=/' /etc/default/yugabyte
                 systemctl enable --now yb-master yb-tserver
                 """),
-        Step.at(
-            Step.LEFT,
+        Step.onLeft(
             "On any other machine: let it join, and it gets its copies of the tables:",
             """
             if grep -q "$lost:7100" admin.sh; then
               sh admin.sh change_master_config ADD_SERVER "$lost" 7100
             fi
             """),
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine: tell it of the others for its next start:",
             """
             sed -n "s/^$(hostname) //p" places | tr ' ' '\\n' > /etc/default/yugabyte
@@ -184,8 +175,7 @@ record YugabytedbSteps(Cluster cluster) implements Runbook {
   @Override
   public List<Step> restore() {
     return List.of(
-        Step.at(
-            Step.HERE,
+        Step.here(
             "Put its rows in the place of the empty tables:",
             backupFile()
                 .send(

@@ -97,9 +97,8 @@ record Zookeeper(Cluster cluster) implements EngineFiles, Runbook {
   public List<Step> setUp() {
     return List.of(
         Step.on(cluster, cluster.copies(), "install ZooKeeper, and start it:", start()),
-        Step.on(
+        Step.onFirst(
             cluster,
-            List.of(cluster.first()),
             "make the nodes above the keys. Only the service may use them:",
             "%s -server %s -waitforconnection -timeout 60000 < nodes.txt"
                 .formatted(CLIENT, servers())));
@@ -124,8 +123,7 @@ record Zookeeper(Cluster cluster) implements EngineFiles, Runbook {
   public List<Step> replace() {
     return List.of(
         Step.copyFiles(),
-        Step.at(
-            Step.LOST,
+        Step.onLost(
             "On the new machine, while most of the others run, start it. It copies the data from"
                 + " the leader:",
             start()));

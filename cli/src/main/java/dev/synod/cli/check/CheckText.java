@@ -6,6 +6,7 @@ import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
+import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
 import java.util.LinkedHashMap;
@@ -55,11 +56,10 @@ record CheckText(Terminal terminal) {
 
   private static String brief(Verdict verdict) {
     return switch (verdict) {
-      case Verdict.Holds holds -> "holds";
-      case Verdict.Unknown unknown -> "unknown: " + unknown.reason();
       case Verdict.Violated(Witness.OfCycle cycle) -> "VIOLATED: " + cycle.anomaly();
       case Verdict.Violated(Witness witness) ->
           "VIOLATED: " + Words.shortened(witness.explanation(), MAX_LENGTH_IN_TABLE);
+      case Verdict other -> Verdicts.words(other);
     };
   }
 

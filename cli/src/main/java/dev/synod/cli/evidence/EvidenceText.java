@@ -10,10 +10,10 @@ import dev.synod.core.evidence.Evidence.Loss;
 import dev.synod.core.evidence.Evidence.Percentiles;
 import dev.synod.core.evidence.Evidence.Staleness;
 import dev.synod.core.evidence.EvidenceSet.Coverage;
-import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.report.CallWords;
+import dev.synod.report.evidence.ClaimsSection;
 import dev.synod.report.html.Numbers;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
@@ -39,7 +39,7 @@ public record EvidenceText(Evidence evidence, List<Coverage> invariants, Termina
     if (!hung) {
       printCounts();
     }
-    terminal.table("  ", findings());
+    terminal.table("  ", ClaimsSection.verdicts(evidence.findings()));
     invariants.forEach(each -> print(each, "", terminal));
     terminal.table("  ", latencies());
     terminal.table("  ", staleness());
@@ -88,20 +88,6 @@ public record EvidenceText(Evidence evidence, List<Coverage> invariants, Termina
     return "%s %,d%s"
         .formatted(
             fault.getKey(), fault.getValue(), ineffective ? " (no effect on this protocol)" : "");
-  }
-
-  private Table<?> findings() {
-    return Table.onlyPrinted(evidence.findings())
-        .words("guarantee", each -> each.guarantee().id())
-        .words("verdict", each -> verdict(each.verdict()));
-  }
-
-  public static String verdict(Verdict verdict) {
-    return switch (verdict) {
-      case Verdict.Holds holds -> "holds";
-      case Verdict.Unknown unknown -> "unknown: " + unknown.reason();
-      case Verdict.Violated violated -> "VIOLATED: " + violated.witness().explanation();
-    };
   }
 
   private Table<?> latencies() {

@@ -22,6 +22,7 @@ import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantLibrary;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.report.Report;
+import dev.synod.report.evidence.Verdicts;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
@@ -121,11 +122,11 @@ record PatternRuns(
           terminal.paragraph(
               "  ",
               "not promised: %s: %s"
-                  .formatted(finding.guarantee().id(), EvidenceText.verdict(finding.verdict()))));
+                  .formatted(finding.guarantee().id(), Verdicts.words(finding.verdict()))));
       thoroughness.print(terminal);
       terminal.flush();
     }
-    page.write(Report.html(List.of(evidence)), terminal);
+    page.write(Report.html(evidence), terminal);
     terminal.finish(json, () -> thoroughness.addedTo(json(evidence, unpromised, trace)));
     return ExitStatus.of(List.of(evidence));
   }

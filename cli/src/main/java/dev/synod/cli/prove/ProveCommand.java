@@ -149,8 +149,7 @@ public final class ProveCommand implements Callable<Integer> {
   }
 
   private int finish(Evidence evidence, Thoroughness thoroughness, ProofPage page) {
-    return finish(
-        EvidenceSet.of(List.of(evidence)), Report.html(List.of(evidence)), thoroughness, page);
+    return finish(EvidenceSet.of(List.of(evidence)), Report.html(evidence), thoroughness, page);
   }
 
   private int finish(EvidenceSet evidence, String html, Thoroughness thoroughness, ProofPage page) {

@@ -129,19 +129,14 @@ public final class ComparisonPage {
           latency(profile, site.region(), operation)
               .ifPresent(latency ->
                   rows.add(
-                      new LatencyPlot.Row(
-                          site.region(), profile.protocol(), null, latency.simulated())));
+                      new LatencyPlot.Row(site.region(), profile.protocol(), latency.simulated())));
         }
       }
       if (!rows.isEmpty()) {
         String name = operation.equals("write") ? "Writes" : "Reads";
         content.add(
             Element.of(
-                "div",
-                Element.of("h3", name),
-                LatencyPlot.byRegion(rows),
-                LatencyPlot.legend(rows),
-                figures(name, operation)));
+                "div", Element.of("h3", name), LatencyPlot.of(rows), figures(name, operation)));
       }
     }
     return new Page.Section("latency", "Latency", List.of(Element.of("div", content).as("pair")));

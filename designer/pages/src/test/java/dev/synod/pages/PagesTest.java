@@ -17,7 +17,7 @@ class PagesTest {
   private static final String DESIGN =
       SampleSimulation.page(SampleDesign.shop(), SampleSimulation.of(SampleDesign.shop()));
 
-  private static final String PROOF = Report.html(List.of(SampleEvidence.violated()));
+  private static final String PROOF = Report.html(SampleEvidence.violated());
 
   private static final String CHECK = Report.html(SampleEvidence.checked());
 
@@ -62,7 +62,7 @@ class PagesTest {
     Design shop = SampleDesign.shop();
 
     assertThat(SampleSimulation.page(shop, SampleSimulation.of(shop))).isEqualTo(DESIGN);
-    assertThat(Report.html(List.of(SampleEvidence.violated()))).isEqualTo(PROOF);
+    assertThat(Report.html(SampleEvidence.violated())).isEqualTo(PROOF);
   }
 
   @Test
@@ -73,7 +73,7 @@ class PagesTest {
       assertThat(
               SampleSimulation.page(SampleDesign.shop(), SampleSimulation.of(SampleDesign.shop())))
           .isEqualTo(DESIGN);
-      assertThat(Report.html(List.of(SampleEvidence.violated()))).isEqualTo(PROOF);
+      assertThat(Report.html(SampleEvidence.violated())).isEqualTo(PROOF);
     } finally {
       Locale.setDefault(before);
     }

@@ -58,8 +58,8 @@ class ReportBrowserTest {
     write("design", SampleSimulation.page(shop, SampleSimulation.of(shop)));
     write("long-names", SampleSimulation.page(long_, SampleSimulation.of(long_)));
     write("large", SampleSimulation.page(SampleLargeDesign.of(10, 30), List.of()));
-    write("proof", Report.html(List.of(SampleEvidence.violated())));
-    write("long-run", Report.html(List.of(longRun())));
+    write("proof", Report.html(SampleEvidence.violated()));
+    write("long-run", Report.html(longRun()));
     write("check", Report.html(SampleEvidence.checked()));
     write("cycle", cycle());
     write("partitioning", PartitioningPage.of("ring", "k".repeat(300), SampleSurvey.of(60)).html());

@@ -16,7 +16,6 @@ import dev.synod.report.html.FactList;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Numbers;
 import dev.synod.report.html.Page;
-import dev.synod.report.html.Table;
 import dev.synod.report.picture.HistoryPicture;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,11 +79,7 @@ final class HistoryPage {
 
   private static Page.Section findings(List<Finding> findings) {
     Markup table =
-        Table.broad("Checked guarantees and verdicts", findings)
-            .words("Guarantee", each -> each.guarantee().id())
-            .words("Statement", each -> ClaimsSection.statement(each.guarantee()))
-            .words("Verdict", each -> Verdicts.mark(each.verdict()))
-            .numbers("States visited", each -> effort(each.verdict()));
+        ClaimsSection.verdicts(findings).numbers("States visited", each -> effort(each.verdict()));
     return new Page.Section("findings", "Verdict", List.of(table));
   }
 
@@ -92,8 +87,7 @@ final class HistoryPage {
     return switch (verdict) {
       case Verdict.Holds(Verdict.Effort effort) -> Numbers.count(effort.steps());
       case Verdict.Violated violated -> "–";
-      case Verdict.Unknown(String reason, Verdict.Effort effort) ->
-          Numbers.count(effort.steps()) + " (" + reason + ")";
+      case Verdict.Unknown unknown -> Numbers.count(unknown.effort().steps());
     };
   }
 

@@ -6,7 +6,6 @@ import dev.synod.core.history.Call;
 import dev.synod.report.evidence.ClaimsSection;
 import dev.synod.report.evidence.CounterexampleSection;
 import dev.synod.report.evidence.FaultsSection;
-import dev.synod.report.evidence.LatencyTable;
 import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.HtmlWriter;
@@ -27,25 +26,17 @@ public final class Report {
 
   private Report() {}
 
-  /** The page of simulation results, such as those of protocols. */
-  public static String html(List<Evidence> evidence) {
-    String name = String.join(", ", evidence.stream().map(Evidence::subject).toList());
-    List<Markup> top = List.of(Page.title("proof", name, Verdicts.sentence(evidence)));
+  /** The page of the simulation of a protocol or a pattern. */
+  public static String html(Evidence evidence) {
+    List<Evidence> alone = List.of(evidence);
+    List<Markup> claims =
+        List.of(ClaimsSection.verdicts(evidence.findings()), ClaimsSection.budget(alone));
     List<Page.Section> sections = new ArrayList<>();
-    sections.add(ClaimsSection.of(evidence));
-    List<Markup> latencies = new ArrayList<>();
-    for (Evidence one : evidence) {
-      if (!one.latencies().isEmpty()) {
-        latencies.add(Element.of("h3", one.subject()));
-        latencies.add(LatencyTable.of(one));
-      }
-    }
-    if (!latencies.isEmpty()) {
-      sections.add(new Page.Section("latency", "Latency", latencies));
-    }
-    sections.add(FaultsSection.of(evidence));
-    sections.addAll(CounterexampleSection.all(evidence));
-    return new Page(name, top, sections, Verdicts.CAVEAT).html();
+    sections.add(new Page.Section("claims", "Claims and evidence", claims));
+    sections.add(FaultsSection.of(alone));
+    sections.addAll(CounterexampleSection.all(alone));
+    Markup title = Page.title("proof", evidence.subject(), Verdicts.sentence(alone));
+    return new Page(evidence.subject(), List.of(title), sections, Verdicts.CAVEAT).html();
   }
 
   /** The page of a checked history. */

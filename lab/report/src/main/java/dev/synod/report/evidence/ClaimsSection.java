@@ -4,67 +4,36 @@ import dev.synod.core.evidence.Evidence;
 import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
-import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Numbers;
-import dev.synod.report.html.Page;
 import dev.synod.report.html.Table;
 import java.util.List;
 
-/** Guarantees with their verdicts, a column for each subject, and the size of the simulation. */
+/** Guarantees with their verdicts, and the size of a simulation. */
 public final class ClaimsSection {
 
   private ClaimsSection() {}
 
-  /** The section about these subjects. */
-  public static Page.Section of(List<Evidence> evidence) {
-    return new Page.Section(
-        "claims", "Claims and evidence", List.of(findings(evidence), budget(evidence)));
+  /** The table of verdicts, for the page and the terminal. */
+  public static Table<Finding> verdicts(List<Finding> findings) {
+    return Table.broad("Guarantees and verdicts", findings)
+        .words("Guarantee", each -> each.guarantee().id())
+        .words("Verdict", each -> cell(each.verdict()))
+        .words("Statement", each -> statement(each.guarantee()))
+        .notPrinted();
   }
 
-  private static Markup findings(List<Evidence> evidence) {
-    List<Guarantee> guarantees =
-        evidence.stream()
-            .flatMap(one -> one.findings().stream())
-            .map(Finding::guarantee)
-            .distinct()
-            .toList();
-    Table<Guarantee> table =
-        Table.broad("Guarantees and verdicts", guarantees).words("Guarantee", Guarantee::id);
-    for (Evidence one : evidence) {
-      table = table.words(one.subject(), guarantee -> found(guarantee, one));
-    }
-    return table.words("Statement", ClaimsSection::statement);
+  private static Table.Cell cell(Verdict verdict) {
+    Markup mark = Verdicts.mark(verdict);
+    return new Table.Cell(
+        Verdicts.words(verdict),
+        verdict instanceof Verdict.Unknown unknown ? Html.noted(mark, unknown.reason()) : mark);
   }
 
   /** The statement of a guarantee with its source. */
   public static Markup statement(Guarantee guarantee) {
     return Html.noted(guarantee.statement(), guarantee.source());
-  }
-
-  private static Markup found(Guarantee guarantee, Evidence evidence) {
-    return evidence.findings().stream()
-        .filter(finding -> finding.guarantee().equals(guarantee))
-        .findFirst()
-        .map(finding -> verdict(finding, evidence))
-        .orElseGet(() -> Element.of("span", "not claimed").as("quiet"));
-  }
-
-  private static Markup verdict(Finding finding, Evidence evidence) {
-    return Html.noted(Verdicts.mark(finding.verdict()), detail(finding.verdict(), evidence));
-  }
-
-  private static String detail(Verdict verdict, Evidence evidence) {
-    String seeds = Numbers.count(evidence.seeds(), "seed", "seeds");
-    return switch (verdict) {
-      case Verdict.Holds holds -> "over\u00a0" + seeds;
-      case Verdict.Violated violated ->
-          evidence.counterexample() == null
-              ? "within\u00a0" + seeds
-              : "by\u00a0seed\u00a0" + evidence.counterexample().seed();
-      case Verdict.Unknown(String reason, Verdict.Effort effort) -> reason;
-    };
   }
 
   /** The size of the simulation: seeds, events and operations. */

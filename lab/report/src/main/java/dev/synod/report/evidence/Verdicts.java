@@ -28,6 +28,15 @@ public final class Verdicts {
     };
   }
 
+  /** A verdict for a terminal, with its reason. */
+  public static String words(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Holds holds -> "holds";
+      case Verdict.Unknown unknown -> "unknown: " + unknown.reason();
+      case Verdict.Violated violated -> "VIOLATED: " + violated.witness().explanation();
+    };
+  }
+
   /** A sentence that summarizes findings. */
   public static Markup sentence(List<Finding> findings, String extent) {
     List<Finding> violated = of(findings, Verdict.Violated.class);

@@ -1,6 +1,6 @@
 /**
- * The sections of a report about simulations: verdicts, latencies, faults, and violations with
- * their counterexamples.
+ * The sections of a report about simulations: verdicts, faults, and violations with their
+ * counterexamples.
  */
 @NullMarked
 package dev.synod.report.evidence;

@@ -3,6 +3,7 @@ package dev.synod.report.plot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * An axis of a plot.
@@ -20,6 +21,7 @@ public record Axis(Spacing spacing, List<Double> ticks, String unit) {
   }
 
   private static final double[] STEPS = {1, 2, 5};
+  private static final int MOST_STEPS = 7;
 
   public Axis {
     ticks = List.copyOf(ticks);
@@ -28,9 +30,19 @@ public record Axis(Spacing spacing, List<Double> ticks, String unit) {
     }
   }
 
-  /** An axis from zero to a round number that is not below the largest value. */
+  /** An axis from zero to a round number, at least 0.001, that is not below the largest value. */
   public static Axis upTo(double largest, String unit) {
-    return new Axis(Spacing.LINEAR, Scale.upTo(largest).ticks(), unit);
+    double most = Double.isFinite(largest) && largest > 0 ? Math.clamp(largest, 1e-3, 1e300) : 1;
+    for (double decade = 1e-3; ; decade *= 10) {
+      for (double factor : new double[] {1, 2, 2.5, 5}) {
+        double step = decade * factor;
+        if (most <= step * MOST_STEPS) {
+          int steps = (int) Math.ceil(most / step - 1e-9);
+          List<Double> ticks = IntStream.rangeClosed(0, steps).mapToObj(i -> i * step).toList();
+          return new Axis(Spacing.LINEAR, ticks, unit);
+        }
+      }
+    }
   }
 
   /** A logarithmic axis between round numbers around two values, the first of them positive. */
@@ -68,16 +80,12 @@ public record Axis(Spacing spacing, List<Double> ticks, String unit) {
     };
   }
 
-  /** The label of a tick. */
+  /** The label of a tick; the last one has the unit. */
   String word(double tick) {
-    boolean plain = tick == 0 || (tick >= 1e-3 && tick < 1e7);
-    return plain
-        ? trimmed("%,.4f", tick)
-        : String.format(Locale.ROOT, "%.0e", tick).replaceAll("e([-+])0", "e$1");
-  }
-
-  private static String trimmed(String format, double value) {
-    String text = String.format(Locale.ROOT, format, value);
-    return text.replaceAll("0+$", "").replaceAll("\\.$", "");
+    String number =
+        tick == 0 || (tick >= 1e-3 && tick < 1e7)
+            ? String.format(Locale.ROOT, "%,.4f", tick).replaceFirst("\\.?0+$", "")
+            : String.format(Locale.ROOT, "%.0e", tick).replaceAll("e([-+])0", "e$1");
+    return tick == ticks.getLast() && !unit.isEmpty() ? number + "\u00a0" + unit : number;
   }
 }

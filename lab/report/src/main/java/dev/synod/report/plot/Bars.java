@@ -1,7 +1,7 @@
 package dev.synod.report.plot;
 
 import dev.synod.report.html.Element;
-import dev.synod.report.html.Markup;
+import java.util.List;
 
 /** Horizontal bars for the cells of a table. */
 public final class Bars {
@@ -16,7 +16,7 @@ public final class Bars {
    */
   public static Element count(long count, long largest) {
     double share = count <= 0 ? 0 : magnitude(count) / magnitude(Math.max(count, largest));
-    return drawing(14, bar(3, share));
+    return Shapes.hidden(14, List.of(Shapes.bar(0, 3, share, 8)));
   }
 
   /** One decade more than the logarithm to base ten, so that a count of one has a bar. */
@@ -32,27 +32,10 @@ public final class Bars {
    * @param largest the share that has the full width, positive
    */
   public static Element share(double share, double mark, double largest) {
-    String at = Scale.percent(Math.clamp(mark / largest, 0, 1));
-    return drawing(
+    return Shapes.hidden(
         18,
-        bar(5, Math.clamp(share / largest, 0, 1)),
-        Element.of("line").as("tail").with("x1", at).with("y1", 1).with("x2", at).with("y2", 17));
-  }
-
-  private static Element bar(double top, double share) {
-    return Element.of("rect")
-        .as("count-bar")
-        .with("x", 0)
-        .with("y", top)
-        .with("width", Scale.percent(share))
-        .with("height", 8);
-  }
-
-  private static Element drawing(double height, Markup... shapes) {
-    return Element.of("svg", shapes)
-        .with("xmlns", "http://www.w3.org/2000/svg")
-        .with("width", "100%")
-        .with("height", height)
-        .with("aria-hidden", "true");
+        List.of(
+            Shapes.bar(0, 5, Math.clamp(share / largest, 0, 1), 8),
+            Shapes.upright("tail", Math.clamp(mark / largest, 0, 1), 1, 17)));
   }
 }

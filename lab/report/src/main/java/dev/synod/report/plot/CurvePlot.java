@@ -61,14 +61,21 @@ public final class CurvePlot {
     }
     List<Curve> curves = merged(all, across, up);
     List<Markup> words = new ArrayList<>();
-    up.ticks().forEach(tick -> words.add(levelWord(tick, up)));
     List<Markup> shapes = new ArrayList<>();
-    up.ticks().forEach(tick -> shapes.add(level(tick, up)));
-    across.ticks().forEach(tick -> shapes.addAll(upright(tick, across)));
+    for (double tick : up.ticks()) {
+      double y = ABOVE + HEIGHT * (1 - up.share(tick));
+      words.add(
+          Element.of("text", up.word(tick)).as("tick-word").with("x", WORDS - 8).with("y", y + 4));
+      shapes.add(Shapes.level("plot-grid", 0, 1, y));
+    }
+    for (double tick : across.ticks()) {
+      shapes.add(Shapes.upright("plot-grid", across.share(tick), ABOVE, ABOVE + HEIGHT));
+      shapes.add(Shapes.tick(across, tick, ABOVE + HEIGHT + 16));
+    }
     shapes.add(lines(curves, across, up));
-    Element picture =
-        drawing(shapes).with("width", "100%").with("role", "img").with("aria-label", description);
-    Element scale = drawing(words).with("width", WORDS).with("aria-hidden", "true");
+    Element picture = Shapes.described(ABOVE + HEIGHT + BELOW, shapes, description);
+    Element scale =
+        Shapes.hidden(ABOVE + HEIGHT + BELOW, words).as("plot-bars").with("width", WORDS);
     return Element.of("div", Element.of("div", scale, picture).as("curves-plot"), legend(curves))
         .as("curves");
   }
@@ -103,13 +110,6 @@ public final class CurvePlot {
     return near;
   }
 
-  private static Element drawing(List<Markup> shapes) {
-    return Element.of("svg", shapes)
-        .as("plot-bars")
-        .with("xmlns", "http://www.w3.org/2000/svg")
-        .with("height", ABOVE + HEIGHT + BELOW);
-  }
-
   private static Element lines(List<Curve> curves, Axis across, Axis up) {
     return Element.of("svg", curves.stream().map(curve -> line(curve, across, up)).toList())
         .with("x", "0%")
@@ -119,47 +119,6 @@ public final class CurvePlot {
         .with("viewBox", "0 0 " + OWN + " " + OWN)
         .with("preserveAspectRatio", "none")
         .with("aria-hidden", "true");
-  }
-
-  private static double y(double tick, Axis up) {
-    return ABOVE + HEIGHT * (1 - up.share(tick));
-  }
-
-  private static Element levelWord(double tick, Axis up) {
-    return Element.of("text", worded(tick, up))
-        .as("tick-word")
-        .with("x", WORDS - 8)
-        .with("y", y(tick, up) + 4);
-  }
-
-  private static Element level(double tick, Axis up) {
-    return Element.of("line")
-        .as("plot-grid")
-        .with("x1", "0%")
-        .with("y1", y(tick, up))
-        .with("x2", "100%")
-        .with("y2", y(tick, up));
-  }
-
-  private static List<Markup> upright(double tick, Axis across) {
-    String x = Scale.percent(across.share(tick));
-    return List.of(
-        Element.of("line")
-            .as("plot-grid")
-            .with("x1", x)
-            .with("y1", ABOVE)
-            .with("x2", x)
-            .with("y2", ABOVE + HEIGHT),
-        Element.of("text", worded(tick, across))
-            .as("plot-tick")
-            .with("x", x)
-            .with("y", ABOVE + HEIGHT + 16));
-  }
-
-  /** The label of a tick; the last one has the unit. */
-  private static String worded(double tick, Axis axis) {
-    boolean last = tick == axis.ticks().getLast() && !axis.unit().isEmpty();
-    return axis.word(tick) + (last ? "\u00a0" + axis.unit() : "");
   }
 
   private static Element line(Curve curve, Axis across, Axis up) {

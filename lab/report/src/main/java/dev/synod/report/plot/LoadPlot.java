@@ -32,50 +32,27 @@ public final class LoadPlot {
     Arrays.sort(ascending);
     int count = ascending.length;
     int bars = Math.min(MOST_BARS, count);
-    Scale scale = Scale.upTo(count == 0 ? 1 : ascending[count - 1]);
+    Axis axis = Axis.upTo(count == 0 ? 1 : ascending[count - 1], "");
     List<Markup> shapes = new ArrayList<>();
     for (int bar = 0; bar < bars; bar++) {
       int place = (int) ((long) bar * count / bars);
-      shapes.add(bar(bar, bars, ascending[count - 1 - place], scale));
+      double top = y(ascending[count - 1 - place], axis);
+      double left = ROOM * (bar + GAP / 2) / bars;
+      shapes.add(Shapes.bar(left, top, ROOM * (1 - GAP) / bars, ABOVE + HEIGHT - top));
     }
-    for (double tick : scale.ticks()) {
-      double y = y(tick, scale);
-      shapes.add(line("plot-grid", y));
+    for (double tick : axis.ticks()) {
+      double y = y(tick, axis);
+      shapes.add(Shapes.level("plot-grid", 0, 1, y));
       shapes.add(
-          Element.of("text", Scale.word(tick))
+          Element.of("text", axis.word(tick))
               .as("tick-word word")
               .with("x", "100%")
               .with("y", y - 3));
     }
-    return Element.of("svg", shapes)
-        .as("plot-bars")
-        .with("xmlns", "http://www.w3.org/2000/svg")
-        .with("width", "100%")
-        .with("height", ABOVE + HEIGHT + 1)
-        .with("role", "img")
-        .with("aria-label", description);
+    return Shapes.described(ABOVE + HEIGHT + 1, shapes, description);
   }
 
-  private static Element bar(int bar, int bars, double height, Scale scale) {
-    double top = y(height, scale);
-    return Element.of("rect")
-        .as("count-bar")
-        .with("x", Scale.percent(ROOM * (bar + GAP / 2) / bars))
-        .with("y", top)
-        .with("width", Scale.percent(ROOM * (1 - GAP) / bars))
-        .with("height", ABOVE + HEIGHT - top);
-  }
-
-  private static Element line(String style, double y) {
-    return Element.of("line")
-        .as(style)
-        .with("x1", "0%")
-        .with("y1", y)
-        .with("x2", "100%")
-        .with("y2", y);
-  }
-
-  private static double y(double value, Scale scale) {
-    return ABOVE + HEIGHT * (1 - Math.clamp(value / scale.end(), 0, 1));
+  private static double y(double value, Axis axis) {
+    return ABOVE + HEIGHT * (1 - axis.share(value));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +47,34 @@ class AxisTest {
   void emptyAxisIsRefused() {
     assertThatThrownBy(() -> new Axis(Axis.Spacing.LINEAR, List.of(1.0, 1.0), ""))
         .hasMessageContaining("no length");
+  }
+
+  @Test
+  void aLinearAxisEndsAtTheFirstRoundNumberThatHoldsAll() {
+    assertThat(Axis.upTo(305, "").ticks())
+        .containsExactly(0.0, 50.0, 100.0, 150.0, 200.0, 250.0, 300.0, 350.0);
+    assertThat(Axis.upTo(9.8, "").ticks()).endsWith(10.0);
+    assertThat(Axis.upTo(0, "")).isEqualTo(Axis.upTo(1, ""));
+    assertThat(Axis.upTo(Double.NaN, "")).isEqualTo(Axis.upTo(1, ""));
+  }
+
+  @Test
+  void everyValueIsOnALinearAxisAndTicksAreFew() {
+    for (long seed = 0; seed < 1000; seed++) {
+      double largest = Math.pow(10, 7 * new Random(seed).nextDouble() - 2);
+
+      List<Double> ticks = Axis.upTo(largest, "").ticks();
+
+      assertThat(ticks.getLast())
+          .as("seed %d", seed)
+          .isBetween(largest * (1 - 1e-9), largest * 1.6);
+      assertThat(ticks).as("seed %d", seed).hasSizeBetween(3, 8);
+    }
+  }
+
+  @Test
+  void extremeValuesHaveALinearAxis() {
+    assertThat(Axis.upTo(1e-300, "").ticks()).containsExactly(0.0, 0.001);
+    assertThat(Axis.upTo(Double.MAX_VALUE, "").ticks()).hasSizeBetween(2, 8);
   }
 }

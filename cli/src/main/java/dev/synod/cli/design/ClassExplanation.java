@@ -1,6 +1,6 @@
 package dev.synod.cli.design;
 
-import static dev.synod.cli.design.Explanation.topic;
+import static dev.synod.report.html.Block.topic;
 
 import dev.synod.cli.design.Explanation.Alternative;
 import dev.synod.design.architecture.ClassDesign;
@@ -51,9 +51,11 @@ record ClassExplanation(Design design, ClassDesign dataClass) {
             topic("load", load()),
             topic("assumed", assumptions()),
             RegionTable.printed(dataClass),
-            Explanation.table("not chosen", merged(others)),
+            Table.onlyPrinted(merged(others))
+                .words("not chosen", Alternative::candidate)
+                .words("because", Alternative::because),
             engines());
-    return new Explanation(
+    return Explanation.of(
         dataClass.id(), dataClass.consistency().model().id(), reasons, others, text);
   }
 

@@ -3,12 +3,12 @@ package dev.synod.cli.design;
 import dev.synod.cli.design.Explanation.Alternative;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Json;
+import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.design.architecture.TransactionDesign;
-import dev.synod.design.architecture.TransactionDesign.Step;
 import dev.synod.design.document.Suggestions;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
@@ -41,7 +41,8 @@ record Explanations(Design design, Terminal terminal) {
   }
 
   void print(List<String> names) {
-    names.forEach(name -> of(List.of(name)).forEach(each -> each.print(terminal)));
+    names.forEach(name ->
+        of(List.of(name)).forEach(each -> PageText.print(List.of(each.text()), "  ", terminal)));
   }
 
   /** The explanations as JSON: the decision, its reasons and the rejected candidates. */
@@ -63,21 +64,12 @@ record Explanations(Design design, Terminal terminal) {
         transaction.rejected().stream()
             .map(each -> new Alternative(DesignWords.of(each.pattern()), each.why()))
             .toList();
-    List<Markup> text =
-        List.of(
-            Explanation.topic("because", transaction.reasons()),
-            Explanation.topic(
-                "steps", transaction.steps().stream().map(Explanations::words).toList()),
-            Explanation.topic("anomalies", transaction.anomalies()),
-            TransactionsSection.latency(transaction),
-            Explanation.table("not chosen", others));
-    String pattern = DesignWords.of(transaction.pattern());
-    return new Explanation(transaction.id(), pattern, transaction.reasons(), others, text);
-  }
-
-  private static String words(Step step) {
-    return TransactionsSection.name(step)
-        + (step.compensate() == null ? "" : ", undone by " + step.compensate());
+    return new Explanation(
+        transaction.id(),
+        DesignWords.of(transaction.pattern()),
+        transaction.reasons(),
+        others,
+        TransactionsSection.of(transaction));
   }
 
   private static Explanation of(Conflict conflict) {
@@ -86,11 +78,11 @@ record Explanations(Design design, Terminal terminal) {
     text.add(Block.onlyPrinted(String.join(" and ", conflict.requirements())));
     text.add(Block.onlyPrinted(reason));
     DesignWords.numbers(conflict).forEach(number -> text.add(Block.onlyPrinted("- ", number)));
-    return new Explanation(conflict.id(), "cannot be met", List.of(reason), List.of(), text);
+    return Explanation.of(conflict.id(), "cannot be met", List.of(reason), List.of(), text);
   }
 
   private static Explanation of(Undecided open) {
     List<Markup> text = List.of(Block.onlyPrinted(open.reason()));
-    return new Explanation(open.id(), "open", List.of(open.reason()), List.of(), text);
+    return Explanation.of(open.id(), "open", List.of(open.reason()), List.of(), text);
   }
 }

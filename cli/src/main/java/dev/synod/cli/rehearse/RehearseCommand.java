@@ -4,6 +4,7 @@ import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.document.DocumentException;
@@ -160,7 +161,7 @@ public final class RehearseCommand implements Callable<Integer> {
     } else {
       terminal.error("the folder has another design by now, so the result is not on its page");
     }
-    new RehearsalText(result, terminal).print();
+    PageText.print(RehearsalParts.verdicts(result), "  ", terminal);
     return switch (result.verdict()) {
       case HOLDS -> ExitStatus.DONE;
       case VIOLATED -> ExitStatus.VIOLATED;

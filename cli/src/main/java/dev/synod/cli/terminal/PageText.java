@@ -10,7 +10,10 @@ import dev.synod.report.html.Words;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the {@link Block}s of a page, with an empty line around each table. */
+/**
+ * Prints the {@link Block}s of a page, with an empty line around each table and before each
+ * heading.
+ */
 public final class PageText {
 
   private final Terminal terminal;
@@ -40,11 +43,12 @@ public final class PageText {
     List<Block> blocks = blocks(parts).toList();
     int longest = blocks.stream().mapToInt(block -> label(block).length()).max().orElse(0);
     for (Block block : blocks) {
-      if (afterTable || block instanceof Table<?>) {
+      if (afterTable || !(block instanceof Block.Paragraph)) {
         terminal.line("");
       }
       afterTable = block instanceof Table<?>;
       switch (block) {
+        case Block.Heading heading -> terminal.heading(heading.text());
         case Table<?> table -> terminal.table(indent, table);
         case Block.Paragraph paragraph -> {
           String label = label(block);

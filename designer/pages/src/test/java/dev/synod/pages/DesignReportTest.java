@@ -314,10 +314,10 @@ class DesignReportTest {
         .containsExactly(
             "checkout of inventory: saga, each step commits alone",
             "rename: one transaction of one engine");
-    assertThat(PAGE.texts(transactions + table("Steps") + "/tbody/tr/*"))
+    assertThat(PAGE.texts("(" + transactions + "//h4[.='Steps'])[1]/following-sibling::ul[1]/li"))
         .containsExactly(
-            "inventory.reserve", "release", "compensatable", "orders.create", "–", "pivot");
-    assertThat(PAGE.texts(transactions + "//h4/following-sibling::ul[1]/li"))
+            "inventory.reserve (compensatable), undone by release", "orders.create (pivot)");
+    assertThat(PAGE.texts(transactions + "//h4[.='Anomalies']/following-sibling::ul[1]/li"))
         .containsExactly("Others see stock of inventory reserved for an order that fails later.");
   }
 

@@ -7,10 +7,12 @@ import dev.synod.design.rehearsal.RehearsalResult.Finding;
 import dev.synod.design.rehearsal.RehearsalResult.Instruction;
 import dev.synod.design.rehearsal.RehearsalResult.Pause;
 import dev.synod.design.rehearsal.RehearsalResult.Verdict;
+import dev.synod.report.html.Block;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
 import dev.synod.report.html.HtmlWriter;
 import dev.synod.report.html.Markup;
+import dev.synod.report.html.Numbers;
 import dev.synod.report.html.Page;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
@@ -93,20 +95,7 @@ public final class RehearsalParts {
             "On %s, in %.0f minutes on one computer: the machines ran as small Debian systems, and"
                     .formatted(result.date(), result.minutes())
                 + " the commands of build/README.md were typed there."));
-    content.add(failures(result.failures()));
-    content.add(instructions(result.instructions()));
-    result
-        .classes()
-        .forEach(each ->
-            each.findings().stream()
-                .filter(finding -> finding.explanation() != null)
-                .forEach(finding ->
-                    content.add(
-                        Html.fold(
-                            "%s, %s: %s"
-                                .formatted(
-                                    each.id(), finding.guarantee(), Words.of(finding.verdict())),
-                            Element.of("pre", finding.explanation())))));
+    content.addAll(verdicts(result));
     if (result.logs() != null) {
       content.add(Element.of("p", "Histories and logs: " + result.logs()));
     }
@@ -118,8 +107,39 @@ public final class RehearsalParts {
     return Element.of("section", content).with("id", SECTION);
   }
 
-  /** The table of failures, for the page and the terminal. */
-  public static Table<?> failures(List<Failure> failures) {
+  /** What was followed, broken and judged, for the page and the terminal. */
+  public static List<Markup> verdicts(RehearsalResult result) {
+    List<Markup> parts = new ArrayList<>();
+    parts.add(new Block.Heading("Instructions that were followed"));
+    for (Instruction each : result.instructions()) {
+      String what = (each.section() + " " + each.engine()).strip();
+      parts.add(verdict(each.verdict(), what, each.explanation()));
+    }
+    parts.add(failures(result.failures()));
+    for (DataClass each : result.classes()) {
+      parts.add(new Block.Heading(each.id() + ", " + Numbers.count(each.calls()) + " calls"));
+      for (Finding finding : each.findings()) {
+        parts.add(verdict(finding.verdict(), finding.guarantee(), finding.explanation()));
+      }
+    }
+    return parts;
+  }
+
+  private static Markup verdict(Verdict verdict, String what, @Nullable String explanation) {
+    Block line =
+        new Block.Paragraph(
+            "%-10s".formatted(Words.of(verdict)),
+            what,
+            Element.of("div", mark(verdict)).add(" " + what));
+    return explanation == null
+        ? line
+        : Markup.all(
+            line,
+            Element.of("pre", explanation),
+            Markup.all(explanation.lines().map(each -> Block.onlyPrinted(" ", each)).toList()));
+  }
+
+  private static Table<?> failures(List<Failure> failures) {
     record Row(String failure, Pause pause) {}
     List<Row> rows = new ArrayList<>();
     failures.forEach(each -> each.pauses().forEach(pause -> rows.add(new Row(each.name(), pause))));
@@ -132,18 +152,6 @@ public final class RehearsalParts {
         .numbers("Predicted", row -> seconds(row.pause.predictedSeconds()))
         .numbers("Allowed", row -> seconds(row.pause.allowedSeconds()))
         .names("", row -> new Table.Cell(Words.of(row.pause.verdict()), mark(row.pause.verdict())));
-  }
-
-  private static Markup instructions(List<Instruction> instructions) {
-    return Table.stacking("Instructions that were followed", instructions)
-        .names("Engine", Instruction::engine)
-        .words("Section", Instruction::section)
-        .names(
-            "Result",
-            each ->
-                each.explanation() == null
-                    ? mark(each.verdict())
-                    : Markup.all(mark(each.verdict()), Element.of("pre", each.explanation())));
   }
 
   /** A time in a readable unit, or a dash. */

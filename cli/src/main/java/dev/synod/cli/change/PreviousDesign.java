@@ -25,17 +25,14 @@ import java.util.Set;
 public record PreviousDesign(Design design, Optional<byte[]> requirements) {
 
   /**
-   * Reads the design in a folder.
+   * Reads a design.
    *
-   * @param name the name of the design file
-   * @param copy the name of the copy of its requirements
+   * @param copy the copy of its requirements
    * @throws DocumentException if this version cannot read it
    */
-  public static PreviousDesign read(Path folder, String name, String copy)
-      throws DocumentException {
-    Design design = DesignDocument.read(folder.resolve(name));
-    return new PreviousDesign(
-        design, requirements(folder.resolve(copy), design.design().inputHash()));
+  public static PreviousDesign read(Path file, Path copy) throws DocumentException {
+    Design design = DesignDocument.read(file);
+    return new PreviousDesign(design, requirements(copy, design.design().inputHash()));
   }
 
   /**

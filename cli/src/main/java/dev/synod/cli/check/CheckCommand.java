@@ -11,7 +11,6 @@ import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.cli.terminal.Version;
 import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
@@ -37,9 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
     name = "check",
     description =
         "Checks the consistency of a recorded history. Formats: JSON lines, Jepsen, Elle,"
-            + " Porcupine, AWDIT, Plume and dbcop, also compressed.",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class)
+            + " Porcupine, AWDIT, Plume and dbcop, also compressed.")
 public final class CheckCommand implements Callable<Integer> {
 
   private final Terminal terminal;
@@ -110,12 +107,8 @@ public final class CheckCommand implements Callable<Integer> {
     if (run != null) {
       reportDetection(run, history, claimed);
     }
-    Judgement judgement;
-    try {
-      judgement = judge(claimed, history);
-    } catch (IllegalArgumentException unfit) {
-      throw new BadInputException(name + ": " + unfit.getMessage());
-    }
+    Judgement judgement =
+        BadInputException.unlessInvalid(name + ": ", () -> judge(claimed, history));
     Finding finding = new Finding(claimed, judgement.verdict());
     List<String> order =
         linearization && judgement.order() != null

@@ -161,9 +161,7 @@ final class CheckOptions {
           "--initial: found as-read, expected a value for what is no transaction");
     }
     if (!Specifications.names().contains(name)) {
-      throw new BadInputException(
-          "--model: found %s, expected one of %s"
-              .formatted(name, String.join(", ", Specifications.names())));
+      throw BadInputException.notOneOf("--model", name, Specifications.names());
     }
     try {
       Specification<?> type = Specifications.named(name, initialValue());

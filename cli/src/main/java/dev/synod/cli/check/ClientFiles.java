@@ -1,6 +1,6 @@
 package dev.synod.cli.check;
 
-import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.InputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class ClientFiles {
           .sorted(Comparator.comparing(Path::toString))
           .toList();
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(run, broken);
+      throw InputFiles.unreadable(run, broken);
     }
   }
 

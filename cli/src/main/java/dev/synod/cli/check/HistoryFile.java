@@ -5,9 +5,9 @@ import dev.synod.checker.format.HistorySource;
 import dev.synod.checker.specification.Specification;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
-import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.history.History;
@@ -62,7 +62,7 @@ record HistoryFile(String name, List<Path> parts, @Nullable JepsenRun run) {
       throw parts.getFirst().equals(STANDARD_INPUT)
           ? new BadInputException(
               "%s: found %s, expected a history".formatted(name, ErrorMessage.reason(broken)))
-          : OutputFiles.unreadable(parts.getFirst(), broken);
+          : InputFiles.unreadable(parts.getFirst(), broken);
     } catch (HistoryFormatException malformed) {
       refuseIfCutOff(interrupt);
       throw malformed;

@@ -3,6 +3,7 @@ package dev.synod.cli.database;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.clouds.Clouds;
+import dev.synod.inspection.server.InspectionException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,11 @@ public record DatabaseAddress(String url) {
         .map(found -> Clouds.region(found.group(1)))
         .flatMap(Optional::stream)
         .findFirst();
+  }
+
+  /** The error for a failure to read this database. */
+  public BadInputException unreadable(InspectionException failure) {
+    return new BadInputException(this + ": " + failure.getMessage());
   }
 
   /** The address without parameters, for messages. */

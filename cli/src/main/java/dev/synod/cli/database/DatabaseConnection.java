@@ -1,6 +1,5 @@
 package dev.synod.cli.database;
 
-import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.inspection.cassandra.CassandraInspection;
@@ -13,16 +12,10 @@ import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
 import java.io.Console;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to databases. Passwords come from the environment, a password file or the terminal. */
 public final class DatabaseConnection {
-
-  private static final long POLL_MILLIS = 50;
 
   private final Terminal terminal;
   private final Interrupt interrupt;
@@ -49,7 +42,7 @@ public final class DatabaseConnection {
         return password == null ? null : open(address, user, password);
       }
     } catch (InspectionException failure) {
-      throw new BadInputException("%s: %s".formatted(address, failure.getMessage()));
+      throw address.unreadable(failure);
     }
   }
 
@@ -75,24 +68,12 @@ public final class DatabaseConnection {
                   address.engine() == DatabaseAddress.Engine.POSTGRESQL ? " or ~/.pgpass" : ""));
     }
     terminal.flush();
-    CompletableFuture<String> answer = new CompletableFuture<>();
-    // A read of the terminal cannot be cancelled.
-    Thread.ofPlatform()
-        .daemon()
-        .name("password")
-        .start(() -> {
+    return interrupt.unlessRequested(
+        "password",
+        () -> {
           char[] typed = console.readPassword("%s", Terminal.printable(question));
-          answer.complete(typed == null ? "" : new String(typed));
-        });
-    while (!interrupt.requested()) {
-      try {
-        return answer.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (TimeoutException notYet) {
-        // The user is typing.
-      } catch (InterruptedException | ExecutionException ended) {
-        return null;
-      }
-    }
-    return null;
+          return typed == null ? "" : new String(typed);
+        },
+        () -> {});
   }
 }

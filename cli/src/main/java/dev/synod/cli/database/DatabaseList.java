@@ -1,6 +1,7 @@
 package dev.synod.cli.database;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import java.io.IOException;
@@ -18,10 +19,7 @@ public final class DatabaseList {
 
   /** Refuses to replace a list. */
   public static void requireNone(Path folder) {
-    if (Files.exists(folder.resolve(FILE))) {
-      throw new BadInputException(
-          folder.resolve(FILE) + ": found an existing file, expected none; it was not changed");
-    }
+    OutputFiles.requireNone(folder.resolve(FILE));
   }
 
   /** Whether a folder has a list. */
@@ -51,7 +49,7 @@ public final class DatabaseList {
       }
       return addresses;
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
+      throw InputFiles.unreadable(file, broken);
     }
   }
 }

@@ -4,11 +4,11 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.pages.design.ClassSummary;
 import dev.synod.pages.design.DesignWords;
 import dev.synod.report.html.Table;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A table with a row for each data class; equal rows are merged. */
 record ClassTable(List<ClassSummary> classes, Terminal terminal) {
@@ -16,58 +16,46 @@ record ClassTable(List<ClassSummary> classes, Terminal terminal) {
   /** Stands for a missing figure. */
   private static final String UNKNOWN = "–";
 
-  /** The columns of a class. */
-  private record Row(
-      String engine,
-      String copies,
-      String survives,
-      String reads,
-      String writes,
-      String staleReads) {
-
-    static Row of(ClassSummary summary) {
-      return new Row(
-          summary.engine(),
-          summary.copies(),
-          summary.survives(),
-          summary.reads(),
-          summary.writes(),
-          summary.staleReads());
-    }
-  }
-
   void print() {
-    Map<Row, List<String>> rows = grouped(Row::of);
-    Table<Row> table =
-        Table.onlyPrinted(List.copyOf(rows.keySet()))
-            .words("", row -> all(rows.getOrDefault(row, List.of())))
-            .words("runs on", Row::engine)
-            .words("copies", Row::copies)
-            .words("survives", Row::survives)
-            .numbers("reads p99", Row::reads)
-            .numbers("writes p99", Row::writes)
-            .words("stale reads", Row::staleReads);
+    Map<List<String>, List<ClassSummary>> alike =
+        grouped(each ->
+            List.of(
+                each.engine(),
+                each.copies(),
+                each.survives(),
+                each.reads(),
+                each.writes(),
+                each.staleReads()));
+    Table<List<ClassSummary>> table =
+        Table.onlyPrinted(List.copyOf(alike.values()))
+            .words("", this::names)
+            .words("runs on", row -> row.getFirst().engine())
+            .words("copies", row -> row.getFirst().copies())
+            .words("survives", row -> row.getFirst().survives())
+            .numbers("reads p99", row -> row.getFirst().reads())
+            .numbers("writes p99", row -> row.getFirst().writes())
+            .words("stale reads", row -> row.getFirst().staleReads());
     if (terminal.fits(table)) {
       terminal.table("", table);
     } else {
-      rows.forEach((row, names) -> printBlock(all(names), row));
+      table.rows().forEach(row -> printBlock(names(row), row.getFirst()));
     }
-    Map<String, List<String>> outages = grouped(ClassSummary::availability);
+    Map<String, List<ClassSummary>> outages = grouped(ClassSummary::availability);
     outages.remove(UNKNOWN);
     if (!outages.isEmpty()) {
       terminal.line("");
-      outages.forEach((outage, names) -> terminal.paragraph("", all(names) + ": " + outage));
+      outages.forEach((outage, some) -> terminal.paragraph("", names(some) + ": " + outage));
       terminal.paragraph("", DesignWords.COUNTED_OUTAGES);
     }
   }
 
-  private String all(List<String> names) {
-    return names.size() > 2 && names.size() == classes.size()
+  private String names(List<ClassSummary> some) {
+    return some.size() > 2 && some.size() == classes.size()
         ? "every class"
-        : String.join(", ", names);
+        : some.stream().map(ClassSummary::id).collect(Collectors.joining(", "));
   }
 
-  private void printBlock(String names, Row row) {
+  private void printBlock(String names, ClassSummary row) {
     terminal.paragraph("", names);
     terminal.paragraph("  ", row.engine() + ", copies: " + row.copies());
     terminal.paragraph("  ", "survives " + row.survives());
@@ -75,11 +63,8 @@ record ClassTable(List<ClassSummary> classes, Terminal terminal) {
     terminal.paragraph("  ", "stale reads: " + row.staleReads());
   }
 
-  private <K> Map<K, List<String>> grouped(Function<ClassSummary, K> by) {
-    Map<K, List<String>> groups = new LinkedHashMap<>();
-    for (ClassSummary each : classes) {
-      groups.computeIfAbsent(by.apply(each), key -> new ArrayList<>()).add(each.id());
-    }
-    return groups;
+  private <K> Map<K, List<ClassSummary>> grouped(Function<ClassSummary, K> by) {
+    return classes.stream()
+        .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()));
   }
 }

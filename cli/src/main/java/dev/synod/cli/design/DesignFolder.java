@@ -96,7 +96,7 @@ record DesignFolder(Path folder, Terminal terminal) {
       return Optional.empty();
     }
     try {
-      return Optional.of(PreviousDesign.read(folder, "design.yaml", COPY));
+      return Optional.of(PreviousDesign.read(design(), folder.resolve(COPY)));
     } catch (DocumentException unreadable) {
       terminal.error("no comparison with the last design: " + unreadable.getMessage());
       return Optional.empty();

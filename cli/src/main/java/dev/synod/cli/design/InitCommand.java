@@ -7,6 +7,7 @@ import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.Questions;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.clouds.Cloud;
@@ -100,16 +101,9 @@ public final class InitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path file = folder.resolve(FILE);
-    requireNone(file);
+    OutputFiles.requireNone(file);
     String quoted = Terminal.printable(DesignText.quoted(file)).replace("\n", "\\u000a");
     return from.isEmpty() ? starter(quoted) : present(quoted);
-  }
-
-  private static void requireNone(Path file) {
-    if (Files.exists(file)) {
-      throw new BadInputException(
-          file + ": found an existing file, expected none; it was not changed");
-    }
   }
 
   private int starter(String file) throws IOException {
@@ -128,7 +122,7 @@ public final class InitCommand implements Callable<Integer> {
   private int present(String file) throws IOException {
     BadInputException.requireRange("--seconds", seconds, 1, MOST_SECONDS);
     DatabaseList.requireNone(folder);
-    requireNone(folder.resolve(PresentFile.NAME));
+    OutputFiles.requireNone(folder.resolve(PresentFile.NAME));
     List<DatabaseAddress> addresses =
         from.stream().map(url -> DatabaseAddress.of("--from", url)).toList();
     List<String> places = regions.isEmpty() && cloud == null ? regionsOf(addresses) : ids();

@@ -1,15 +1,12 @@
 package dev.synod.cli.design;
 
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Json;
-import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.deployment.migration.Migration;
 import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.document.DocumentException;
-import dev.synod.design.document.YamlReader;
 import dev.synod.pages.design.DesignWords;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,15 +24,9 @@ record MigrationText(Migration migration, Path page) {
   /** The description beside the requirements; empty if {@code init --from} has not made them. */
   static Optional<PresentFile> present(Path requirements) throws DocumentException {
     Path file = requirements.resolveSibling(PresentFile.NAME);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    try (InputStream stream = Files.newInputStream(file)) {
-      return Optional.of(
-          PresentFile.read(file.toString(), stream.readNBytes(YamlReader.MAXIMUM_BYTES + 1)));
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
-    }
+    return Files.exists(file)
+        ? Optional.of(PresentFile.read(file.toString(), InputFiles.yaml(file)))
+        : Optional.empty();
   }
 
   /** Prints the moves, and the step with which the first begins. */

@@ -4,6 +4,7 @@ import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Questions;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
@@ -54,7 +55,7 @@ final class PresentSystem {
               new ObservedDatabase(address.toString(), observation, inspection.findings()));
         }
       } catch (InspectionException failure) {
-        throw new BadInputException("%s: %s".formatted(address, failure.getMessage()));
+        throw address.unreadable(failure);
       }
       if (interrupt.requested()) {
         return null;

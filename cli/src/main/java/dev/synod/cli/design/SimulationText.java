@@ -4,7 +4,6 @@ import dev.synod.cli.evidence.EvidenceText;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.evidence.Counterexample;
 import dev.synod.core.evidence.Evidence;
-import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.evidence.Evidence.Latency;
 import dev.synod.core.evidence.EvidenceSet;
 import dev.synod.core.guarantee.Verdict;
@@ -122,17 +121,11 @@ record SimulationText(EvidenceSet results, List<ClassDesign> unsimulated, Termin
         of.findings().stream()
             .sorted(Comparator.comparing(finding -> finding.verdict() instanceof Verdict.Unknown))
             .filter(finding -> !(finding.verdict() instanceof Verdict.Holds))
-            .map(SimulationText::words)
+            .map(finding ->
+                finding.guarantee().id()
+                    + (finding.verdict() instanceof Verdict.Unknown ? " unknown" : " VIOLATED"))
             .toList();
     return others.isEmpty() ? "no violation" : String.join(", ", others);
-  }
-
-  private static String words(Finding finding) {
-    return switch (finding.verdict()) {
-      case Verdict.Holds holds -> finding.guarantee().id() + " holds";
-      case Verdict.Unknown unknown -> finding.guarantee().id() + " unknown";
-      case Verdict.Violated violated -> finding.guarantee().id() + " VIOLATED";
-    };
   }
 
   private void printFailure(Evidence of) {

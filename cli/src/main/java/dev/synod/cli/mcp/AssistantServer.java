@@ -65,21 +65,8 @@ public final class AssistantServer {
     return new Listening(http.address(), server);
   }
 
-  /** A running HTTP server. */
-  public static final class Listening implements AutoCloseable {
-
-    private final String address;
-    private final McpAsyncServer server;
-
-    private Listening(String address, McpAsyncServer server) {
-      this.address = address;
-      this.server = server;
-    }
-
-    /** The URL of the server. */
-    public String address() {
-      return address;
-    }
+  /** A running HTTP server with its URL. */
+  public record Listening(String address, McpAsyncServer server) implements AutoCloseable {
 
     @Override
     public void close() {
@@ -87,7 +74,7 @@ public final class AssistantServer {
     }
   }
 
-  private McpAsyncServer build(McpServer.AsyncSpecification<?> server) throws IOException {
+  private McpAsyncServer build(McpServer.AsyncSpecification<?> server) {
     return server
         .serverInfo("synod", version)
         .instructions(INSTRUCTIONS)

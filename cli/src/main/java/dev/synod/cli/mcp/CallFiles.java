@@ -5,6 +5,7 @@ import dev.synod.cli.mcp.ResultFolders.Reservation;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.Json;
+import dev.synod.cli.terminal.OutputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,9 +163,7 @@ record CallFiles(ServerFolder folder, ResultFolders results) {
       Files.writeString(file, text);
       return file.toAbsolutePath().toString();
     } catch (IOException broken) {
-      throw new BadInputException(
-          "%s: found %s, expected a folder that can be written into"
-              .formatted(into, ErrorMessage.reason(broken)));
+      throw OutputFiles.unwritableFolder(into, broken);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.cli.mcp;
 
 import dev.synod.cli.terminal.CommandName;
+import dev.synod.design.document.Resources;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncResourceSpecification;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
@@ -9,9 +10,6 @@ import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.ReadResourceResult;
 import io.modelcontextprotocol.spec.McpSchema.Resource;
 import io.modelcontextprotocol.spec.McpSchema.TextResourceContents;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +57,7 @@ final class Guides {
    *
    * @param command the name of the command in their texts
    */
-  Guides(CommandName command) throws IOException {
+  Guides(CommandName command) {
     for (String skill : SKILLS) {
       String text = text("skills/" + skill + "/SKILL.md");
       add("synod://guides/", skill, described(text), text.replace("`synod ", "`./synod "), command);
@@ -159,16 +157,11 @@ final class Guides {
   }
 
   /** Requirements of a small shop. */
-  static String example() throws IOException {
+  static String example() {
     return text("example.yaml");
   }
 
-  private static String text(String name) throws IOException {
-    try (InputStream file = Guides.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IOException(name + " is missing");
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String text(String name) {
+    return Resources.text(Guides.class, name);
   }
 }

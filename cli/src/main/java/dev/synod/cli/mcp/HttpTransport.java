@@ -24,9 +24,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -52,13 +54,16 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
     System.setProperty("sun.net.httpserver.maxReqTime", "30");
   }
 
+  private static final Refusal NO_SESSION =
+      new Refusal(404, "found no such session, expected one that initialize has started");
+
   private record Client(McpStreamableServerSession session, RunningRequests running) {}
 
   private final McpJsonMapper json;
   private final HttpServer server;
   private final RequestGuard guard;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<String, Client> clients = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<String, Client> clients = new LinkedHashMap<>(16, 0.75f, true);
   private McpStreamableServerSession.@Nullable Factory sessions;
 
   /**
@@ -128,9 +133,9 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
         && request.method().equals(McpSchema.METHOD_INITIALIZE)) {
       return startSession(exchange, request);
     }
-    Client client = client(id);
+    Client client = locked(() -> clients.get(id));
     if (client == null) {
-      return new Refusal(404, "found no such session, expected one that initialize has started");
+      return NO_SESSION;
     }
     serve(exchange, client, message);
     return null;
@@ -183,11 +188,7 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
       return new Refusal(
           400, "params: found no parameters of initialize, expected a protocolVersion");
     }
-    McpStreamableServerSession.Factory factory = sessions;
-    if (factory == null) {
-      throw new IllegalStateException("no server");
-    }
-    McpStreamableServerSessionInit begun = factory.startSession(asked);
+    McpStreamableServerSessionInit begun = Objects.requireNonNull(sessions).startSession(asked);
     InitializeResult result = begun.initResult().block();
     String id = begun.session().getId();
     add(id, new Client(begun.session(), new RunningRequests()));
@@ -198,9 +199,9 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
 
   private @Nullable Refusal endSession(HttpExchange exchange, @Nullable String id)
       throws IOException {
-    Client client = remove(id);
+    Client client = locked(() -> clients.remove(id));
     if (client == null) {
-      return new Refusal(404, "found no such session, expected one that initialize has started");
+      return NO_SESSION;
     }
     end(client);
     exchange.sendResponseHeaders(204, -1);
@@ -219,34 +220,20 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
   // ---- clients
 
   private void add(String id, Client client) {
-    Client oldest = null;
-    lock.lock();
-    try {
-      clients.put(id, client);
-      if (clients.size() > MAX_CLIENTS) {
-        oldest = clients.remove(clients.keySet().iterator().next());
-      }
-    } finally {
-      lock.unlock();
-    }
+    Client oldest =
+        locked(() -> {
+          clients.put(id, client);
+          return clients.size() > MAX_CLIENTS ? clients.pollFirstEntry().getValue() : null;
+        });
     if (oldest != null) {
       end(oldest);
     }
   }
 
-  private @Nullable Client client(@Nullable String id) {
+  private <T extends @Nullable Object> T locked(Supplier<T> access) {
     lock.lock();
     try {
-      return id == null ? null : clients.get(id);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private @Nullable Client remove(@Nullable String id) {
-    lock.lock();
-    try {
-      return id == null ? null : clients.remove(id);
+      return access.get();
     } finally {
       lock.unlock();
     }
@@ -262,21 +249,16 @@ final class HttpTransport implements McpStreamableServerTransportProvider {
     return Mono.empty();
   }
 
-  private List<Client> removeAll() {
-    lock.lock();
-    try {
-      List<Client> all = List.copyOf(clients.values());
-      clients.clear();
-      return all;
-    } finally {
-      lock.unlock();
-    }
-  }
-
   @Override
   public Mono<Void> closeGracefully() {
     return Mono.fromRunnable(() -> {
-      removeAll().forEach(HttpTransport::end);
+      List<Client> all =
+          locked(() -> {
+            List<Client> open = List.copyOf(clients.values());
+            clients.clear();
+            return open;
+          });
+      all.forEach(HttpTransport::end);
       server.stop(0);
     });
   }

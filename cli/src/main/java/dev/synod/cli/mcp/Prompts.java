@@ -1,5 +1,6 @@
 package dev.synod.cli.mcp;
 
+import dev.synod.design.document.Resources;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncPromptSpecification;
 import io.modelcontextprotocol.spec.McpSchema.GetPromptRequest;
 import io.modelcontextprotocol.spec.McpSchema.GetPromptResult;
@@ -8,13 +9,11 @@ import io.modelcontextprotocol.spec.McpSchema.PromptArgument;
 import io.modelcontextprotocol.spec.McpSchema.PromptMessage;
 import io.modelcontextprotocol.spec.McpSchema.Role;
 import io.modelcontextprotocol.spec.McpSchema.TextContent;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The questions that teams usually ask, as prompts that a user chooses in the client. */
@@ -32,12 +31,11 @@ final class Prompts {
 
   private Prompts() {}
 
-  static List<AsyncPromptSpecification> specifications() throws IOException {
-    try (InputStream file = Prompts.class.getResourceAsStream("prompts.json")) {
-      List<Question> questions =
-          JsonMapper.shared().readValue(Objects.requireNonNull(file), new TypeReference<>() {});
-      return questions.stream().map(Prompts::specification).toList();
-    }
+  static List<AsyncPromptSpecification> specifications() {
+    String text = Resources.text(Prompts.class, "prompts.json");
+    return Stream.of(JsonMapper.shared().readValue(text, Question[].class))
+        .map(Prompts::specification)
+        .toList();
   }
 
   private static AsyncPromptSpecification specification(Question question) {

@@ -3,24 +3,21 @@ package dev.synod.cli.mcp;
 import dev.synod.cli.mcp.CommandRunner.Outcome;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.CommandName;
+import dev.synod.design.document.Resources;
 import io.modelcontextprotocol.server.McpAsyncServerExchange;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import tools.jackson.core.io.JsonStringEncoder;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -54,16 +51,12 @@ final class ToolCalls {
    *
    * @param example requirements for the description of the tools
    */
-  List<AsyncToolSpecification> specifications(String example) throws IOException {
-    try (InputStream file = ToolCalls.class.getResourceAsStream("tools.json")) {
-      String text =
-          new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
-              .replace(
-                  "{example}",
-                  new String(JsonStringEncoder.getInstance().quoteAsCharArray(example)));
-      List<Tool> tools = JsonMapper.shared().readValue(text, new TypeReference<>() {});
-      return tools.stream().map(this::specification).toList();
-    }
+  List<AsyncToolSpecification> specifications(String example) {
+    String quoted = new String(JsonStringEncoder.getInstance().quoteAsCharArray(example));
+    String text = Resources.text(ToolCalls.class, "tools.json").replace("{example}", quoted);
+    return Stream.of(JsonMapper.shared().readValue(text, Tool[].class))
+        .map(this::specification)
+        .toList();
   }
 
   private AsyncToolSpecification specification(Tool tool) {

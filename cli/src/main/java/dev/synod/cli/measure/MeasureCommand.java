@@ -6,16 +6,13 @@ import dev.synod.cli.database.DatabaseList;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
-import dev.synod.cli.terminal.InterruptibleInput;
+import dev.synod.cli.terminal.Questions;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.timing.CommitRun;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -52,7 +49,7 @@ public final class MeasureCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final Interrupt interrupt;
   private final Map<String, String> environment;
-  private @Nullable BufferedReader answers;
+  private @Nullable Questions questions;
 
   @Parameters(
       paramLabel = "FOLDER",
@@ -194,15 +191,11 @@ public final class MeasureCommand implements Callable<Integer> {
       terminal.line("Not done, since nobody can be asked; --yes agrees to this plan.");
       return false;
     }
-    if (answers == null) {
-      answers =
-          new BufferedReader(
-              new InputStreamReader(
-                  new InterruptibleInput(System.in, interrupt), StandardCharsets.UTF_8));
+    if (questions == null) {
+      questions = new Questions(terminal, interrupt);
     }
-    terminal.ask("Carry out this plan? [no] ");
     try {
-      return String.valueOf(answers.readLine()).strip().matches("(?i)y|yes");
+      return questions.ask("Carry out this plan?", "no", answer -> answer.matches("(?i)y|yes"));
     } catch (IOException unanswered) {
       return false;
     }

@@ -1,15 +1,14 @@
 package dev.synod.cli.measure;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.TextDecoder;
-import dev.synod.design.document.YamlReader;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,24 +34,16 @@ record RequirementsFile(Path path) {
 
   /** The requirements, which may still lack the numbers that are to be measured. */
   Requirements read() throws DocumentException {
-    return read(bytes());
+    return read(InputFiles.yaml(path));
   }
 
   private Requirements read(byte[] bytes) throws DocumentException {
     return RequirementsReader.withoutMeasurements(path.toString(), bytes);
   }
 
-  private byte[] bytes() {
-    try (InputStream stream = Files.newInputStream(path)) {
-      return stream.readNBytes(YamlReader.MAXIMUM_BYTES + 1);
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(path, broken);
-    }
-  }
-
   /** Writes figures into the file as it is now, all or none. */
   void write(List<Figure> figures, Instant at) throws DocumentException {
-    byte[] bytes = bytes();
+    byte[] bytes = InputFiles.yaml(path);
     for (Figure figure : figures) {
       bytes = with(bytes, figure, at);
     }

@@ -1,7 +1,6 @@
 package dev.synod.cli.measure;
 
 import dev.synod.cli.database.DatabaseAddress;
-import dev.synod.cli.terminal.BadInputException;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.SyncTimer;
@@ -38,7 +37,7 @@ final class Server {
     try {
       return what.apply(inspection);
     } catch (InspectionException failure) {
-      throw new BadInputException("%s: %s".formatted(address, failure.getMessage()));
+      throw address.unreadable(failure);
     }
   }
 

@@ -115,7 +115,7 @@ public final class PartitionCommand implements Callable<Integer> {
 
   private Workload workload(Progress progress) {
     try {
-      return PartitionKeys.read(keys, options.seed(), progress, interrupt);
+      return PartitionKeys.read(keys, options.seed, progress, interrupt);
     } catch (BadInputException refused) {
       // After an interrupt the keys may be incomplete, and their error is misleading.
       stopIfInterrupted();
@@ -146,7 +146,7 @@ public final class PartitionCommand implements Callable<Integer> {
     } catch (StoppedException stopped) {
       partial = true;
     }
-    return Survey.of(workload, now, changes, options.failures(chosen), options.seed());
+    return Survey.of(workload, now, changes, options.failures(chosen), options.seed);
   }
 
   /** Whether enough nodes remain for all replicas after the last node is removed. */

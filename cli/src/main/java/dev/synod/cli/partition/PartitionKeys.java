@@ -1,9 +1,9 @@
 package dev.synod.cli.partition;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.InterruptibleInput;
-import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.partitioning.workload.KeyFormatException;
 import dev.synod.partitioning.workload.KeyLines;
@@ -41,7 +41,7 @@ final class PartitionKeys {
     try (InputStream input = Files.newInputStream(file)) {
       return lines(input, source, Files.size(file), progress, interrupt);
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
+      throw InputFiles.unreadable(file, broken);
     }
   }
 
@@ -51,7 +51,7 @@ final class PartitionKeys {
       return KeyLines.read(
           input, source, bytes -> progress.show("reading keys", bytes, size), interrupt);
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(Path.of(source), broken);
+      throw InputFiles.unreadable(Path.of(source), broken);
     } catch (KeyFormatException broken) {
       throw new BadInputException(String.valueOf(broken.getMessage()));
     }

@@ -53,7 +53,7 @@ final class PartitionLayout {
     this.workload = workload;
     this.cluster = cluster;
     replicas = options.replicas(scheme);
-    points = workload.points(options.seed());
+    points = workload.points(options.seed);
   }
 
   /** For the index of a key, the indices of its nodes in the given cluster. */
@@ -61,12 +61,12 @@ final class PartitionLayout {
     return switch (scheme) {
       case MODULO -> placed(new Modulo(changed));
       case RING -> placed(ring(changed));
-      case RENDEZVOUS -> placed(new Rendezvous(changed, options.seed()));
+      case RENDEZVOUS -> placed(new Rendezvous(changed, options.seed));
       case JUMP -> placed(new Jump(changed));
       case MAGLEV -> placed(maglev(changed));
       case BOUNDED -> bounded(changed);
       case SLOTS -> partitioned(new RedisSlots(), changed);
-      case HASH -> partitioned(new HashPartitioner(options.partitions(), options.seed()), changed);
+      case HASH -> partitioned(new HashPartitioner(options.partitions, options.seed), changed);
       case RANGE -> partitioned(ranges(), changed);
       case GEO -> geographic(changed);
     };
@@ -75,18 +75,18 @@ final class PartitionLayout {
   /** With large weights, a ring may need more virtual nodes than allowed. */
   private Ring ring(Cluster changed) {
     return BadInputException.unlessInvalid(
-        "--virtual-nodes: ", () -> new Ring(changed, options.virtualNodes(), options.seed()));
+        "--virtual-nodes: ", () -> new Ring(changed, options.virtualNodes, options.seed));
   }
 
   private Maglev maglev(Cluster changed) {
     return BadInputException.unlessInvalid(
-        "--table: ", () -> new Maglev(changed, options.table(), options.seed()));
+        "--table: ", () -> new Maglev(changed, options.table, options.seed));
   }
 
   private BoundedRing boundedRing() {
     return BadInputException.unlessInvalid(
         "--virtual-nodes: ",
-        () -> new BoundedRing(cluster, options.virtualNodes(), options.epsilon(), options.seed()));
+        () -> new BoundedRing(cluster, options.virtualNodes, options.epsilon, options.seed));
   }
 
   private IntFunction<int[]> placed(Placement placement) {
@@ -109,7 +109,7 @@ final class PartitionLayout {
   private Ranges ranges() {
     if (ranges == null) {
       Workload sorted = workload.sorted();
-      ranges = Ranges.measured(sorted.keys(), sorted.loads(), options.partitions());
+      ranges = Ranges.measured(sorted.keys(), sorted.loads(), options.partitions);
     }
     return ranges;
   }
@@ -124,10 +124,10 @@ final class PartitionLayout {
    * one; copysets are computed anew.
    */
   private Assignment table(String region, Cluster from, Cluster to, int partitions) {
-    Integer width = options.scatterWidth();
+    Integer width = options.scatterWidth;
     if (width != null) {
       int most = Math.max(Math.max(1, replicas - 1), to.size() - 1);
-      return Copysets.assignment(to, partitions, replicas, Math.min(width, most), options.seed());
+      return Copysets.assignment(to, partitions, replicas, Math.min(width, most), options.seed);
     }
     Assignment first =
         tables.computeIfAbsent(region, key -> EvenAssignment.of(from, partitions, replicas));
@@ -136,12 +136,12 @@ final class PartitionLayout {
 
   private IntFunction<int[]> geographic(Cluster changed) {
     Residency residency = options.residency();
-    Partitioner partitioner = new HashPartitioner(options.partitions(), options.seed());
+    Partitioner partitioner = new HashPartitioner(options.partitions, options.seed);
     Map<String, Partitioning> regions = new LinkedHashMap<>();
     for (String region : residency.regions()) {
       Cluster from = within(cluster, region);
       Cluster to = within(changed, region);
-      Assignment table = table(region, from, to, options.partitions());
+      Assignment table = table(region, from, to, options.partitions);
       regions.put(region, new Partitions(partitioner, table));
     }
     Geographic world = new Geographic(residency, regions);

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code partition} that describe the cluster and the scheme. */
 final class PartitionOptions {
@@ -24,6 +26,9 @@ final class PartitionOptions {
   private static final int MAX_REPLICAS = 9;
   private static final int MAX_PARTITIONS = 1 << 20;
   private static final int DEFAULT_REPLICAS = 3;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
 
   @Option(
       names = "--nodes",
@@ -56,26 +61,26 @@ final class PartitionOptions {
       names = "--virtual-nodes",
       paramLabel = "COUNT",
       description = "ring, bounded: virtual nodes for each node of weight 1 (default: 128).")
-  private @Nullable Integer virtualNodes;
+  int virtualNodes = Ring.USUAL_VIRTUAL_NODES;
 
   @Option(
       names = "--epsilon",
       paramLabel = "NUMBER",
       description = "bounded: fraction that a node may hold above its share (default: 0.25).")
-  private @Nullable Double epsilon;
+  double epsilon = 0.25;
 
   @Option(
       names = "--table",
       paramLabel = "PRIME",
       description = "maglev: size of the lookup table, a prime (default: 65537).")
-  private @Nullable Integer table;
+  int table = Maglev.SMALL_TABLE;
 
   @Option(
       names = "--partitions",
       paramLabel = "COUNT",
       description =
           "hash, range, geo: number of partitions, for geo in each region (default: 1024).")
-  private @Nullable Integer partitions;
+  int partitions = 1024;
 
   @Option(
       names = "--scatter-width",
@@ -83,7 +88,7 @@ final class PartitionOptions {
       description =
           "slots, hash, range, geo: place replicas in copysets, so that each node shares data with"
               + " about this many others (default: no copysets).")
-  private @Nullable Integer scatterWidth;
+  @Nullable Integer scatterWidth;
 
   @Option(
       names = "--residency",
@@ -104,7 +109,7 @@ final class PartitionOptions {
       names = "--seed",
       paramLabel = "SEED",
       description = "Seed of hashes, generated keys and samples (default: ${DEFAULT-VALUE}).")
-  private long seed = 1;
+  long seed = 1;
 
   /** Checks ranges, and that each option suits the scheme. */
   void require(PartitionScheme scheme) {
@@ -116,39 +121,38 @@ final class PartitionOptions {
       BadInputException.requireRange("--replicas", replicas(scheme), 1, 1);
     }
     boolean ring = scheme == PartitionScheme.RING || scheme == PartitionScheme.BOUNDED;
-    onlyFor("--virtual-nodes", virtualNodes, ring, "ring or bounded", scheme);
-    onlyFor("--epsilon", epsilon, scheme == PartitionScheme.BOUNDED, "bounded", scheme);
-    onlyFor("--table", table, scheme == PartitionScheme.MAGLEV, "maglev", scheme);
-    onlyFor("--residency", residency, scheme == PartitionScheme.GEO, "geo", scheme);
-    onlyFor("--weights", weights, scheme.supportsWeights(), "a scheme that has weights", scheme);
+    onlyFor("--virtual-nodes", ring, "ring or bounded", scheme);
+    onlyFor("--epsilon", scheme == PartitionScheme.BOUNDED, "bounded", scheme);
+    onlyFor("--table", scheme == PartitionScheme.MAGLEV, "maglev", scheme);
+    onlyFor("--residency", scheme == PartitionScheme.GEO, "geo", scheme);
+    onlyFor("--weights", scheme.supportsWeights(), "a scheme that has weights", scheme);
     boolean fixed =
         switch (scheme) {
           case HASH, RANGE, GEO -> true;
           case MODULO, RING, BOUNDED, RENDEZVOUS, JUMP, MAGLEV, SLOTS -> false;
         };
-    onlyFor("--partitions", partitions, fixed, "hash, range or geo", scheme);
+    onlyFor("--partitions", fixed, "hash, range or geo", scheme);
     boolean table = fixed || scheme == PartitionScheme.SLOTS;
-    onlyFor("--scatter-width", scatterWidth, table, "slots, hash, range or geo", scheme);
+    onlyFor("--scatter-width", table, "slots, hash, range or geo", scheme);
     if (scatterWidth != null) {
       int least = Math.max(1, replicas(scheme) - 1);
       BadInputException.requireRange(
           "--scatter-width", scatterWidth, least, Math.max(least, nodes - 1));
     }
     BadInputException.requireRange(
-        "--virtual-nodes", virtualNodes(), 1, Ring.MOST_VIRTUAL_NODES / (nodes + 1));
-    BadInputException.requireRange("--partitions", partitions(), 1, MAX_PARTITIONS);
+        "--virtual-nodes", virtualNodes, 1, Ring.MOST_VIRTUAL_NODES / (nodes + 1));
+    BadInputException.requireRange("--partitions", partitions, 1, MAX_PARTITIONS);
     if (scheme == PartitionScheme.GEO && residency == null) {
       throw new BadInputException("--residency: found none, expected rules such as de:=eu,us:=us");
     }
-    if (!(epsilon() >= 0.001 && epsilon() <= 1000)) {
+    if (!(epsilon >= 0.001 && epsilon <= 1000)) {
       throw new BadInputException("--epsilon: found " + epsilon + ", expected 0.001 to 1000");
     }
     failures(scheme);
   }
 
-  private static void onlyFor(
-      String option, @Nullable Object given, boolean fits, String whom, PartitionScheme scheme) {
-    if (given != null && !fits) {
+  private void onlyFor(String option, boolean fits, String whom, PartitionScheme scheme) {
+    if (!fits && command.commandLine().getParseResult().hasMatchedOption(option)) {
       throw new BadInputException(
           "%s cannot be used with %s, only with %s".formatted(option, scheme.label(), whom));
     }
@@ -159,31 +163,6 @@ final class PartitionOptions {
       return replicas;
     }
     return scheme == PartitionScheme.BOUNDED ? 1 : Math.min(nodes, DEFAULT_REPLICAS);
-  }
-
-  int virtualNodes() {
-    return virtualNodes == null ? Ring.USUAL_VIRTUAL_NODES : virtualNodes;
-  }
-
-  double epsilon() {
-    return epsilon == null ? 0.25 : epsilon;
-  }
-
-  int table() {
-    return table == null ? Maglev.SMALL_TABLE : table;
-  }
-
-  int partitions() {
-    return partitions == null ? 1024 : partitions;
-  }
-
-  /** The number of nodes that a node shares data with; null if not given. */
-  @Nullable Integer scatterWidth() {
-    return scatterWidth;
-  }
-
-  long seed() {
-    return seed;
   }
 
   /** The cluster, with one more node at the end, which the first change adds. */

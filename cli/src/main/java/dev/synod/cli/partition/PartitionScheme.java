@@ -1,9 +1,8 @@
 package dev.synod.cli.partition;
 
 import dev.synod.cli.terminal.BadInputException;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** The schemes of {@code partition}. */
 enum PartitionScheme {
@@ -19,16 +18,7 @@ enum PartitionScheme {
   GEO;
 
   static PartitionScheme parse(String name) {
-    for (PartitionScheme scheme : values()) {
-      if (scheme.label().equals(name)) {
-        return scheme;
-      }
-    }
-    throw new BadInputException("SCHEME: found %s, expected one of %s".formatted(name, labels()));
-  }
-
-  static String labels() {
-    return Arrays.stream(values()).map(PartitionScheme::label).collect(Collectors.joining(", "));
+    return BadInputException.oneOf("SCHEME", name, List.of(values()), PartitionScheme::label);
   }
 
   String label() {

@@ -1,11 +1,9 @@
 package dev.synod.cli.prove;
 
 import dev.synod.cli.terminal.BadInputException;
-import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.prover.proof.Waste;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 record Baseline(
     Path file, String subject, String scenario, long firstSeed, long seeds, Waste waste) {
 
-  private static final long MOST_BYTES = 16 << 20;
+  private static final int MOST_BYTES = 16 << 20;
 
   /** Reads the baseline now; the result adds the finding on waste to evidence, if asked for. */
   static UnaryOperator<Evidence> judge(ProveOptions options, String subject, String description) {
@@ -65,13 +63,12 @@ record Baseline(
   }
 
   private static JsonNode json(Path file) {
+    byte[] bytes = InputFiles.bytes(file, MOST_BYTES + 1);
+    if (bytes.length > MOST_BYTES) {
+      throw notOurs(file, "more than 16 MiB");
+    }
     try {
-      if (Files.size(file) > MOST_BYTES) {
-        throw notOurs(file, "more than 16 MiB");
-      }
-      return JsonMapper.shared().readTree(Files.readAllBytes(file));
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
+      return JsonMapper.shared().readTree(bytes);
     } catch (JacksonException broken) {
       throw notOurs(file, "no JSON");
     }

@@ -34,12 +34,7 @@ record MutantRuns(Terminal terminal, Interrupt interrupt, int workers, boolean j
 
   /** The known bug of a protocol or pattern with this id. */
   static Mutant mutant(String subject, String bug) {
-    List<Mutant> all = MutantLibrary.mutants(subject);
-    return all.stream()
-        .filter(mutant -> mutant.id().equals(bug))
-        .findFirst()
-        .orElseThrow(() ->
-            BadInputException.notOneOf("--mutant", bug, all.stream().map(Mutant::id).toList()));
+    return BadInputException.oneOf("--mutant", bug, MutantLibrary.mutants(subject), Mutant::id);
   }
 
   private static MutantCompiler compiler(Family protocol) {

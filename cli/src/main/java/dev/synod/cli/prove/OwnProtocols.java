@@ -1,7 +1,7 @@
 package dev.synod.cli.prove;
 
 import dev.synod.cli.terminal.BadInputException;
-import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.core.protocol.Family;
 import dev.synod.prover.scenario.Scenario;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class OwnProtocols implements AutoCloseable {
     } catch (ZipException other) {
       throw new BadInputException(jar + ": found another kind of file, expected a jar");
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(jar, broken);
+      throw InputFiles.unreadable(jar, broken);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.cli.prove;
 
 import dev.synod.cli.evidence.EvidenceJson;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
@@ -47,7 +48,7 @@ record ProofPage(Path folder, @Nullable Path copy) {
     try {
       return Files.isSameFile(one, other);
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(other, broken);
+      throw InputFiles.unreadable(other, broken);
     }
   }
 

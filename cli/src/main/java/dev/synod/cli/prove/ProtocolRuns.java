@@ -1,6 +1,7 @@
 package dev.synod.cli.prove;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
@@ -115,7 +116,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     } catch (IllegalArgumentException bad) {
       throw new BadInputException(String.valueOf(bad.getMessage()));
     } catch (IOException broken) {
-      throw OutputFiles.unreadable(results, broken);
+      throw InputFiles.unreadable(results, broken);
     }
   }
 

@@ -206,16 +206,11 @@ public final class ProveCommand implements Callable<Integer> {
   }
 
   private Design chosen(Design design) {
-    String dataClass = options.dataClass;
-    if (dataClass == null) {
-      return design;
-    }
-    List<ClassDesign> classes =
-        design.classes().stream().filter(each -> each.id().equals(dataClass)).toList();
-    if (classes.isEmpty()) {
-      throw BadInputException.notOneOf(
-          "--class", dataClass, design.classes().stream().map(ClassDesign::id).toList());
-    }
-    return design.withClasses(classes);
+    return options.dataClass == null
+        ? design
+        : design.withClasses(
+            List.of(
+                BadInputException.oneOf(
+                    "--class", options.dataClass, design.classes(), ClassDesign::id)));
   }
 }

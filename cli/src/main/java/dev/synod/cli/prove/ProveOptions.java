@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code prove} that say what to run, and which of them exclude each other. */
 public final class ProveOptions {
@@ -29,6 +31,8 @@ public final class ProveOptions {
 
   /** Shards and continued campaigns need a number of seeds that is the same in each call. */
   private static final long SHARED_SEEDS = 1_000;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--nodes",
@@ -173,19 +177,11 @@ public final class ProveOptions {
 
   /** Checks the options for a design. */
   void requireForDesign() {
-    String design = "a design";
-    refuse("--store", store, design);
-    refuse("--seconds", seconds, design);
-    refuse("--mutations", mutations ? true : null, design);
-    refuse("--mutant", mutant, design);
-    refuse("--budget", budgetSeconds, design);
-    refuse("--shard", shard, design);
-    refuse("--results", results, design);
-    refuse("--merge", merge, design);
-    refuse("--nodes", nodes, design);
-    refuse("--set", set, design);
-    refuse("--level", level, design);
-    refuse("--baseline", baseline, design);
+
+    refuse(
+        "--store --seconds --mutations --mutant --budget --shard --results --merge --nodes --set"
+            + " --level --baseline",
+        "a design");
     if (faults != null && !(seed != null && faults.equals("none"))) {
       throw new BadInputException(
           "--faults: found " + faults + " with a design, expected none, and --seed with it");
@@ -195,11 +191,9 @@ public final class ProveOptions {
 
   /** Checks the options for a protocol. */
   void requireForProtocol(Family protocol) {
-    refuse("--class", dataClass, protocol.name());
-    refuse("--store", store, protocol.name());
+    refuse("--class --store", protocol.name());
     if (jars != null) {
-      refuse("--mutations", mutations ? true : null, "--jar");
-      refuse("--mutant", mutant, "--jar");
+      refuse("--mutations --mutant", "--jar");
     }
     BadInputException.requireRange("--nodes", nodesOrUsual(), 1, SwarmScenario.MAXIMUM_NODES);
     requireSettings(protocol);
@@ -207,7 +201,7 @@ public final class ProveOptions {
     level();
     if (mutations) {
       refuseRuns("--mutations");
-      refuse("--merge", merge, "--mutations");
+      refuse("--merge", "--mutations");
       if (budgetSeconds != null) {
         BadInputException.requireRange("--budget", budgetSeconds, 1, MAX_SECONDS);
       }
@@ -240,43 +234,24 @@ public final class ProveOptions {
 
   /** Checks the options for a pattern. */
   void requireForPattern(String pattern) {
-    refuse("--class", dataClass, pattern);
-    refuse("--nodes", nodes, pattern);
-    refuse("--set", set, pattern);
-    refuse("--level", level, pattern);
-    refuse("--faults", faults, pattern);
-    refuse("--keep", keep, pattern);
-    refuse("--chance", chance, pattern);
-    refuse("--shard", shard, pattern);
-    refuse("--results", results, pattern);
-    refuse("--merge", merge, pattern);
-    refuse("--mutations", mutations ? true : null, pattern);
-    refuse("--budget", budgetSeconds, pattern);
+    refuse(
+        "--class --nodes --set --level --faults --keep --chance --shard --results --merge"
+            + " --mutations --budget",
+        pattern);
     if (pattern.equals("calls")) {
-      refuse("--store", store, pattern);
+      refuse("--store", pattern);
     }
     requireForRuns();
   }
 
   private void refuseRuns(String with) {
-    refuse("--seed", seed, with);
-    refuse("--seeds", seeds, with);
-    refuse("--seconds", seconds, with);
-    refuse("--first-seed", firstSeed, with);
-    refuse("--keep", keep, with);
-    refuse("--chance", chance, with);
-    refuse("--shard", shard, with);
-    refuse("--results", results, with);
-    refuse("--baseline", baseline, with);
+    refuse(
+        "--seed --seeds --seconds --first-seed --keep --chance --shard --results --baseline", with);
   }
 
   private void requireForRuns() {
     if (seed != null) {
-      refuse("--seeds", seeds, "--seed");
-      refuse("--seconds", seconds, "--seed");
-      refuse("--first-seed", firstSeed, "--seed");
-      refuse("--shard", shard, "--seed");
-      refuse("--results", results, "--seed");
+      refuse("--seeds --seconds --first-seed --shard --results", "--seed");
     } else if (keep != null) {
       throw new BadInputException("--keep needs --seed");
     } else if (chance != null) {
@@ -300,9 +275,13 @@ public final class ProveOptions {
         System::nanoTime);
   }
 
-  private static void refuse(String option, @Nullable Object given, String with) {
-    if (given != null) {
-      throw new BadInputException(option + " cannot be used with " + with);
+  /** Refuses the first of some options, separated by spaces, that is given. */
+  private void refuse(String options, String with) {
+    for (String option : options.split(" ", -1)) {
+      Object given = spec.findOption(option).getValue();
+      if (given != null && !given.equals(false)) {
+        throw new BadInputException(option + " cannot be used with " + with);
+      }
     }
   }
 
@@ -339,14 +318,9 @@ public final class ProveOptions {
 
   /** The consistency level that clients request; null for all that the protocol promises. */
   @Nullable Guarantee level() {
-    if (level == null) {
-      return null;
-    }
-    List<String> ids = SwarmScenario.levels().stream().map(Guarantee::id).toList();
-    if (!ids.contains(level)) {
-      throw BadInputException.notOneOf("--level", level, ids);
-    }
-    return SwarmScenario.levels().get(ids.indexOf(level));
+    return level == null
+        ? null
+        : BadInputException.oneOf("--level", level, SwarmScenario.levels(), Guarantee::id);
   }
 
   /** The runs of a protocol. */

@@ -70,12 +70,10 @@ record Thoroughness(@Nullable Reach reach, @Nullable KnownBugs bugs) {
   /** Adds the figures to a result. */
   ObjectNode addedTo(ObjectNode result) {
     if (reach != null) {
-      ObjectNode reached = result.putObject("reached");
-      reached.set("milestones", Json.of(reach.milestones()));
-      reached.set("messages", Json.of(reach.messages()));
+      result.set("reached", Json.of(reach));
     }
     if (bugs != null) {
-      result.putObject("knownBugs").put("found", bugs.found()).put("known", bugs.known());
+      result.set("knownBugs", Json.of(bugs));
     }
     return result;
   }

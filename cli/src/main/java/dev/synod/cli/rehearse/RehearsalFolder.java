@@ -1,6 +1,7 @@
 package dev.synod.cli.rehearse;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.deployment.BuildFile;
 import dev.synod.deployment.BuildFiles;
@@ -15,7 +16,6 @@ import dev.synod.rehearsal.cloud.DynamodbStandIn;
 import dev.synod.rehearsal.instructions.Instructions;
 import dev.synod.rehearsal.instructions.Operations;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ record RehearsalFolder(Path folder) {
 
   private Requirements requirements(Design design) throws DocumentException {
     Path file = folder.resolve(REQUIREMENTS);
-    byte[] bytes = bytes(file);
+    byte[] bytes = InputFiles.yaml(file);
     if (!RequirementsReader.sha256(bytes).equals(design.design().inputHash())) {
       throw new BadInputException(
           file
@@ -70,14 +70,15 @@ record RehearsalFolder(Path folder) {
     Map<String, Operations> operations = new LinkedHashMap<>();
     for (String engine : RehearsalPlan.engines(design)) {
       operations.put(
-          engine, Operations.read(text(build().resolve(engine).resolve("operations.md"))));
+          engine,
+          Operations.read(InputFiles.text(build().resolve(engine).resolve("operations.md"))));
     }
     Path readme = build().resolve("README.md");
     RehearsalPlan plan =
         new RehearsalPlan(
             design,
             requirements(design).dataClasses(),
-            Instructions.read(text(readme)),
+            Instructions.read(InputFiles.text(readme)),
             operations,
             tried);
     plan.strangeMachine()
@@ -93,7 +94,7 @@ record RehearsalFolder(Path folder) {
     try {
       Files.createDirectories(other);
       Files.writeString(other.resolve("design.yaml"), DesignDocument.write(design));
-      Files.write(other.resolve(REQUIREMENTS), bytes(folder.resolve(REQUIREMENTS)));
+      Files.write(other.resolve(REQUIREMENTS), InputFiles.yaml(folder.resolve(REQUIREMENTS)));
       for (BuildFile file : BuildFiles.of(design, requirements(design))) {
         Path path = other.resolve("build").resolve(file.path());
         Files.createDirectories(path.getParent());
@@ -102,18 +103,6 @@ record RehearsalFolder(Path folder) {
       return new RehearsalFolder(other);
     } catch (IOException broken) {
       throw OutputFiles.unwritable(other, broken);
-    }
-  }
-
-  private static String text(Path file) {
-    return new String(bytes(file), StandardCharsets.UTF_8);
-  }
-
-  private static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
     }
   }
 }

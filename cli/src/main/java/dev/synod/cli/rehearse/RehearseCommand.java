@@ -2,6 +2,7 @@ package dev.synod.cli.rehearse;
 
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
@@ -16,7 +17,6 @@ import dev.synod.rehearsal.RehearsalPlan;
 import dev.synod.rehearsal.SmallerDesign;
 import dev.synod.rehearsal.machine.Enclosure;
 import dev.synod.rehearsal.machine.MachineException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,13 +183,12 @@ public final class RehearseCommand implements Callable<Integer> {
 
   /** Puts the result on the design's page, beside what is predicted and simulated. */
   private void fill(Path page, RehearsalResult result) {
-    try {
-      if (Files.exists(page)) {
-        String filled = RehearsalParts.fill(Files.readString(page), result);
-        OutputFiles.write(folder, page.getFileName().toString(), filled, terminal);
-      }
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(page, broken);
+    if (Files.exists(page)) {
+      OutputFiles.write(
+          folder,
+          page.getFileName().toString(),
+          RehearsalParts.fill(InputFiles.text(page), result),
+          terminal);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.cli.terminal;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,15 @@ public final class BadInputException extends RuntimeException {
   public static BadInputException notOneOf(String option, String found, List<String> known) {
     return new BadInputException(
         "%s: found %s, expected one of %s".formatted(option, found, String.join(", ", known)));
+  }
+
+  /** The choice that has the given name. */
+  public static <T> T oneOf(
+      String option, String found, List<T> choices, Function<T, String> name) {
+    return choices.stream()
+        .filter(each -> name.apply(each).equals(found))
+        .findFirst()
+        .orElseThrow(() -> notOneOf(option, found, choices.stream().map(name).toList()));
   }
 
   /**

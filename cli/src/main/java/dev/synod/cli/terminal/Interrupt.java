@@ -1,9 +1,14 @@
 package dev.synod.cli.terminal;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** An interrupt, such as Ctrl-C. Commands poll it, stop, and print what they have found. */
 public final class Interrupt implements BooleanSupplier {
@@ -73,6 +78,32 @@ public final class Interrupt implements BooleanSupplier {
       LockSupport.parkNanos(Math.min(POLL_NANOS, nanos - System.nanoTime()));
     }
     return !requested();
+  }
+
+  /**
+   * Does work that cannot be cancelled on a thread of its own, which an interrupt leaves behind.
+   *
+   * @param meanwhile runs several times a second until the work ends
+   * @return null after an interrupt
+   */
+  public <T> @Nullable T unlessRequested(String name, Supplier<T> work, Runnable meanwhile) {
+    FutureTask<T> task = new FutureTask<>(work::get);
+    Thread.ofPlatform().daemon().name(name).start(task);
+    while (!requested()) {
+      meanwhile.run();
+      try {
+        return task.get(POLL_NANOS, TimeUnit.NANOSECONDS);
+      } catch (TimeoutException notYet) {
+        // The work goes on.
+      } catch (InterruptedException ended) {
+        throw new IllegalStateException("nobody interrupts the command's own thread", ended);
+      } catch (ExecutionException failed) {
+        throw failed.getCause() instanceof RuntimeException cause
+            ? cause
+            : new IllegalStateException(failed.getCause());
+      }
+    }
+    return null;
   }
 
   /** Signals that the command has ended and its output is flushed. */

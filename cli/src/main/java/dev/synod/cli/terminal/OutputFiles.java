@@ -31,9 +31,7 @@ public final class OutputFiles {
       Files.createDirectories(folder);
       Files.delete(Files.createTempFile(folder, "synod", ".part"));
     } catch (IOException broken) {
-      throw new BadInputException(
-          "%s: found %s, expected a folder that can be written into"
-              .formatted(folder, ErrorMessage.reason(broken)));
+      throw unwritableFolder(folder, broken);
     }
     for (String name : results) {
       OwnFiles.requireReplaceable(folder.resolve(name));
@@ -65,6 +63,14 @@ public final class OutputFiles {
     }
   }
 
+  /** Refuses to replace any file with this name. */
+  public static void requireNone(Path file) {
+    if (Files.exists(file)) {
+      throw new BadInputException(
+          file + ": found an existing file, expected none; it was not changed");
+    }
+  }
+
   /** Deletes a file if it exists and is not the user's. */
   public static void delete(Path folder, String name) {
     OwnFiles.requireReplaceable(folder.resolve(name));
@@ -79,8 +85,12 @@ public final class OutputFiles {
   public static void requireReplaceable(Path folder, List<String> paths) {
     try {
       OwnFiles.requireReplaceable(folder, paths);
-    } catch (InvalidPathException | IOException broken) {
+    } catch (IOException broken) {
       throw unwritableFolder(folder, broken);
+    } catch (InvalidPathException broken) {
+      throw new BadInputException(
+          "%s: found %s, expected the files that Synod has written"
+              .formatted(folder.resolve(OwnFiles.LIST), broken.getMessage()));
     }
   }
 
@@ -110,14 +120,11 @@ public final class OutputFiles {
     terminal.error("wrote " + folder.resolve(paths.getFirst()));
   }
 
-  private static BadInputException unwritableFolder(Path folder, Exception broken) {
-    return broken instanceof IOException failed
-        ? new BadInputException(
-            "%s: found %s, expected a folder that can be written into"
-                .formatted(folder, ErrorMessage.reason(failed)))
-        : new BadInputException(
-            "%s: found %s, expected the files that Synod has written"
-                .formatted(folder.resolve(OwnFiles.LIST), broken.getMessage()));
+  /** The error for a folder that cannot be written into. */
+  public static BadInputException unwritableFolder(Path folder, IOException broken) {
+    return new BadInputException(
+        "%s: found %s, expected a folder that can be written into"
+            .formatted(folder, ErrorMessage.reason(broken)));
   }
 
   /** Deletes a file below a folder, and its parent folders that become empty. */
@@ -142,19 +149,13 @@ public final class OutputFiles {
     }
   }
 
-  /** The error for a file that cannot be read. */
-  public static BadInputException unreadable(Path file, IOException broken) {
-    return new BadInputException(
-        "%s: found %s, expected a file that can be read".formatted(file, found(file, broken)));
-  }
-
   /** The error for a file that cannot be written. */
   public static BadInputException unwritable(Path file, IOException broken) {
     return new BadInputException(
         "%s: found %s, expected a file that can be written".formatted(file, found(file, broken)));
   }
 
-  private static String found(Path file, IOException broken) {
+  static String found(Path file, IOException broken) {
     return Files.isDirectory(file) ? "a folder" : ErrorMessage.reason(broken);
   }
 }

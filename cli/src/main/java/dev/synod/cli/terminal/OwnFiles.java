@@ -1,7 +1,6 @@
 package dev.synod.cli.terminal;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -46,11 +45,7 @@ final class OwnFiles {
   }
 
   private static String beginning(Path file) {
-    try (InputStream stream = Files.newInputStream(file)) {
-      return new String(stream.readNBytes(BEGINNING_BYTES), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw OutputFiles.unreadable(file, broken);
-    }
+    return new String(InputFiles.bytes(file, BEGINNING_BYTES), StandardCharsets.UTF_8);
   }
 
   /** Refuses to replace files below a folder that its list does not name. */

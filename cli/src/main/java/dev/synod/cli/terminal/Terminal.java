@@ -253,7 +253,7 @@ public final class Terminal {
   }
 
   /** Prints a question without a line break. */
-  public void ask(String question) {
+  void ask(String question) {
     out.flush();
     err.print(question);
     err.flush();

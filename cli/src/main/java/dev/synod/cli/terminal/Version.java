@@ -1,26 +1,12 @@
 package dev.synod.cli.terminal;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.synod.design.document.Resources;
 import picocli.CommandLine.IVersionProvider;
 
 /** The version of Synod, which the build writes into {@code version.txt}. */
 public final class Version implements IVersionProvider {
 
-  public static final String TEXT = read();
-
-  private static String read() {
-    try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
-      if (in == null) {
-        throw new IllegalStateException("version.txt is missing");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
-  }
+  public static final String TEXT = Resources.text(Version.class, "version.txt").strip();
 
   @Override
   public String[] getVersion() {

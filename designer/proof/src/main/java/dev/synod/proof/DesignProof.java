@@ -67,11 +67,7 @@ public record DesignProof(Design design, String document, long firstSeed, long s
   }
 
   /** The scenario without faults for a class. */
-  public Scenario calm(ClassDesign subject) {
-    return calmly(subject);
-  }
-
-  private DesignScenario calmly(ClassDesign subject) {
+  public DesignScenario calm(ClassDesign subject) {
     DesignScenario longest = new DesignScenario(design, document, subject, Mode.CALM, CALM_NANOS);
     double enough = longest.warmUpNanos() + CALM_OPERATIONS / longest.perSecond() * SECOND;
     return enough >= CALM_NANOS
@@ -80,16 +76,12 @@ public record DesignProof(Design design, String document, long firstSeed, long s
   }
 
   /** The scenario with failures for a class. */
-  public Scenario failures(ClassDesign subject) {
-    return failing(subject);
-  }
-
-  private DesignScenario failing(ClassDesign subject) {
+  public DesignScenario failures(ClassDesign subject) {
     return DesignScenario.throughElections(design, document, subject, FAILURE_ELECTIONS);
   }
 
   private EvidenceSet evidence(ClassDesign subject, Observer observer, BooleanSupplier stop) {
-    DesignScenario calm = calmly(subject);
+    DesignScenario calm = calm(subject);
     long all = seeds > Long.MAX_VALUE - CALM_SEEDS ? Long.MAX_VALUE : CALM_SEEDS + seeds;
     Latencies latencies = new Latencies();
     Totals quiet =
@@ -101,7 +93,7 @@ public record DesignProof(Design design, String document, long firstSeed, long s
               observer.progressed(subject, totals.sum().done(), all);
             },
             stop);
-    DesignScenario failures = failing(subject);
+    DesignScenario failures = failures(subject);
     if (quiet.failure() != null) {
       Counterexample calmly = CounterexampleSearch.of(calm, quiet.failure().seed(), stop);
       return new InvariantEvidence(failures.invariants(), List.of(quiet))

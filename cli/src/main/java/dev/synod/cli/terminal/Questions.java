@@ -1,9 +1,5 @@
-package dev.synod.cli.design;
+package dev.synod.cli.terminal;
 
-import dev.synod.cli.terminal.BadInputException;
-import dev.synod.cli.terminal.Interrupt;
-import dev.synod.cli.terminal.InterruptibleInput;
-import dev.synod.cli.terminal.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /** Questions to the user of a terminal. */
-final class Questions {
+public final class Questions {
 
   private final Terminal terminal;
   private final BufferedReader answers;
 
-  Questions(Terminal terminal, Interrupt interrupt) {
+  public Questions(Terminal terminal, Interrupt interrupt) {
     this.terminal = terminal;
     this.answers =
         new BufferedReader(
@@ -25,7 +21,7 @@ final class Questions {
   }
 
   /** Asks until the answer is valid. An empty answer and the end of the input mean the default. */
-  <T> T ask(String question, String usual, Function<String, T> meaning) throws IOException {
+  public <T> T ask(String question, String usual, Function<String, T> meaning) throws IOException {
     while (true) {
       terminal.ask("%s [%s] ".formatted(question, usual));
       String line = answers.readLine();

@@ -3,10 +3,9 @@ package dev.synod.inspection.cassandra;
 import dev.synod.inspection.cassandra.Keyspace.Place;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
-import dev.synod.inspection.sql.Question;
-import dev.synod.inspection.sql.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,85 +13,86 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** All questions about a keyspace of Cassandra. */
-record CassandraChecks(Cluster cluster, String keyspace) {
+record CassandraChecks(Cluster cluster, String keyspace, Keyspace data) {
 
   private static final long LARGE_MEBIBYTES = 100;
 
-  static final Question ONE_COPY =
-      new Question(
+  static final Check<CassandraChecks> ONE_COPY =
+      new Check<>(
           "The loss of a node loses its data",
           Danger.ALL_WRITES,
           "one copy",
-          "three nodes; alter keyspace with three copies; nodetool repair --full");
+          "three nodes; alter keyspace with three copies; nodetool repair --full",
+          checks -> Judgement.of(checks.data.copies() < 2, "copies: " + checks.data.copies()));
 
-  static final Question NO_QUORUM =
-      new Question(
+  static final Check<CassandraChecks> NO_QUORUM =
+      new Check<>(
           "The loss of a node stops reads and writes at a quorum",
           Danger.OUTAGE,
           "no copy beyond a quorum in a data centre",
-          "three copies in each data centre; nodetool repair --full");
+          "three copies in each data centre; nodetool repair --full",
+          checks -> quorum(checks.data));
 
-  static final Question ONE_RACK =
-      new Question(
+  static final Check<CassandraChecks> ONE_RACK =
+      new Check<>(
           "The loss of a zone stops reads and writes at a quorum",
           Danger.OUTAGE,
           "SimpleStrategy, or a rack with more copies than a quorum can spare",
-          "NetworkTopologyStrategy, and a rack for each of three zones");
+          "NetworkTopologyStrategy, and a rack for each of three zones",
+          checks -> racks(checks.data));
 
-  static final Question NO_LOG =
-      new Question(
+  static final Check<CassandraChecks> NO_LOG =
+      new Check<>(
           "A crash loses all writes since the last flush",
           Danger.ALL_WRITES,
           "durable_writes false",
-          "alter keyspace with durable_writes = true");
+          "alter keyspace with durable_writes = true",
+          checks ->
+              Judgement.of(!checks.data.durable(), "durable_writes " + checks.data.durable()));
 
-  static final Question PERIODIC =
-      new Question(
+  static final Check<CassandraChecks> PERIODIC =
+      new Check<>(
           "A power failure of the copies loses the writes of the last seconds",
           Danger.LAST_WRITES,
           "commitlog_sync periodic",
-          "commitlog_sync: batch or group");
+          "commitlog_sync: batch or group",
+          checks -> checks.ofAllNodes(checks::periodic));
 
-  static final Question LEVEL =
-      new Question(
+  static final Check<CassandraChecks> LEVEL =
+      new Check<>(
           "A write is acknowledged by one copy, and lost with it",
           Danger.LAST_WRITES,
           "writes at ONE, LOCAL_ONE or ANY",
-          "write at LOCAL_QUORUM, and list the others in write_consistency_levels_disallowed");
+          "write at LOCAL_QUORUM, and list the others in write_consistency_levels_disallowed",
+          checks -> checks.ofAllNodes(checks::level));
 
-  static final Question LOGINS =
-      new Question(
+  static final Check<CassandraChecks> LOGINS =
+      new Check<>(
           "The loss of a node locks users out",
           Danger.OUTAGE,
           "passwords, and no copy of system_auth beyond a quorum",
-          "alter keyspace system_auth with three copies; nodetool repair --full system_auth");
+          "alter keyspace system_auth with three copies; nodetool repair --full system_auth",
+          CassandraChecks::logins);
 
-  static final Question DOWN =
-      new Question(
+  static final Check<CassandraChecks> DOWN =
+      new Check<>(
           "A node does not answer",
           Danger.LIMIT,
           "any",
-          "start it; after 3 hours without it, also nodetool repair");
+          "start it; after 3 hours without it, also nodetool repair",
+          CassandraChecks::down);
 
-  static final Question LARGE =
-      new Question(
+  static final Check<CassandraChecks> LARGE =
+      new Check<>(
           "A partition is large, which slows reads and repairs",
           Danger.LIMIT,
           "over 100 MB",
-          "add a bucket, such as the day, to the partition key");
+          "add a bucket, such as the day, to the partition key",
+          checks -> checks.ofAllNodes(checks::large));
 
   List<Finding> findings() {
-    Keyspace data = Keyspace.read(cluster, keyspace);
-    return List.of(
-        ONE_COPY.judged(() -> Judgement.of(data.copies() < 2, "copies: " + data.copies())),
-        NO_QUORUM.judged(() -> quorum(data)),
-        ONE_RACK.judged(() -> racks(data)),
-        NO_LOG.judged(() -> Judgement.of(!data.durable(), "durable_writes " + data.durable())),
-        PERIODIC.judged(() -> ofAllNodes(this::periodic)),
-        LEVEL.judged(() -> ofAllNodes(this::level)),
-        LOGINS.judged(this::logins),
-        DOWN.judged(this::down),
-        LARGE.judged(() -> ofAllNodes(this::large)));
+    return Check.askAll(
+        List.of(ONE_COPY, NO_QUORUM, ONE_RACK, NO_LOG, PERIODIC, LEVEL, LOGINS, DOWN, LARGE), this);
   }
 
   /** A node that did not answer may have the problem that the others do not have. */
@@ -168,12 +168,8 @@ record CassandraChecks(Cluster cluster, String keyspace) {
 
   private Judgement down() {
     Set<String> up = cluster.askEach("select key from system.local").keySet();
-    return Names.none(
-        cluster.nodes().stream()
-            .map(Cluster::name)
-            .filter(name -> !up.contains(name))
-            .map(name -> Row.of("name", name))
-            .toList(),
+    return Names.noneOf(
+        cluster.nodes().stream().map(Cluster::name).filter(name -> !up.contains(name)).toList(),
         "nodes that answer: " + up.size());
   }
 
@@ -190,11 +186,11 @@ record CassandraChecks(Cluster cluster, String keyspace) {
             .collect(
                 Collectors.toMap(
                     row -> row.text("table_name"), row -> row.count("mebibytes"), Math::max));
-    return Names.none(
+    return Names.noneOf(
         largest.entrySet().stream()
             .filter(table -> table.getValue() > LARGE_MEBIBYTES)
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .map(table -> Row.of("name", "%s %,d MB".formatted(table.getKey(), table.getValue())))
+            .map(table -> "%s %,d MB".formatted(table.getKey(), table.getValue()))
             .toList(),
         "at most %d MB".formatted(largest.values().stream().max(Long::compare).orElse(0L)));
   }

@@ -151,13 +151,8 @@ public final class CassandraInspection implements Inspection {
   }
 
   @Override
-  public List<Set<String>> openTransactions() {
-    return List.of();
-  }
-
-  @Override
   public List<Finding> findings() {
-    return new CassandraChecks(cluster, keyspace).findings();
+    return new CassandraChecks(cluster, keyspace, Keyspace.read(cluster, keyspace)).findings();
   }
 
   @Override

@@ -3,8 +3,8 @@ package dev.synod.inspection.etcd;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.SyncTimer;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
-import dev.synod.inspection.sql.Question;
 import java.util.List;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -22,71 +22,77 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
   private static final double SLOW_FSYNC_MILLIS = 10;
   private static final int FEWEST_FSYNCS = 100;
 
-  static final Question ONE_COPY =
-      new Question(
+  static final Check<EtcdChecks> ONE_COPY =
+      new Check<>(
           "The loss of the server loses all writes since the last backup",
           Danger.ALL_WRITES,
           "one voting member",
-          "etcdctl member add, up to three members");
+          "etcdctl member add, up to three members",
+          EtcdChecks::copies);
 
-  static final Question NO_MAJORITY =
-      new Question(
+  static final Check<EtcdChecks> NO_MAJORITY =
+      new Check<>(
           "The loss of a member stops all work",
           Danger.OUTAGE,
           "no voting member beyond a majority is connected",
-          "start the missing members; have three or five");
+          "start the missing members; have three or five",
+          EtcdChecks::majority);
 
-  static final Question NO_LEADER =
-      new Question(
+  static final Check<EtcdChecks> NO_LEADER =
+      new Check<>(
           "This member has no leader, and takes no writes",
           Danger.OUTAGE,
           "no leader",
-          "start a majority of the members, and check the network between them");
+          "start a majority of the members, and check the network between them",
+          EtcdChecks::leader);
 
-  static final Question QUOTA =
-      new Question(
+  static final Check<EtcdChecks> QUOTA =
+      new Check<>(
           "Space runs out, and writes are refused",
           Danger.LIMIT,
           "80 % of quota-backend-bytes",
-          "etcdctl compact, then defrag on one member at a time; or a higher quota");
+          "etcdctl compact, then defrag on one member at a time; or a higher quota",
+          EtcdChecks::quota);
 
-  static final Question ALARM =
-      new Question(
+  static final Check<EtcdChecks> ALARM =
+      new Check<>(
           "An alarm stops writes",
           Danger.OUTAGE,
           "any",
-          "NOSPACE: compact and defrag; CORRUPT: replace the member; then etcdctl alarm disarm");
+          "NOSPACE: compact and defrag; CORRUPT: replace the member; then etcdctl alarm disarm",
+          EtcdChecks::alarm);
 
-  static final Question NO_COMPACTION =
-      new Question(
+  static final Check<EtcdChecks> NO_COMPACTION =
+      new Check<>(
           "Old revisions are kept for ever",
           Danger.LIMIT,
           "over 100,000 revisions, and never compacted",
-          "set auto-compaction-retention");
+          "set auto-compaction-retention",
+          EtcdChecks::compaction);
 
-  static final Question SLOW_DISK =
-      new Question(
+  static final Check<EtcdChecks> SLOW_DISK =
+      new Check<>(
           "The disk is slow, which delays writes and can cause elections",
           Danger.LIMIT,
           "99th percentile of fsyncs over 10 ms",
-          "a faster disk that nothing else uses");
+          "a faster disk that nothing else uses",
+          EtcdChecks::disk);
 
   List<Finding> findings() {
-    return List.of(
-        ONE_COPY.judged(() -> {
-          long voters = voters().size();
-          return Judgement.of(voters == 1, "voting members: " + voters);
-        }),
-        NO_MAJORITY.judged(this::majority),
-        NO_LEADER.judged(() ->
-            Judgement.of(
-                metrics.count("etcd_server_has_leader") == 0,
-                "changes of the leader since the start: "
-                    + metrics.count("etcd_server_leader_changes_seen_total"))),
-        ALARM.judged(this::alarm),
-        QUOTA.judged(this::quota),
-        NO_COMPACTION.judged(this::compaction),
-        SLOW_DISK.judged(this::disk));
+    return Check.askAll(
+        List.of(ONE_COPY, NO_MAJORITY, NO_LEADER, ALARM, QUOTA, NO_COMPACTION, SLOW_DISK), this);
+  }
+
+  private Judgement copies() {
+    long voters = voters().size();
+    return Judgement.of(voters == 1, "voting members: " + voters);
+  }
+
+  private Judgement leader() {
+    return Judgement.of(
+        metrics.count("etcd_server_has_leader") == 0,
+        "changes of the leader since the start: "
+            + metrics.count("etcd_server_leader_changes_seen_total"));
   }
 
   /** Their ids, in hexadecimal as in the metrics. */

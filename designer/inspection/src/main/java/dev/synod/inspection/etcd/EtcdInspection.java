@@ -21,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -195,11 +194,6 @@ public final class EtcdInspection implements Inspection {
         since,
         false,
         Map.of(Snapshot.SERVER, new Counters(reads + puts + deletes, 0, puts, deletes)));
-  }
-
-  @Override
-  public List<Set<String>> openTransactions() {
-    return List.of();
   }
 
   @Override

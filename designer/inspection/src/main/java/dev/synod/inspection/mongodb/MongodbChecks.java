@@ -6,13 +6,13 @@ import static dev.synod.inspection.mongodb.Commands.documents;
 
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
-import dev.synod.inspection.sql.Question;
-import dev.synod.inspection.sql.Row;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.bson.Document;
 
 /**
@@ -26,84 +26,97 @@ record MongodbChecks(Commands commands, Document status, boolean router) {
   private static final double FULL = 0.8;
   private static final long MOST_SECONDS_BEHIND = 60;
 
-  static final Question NO_FAILOVER =
-      new Question(
+  static final Check<MongodbChecks> NO_FAILOVER =
+      new Check<>(
           "The loss of a server stops all writes",
           Danger.OUTAGE,
           "no healthy voting member beyond a majority, or no other that can be primary",
-          "a replica set of three members with data");
+          "a replica set of three members with data",
+          ofSet(true, MongodbChecks::failover));
 
-  static final Question ACKNOWLEDGED_EARLY =
-      new Question(
+  static final Check<MongodbChecks> ACKNOWLEDGED_EARLY =
+      new Check<>(
           "The loss of the server loses acknowledged writes",
           Danger.LAST_WRITES,
           "one copy, or a default write concern below a majority",
           "three members with data, and setDefaultRWConcern with w: majority; clients can override"
-              + " it");
+              + " it",
+          ofSet(true, MongodbChecks::concern));
 
-  static final Question MAJORITY_HANGS =
-      new Question(
+  static final Check<MongodbChecks> MAJORITY_HANGS =
+      new Check<>(
           "The loss of a member with data lets writes to a majority hang",
           Danger.OUTAGE,
           "as many voting members with data as such a write needs",
-          "replace the arbiter by a member with data");
+          "replace the arbiter by a member with data",
+          ofSet(false, MongodbChecks::hanging));
 
-  static final Question NO_JOURNAL =
-      new Question(
+  static final Check<MongodbChecks> NO_JOURNAL =
+      new Check<>(
           "A power failure loses writes that a majority has acknowledged",
           Danger.LAST_WRITES,
           "writeConcernMajorityJournalDefault false",
-          "set it to true");
+          "set it to true",
+          ofSet(false, MongodbChecks::journal));
 
-  static final Question MEMBER =
-      new Question(
+  static final Check<MongodbChecks> MEMBER =
+      new Check<>(
           "A member is down or late",
           Danger.LIMIT,
           "not healthy, or over 60 s behind its set delay",
-          "read its log; beyond the end of the oplog, it needs a full copy");
+          "read its log; beyond the end of the oplog, it needs a full copy",
+          ofSet(false, MongodbChecks::late));
 
-  static final Question NOT_ENFORCED =
-      new Question(
+  static final Check<MongodbChecks> NOT_ENFORCED =
+      new Check<>(
           "A rule is written down, but not enforced",
           Danger.RULE,
           "a validator that is off or only warns",
           "mend the documents, then collMod with validationAction error and validationLevel"
-              + " strict");
+              + " strict",
+          MongodbChecks::validators);
 
-  static final Question CONNECTIONS =
-      new Question(
+  static final Check<MongodbChecks> CONNECTIONS =
+      new Check<>(
           "Connections run out",
           Danger.LIMIT,
           "80 % of those that the server takes",
-          "one client for each process, and a lower maxPoolSize");
+          "one client for each process, and a lower maxPoolSize",
+          MongodbChecks::connections);
 
-  static final Question DISK =
-      new Question(
+  static final Check<MongodbChecks> DISK =
+      new Check<>(
           "The disk runs full, and the server stops",
           Danger.LIMIT,
           "80 % of the file system",
-          "a larger disk, or an index with expireAfterSeconds for old data");
+          "a larger disk, or an index with expireAfterSeconds for old data",
+          MongodbChecks::disk);
 
   List<Finding> findings() {
-    return List.of(
-        NO_FAILOVER.judged(() -> ofSet(true, this::failover)),
-        ACKNOWLEDGED_EARLY.judged(() -> ofSet(true, this::concern)),
-        MAJORITY_HANGS.judged(() -> ofSet(false, this::hanging)),
-        NO_JOURNAL.judged(() -> ofSet(false, this::journal)),
-        MEMBER.judged(() -> ofSet(false, this::late)),
-        NOT_ENFORCED.judged(this::validators),
-        CONNECTIONS.judged(this::connections),
-        DISK.judged(this::disk));
+    return Check.askAll(
+        List.of(
+            NO_FAILOVER,
+            ACKNOWLEDGED_EARLY,
+            MAJORITY_HANGS,
+            NO_JOURNAL,
+            MEMBER,
+            NOT_ENFORCED,
+            CONNECTIONS,
+            DISK),
+        this);
   }
 
   /** Judges a replica set. */
-  private Judgement ofSet(boolean foundWithoutOne, Supplier<Judgement> judge) {
-    if (router) {
-      return Judgement.unknown("this is a router; add each shard to databases.txt");
-    }
-    return at(status, "repl", "setName") == null
-        ? Judgement.of(foundWithoutOne, "one server, no replica set")
-        : judge.get();
+  private static Function<MongodbChecks, Judgement> ofSet(
+      boolean foundWithoutOne, Function<MongodbChecks, Judgement> judge) {
+    return server -> {
+      if (server.router) {
+        return Judgement.unknown("this is a router; add each shard to databases.txt");
+      }
+      return at(server.status, "repl", "setName") == null
+          ? Judgement.of(foundWithoutOne, "one server, no replica set")
+          : judge.apply(server);
+    };
   }
 
   /** A member, by its settings and by its state. */
@@ -202,28 +215,26 @@ record MongodbChecks(Commands commands, Document status, boolean router) {
   private Judgement late() {
     List<Member> members = members();
     long newest = members.stream().mapToLong(Member::seconds).max().orElse(0);
-    List<Row> late =
-        members.stream()
-            .<Row>mapMulti((member, found) -> {
-              long behind = newest - member.seconds();
-              long allowed = MOST_SECONDS_BEHIND + count(member.settings(), "secondaryDelaySecs");
-              Object host = member.settings().get("host");
-              if (!member.isHealthy()) {
-                found.accept(Row.of("name", host + " " + member.state().get("stateStr")));
-              } else if (member.hasData() && behind > allowed) {
-                found.accept(Row.of("name", "%s %,d s behind".formatted(host, behind)));
-              }
-            })
-            .toList();
-    return Names.none(late, "all are healthy");
+    List<String> late = new ArrayList<>();
+    for (Member member : members) {
+      long behind = newest - member.seconds();
+      long allowed = MOST_SECONDS_BEHIND + count(member.settings(), "secondaryDelaySecs");
+      Object host = member.settings().get("host");
+      if (!member.isHealthy()) {
+        late.add(host + " " + member.state().get("stateStr"));
+      } else if (member.hasData() && behind > allowed) {
+        late.add("%s %,d s behind".formatted(host, behind));
+      }
+    }
+    return Names.noneOf(late, "all are healthy");
   }
 
   private Judgement validators() {
-    return Names.none(
+    return Names.noneOf(
         MongodbCatalogue.collections(commands).stream()
             .filter(each -> at(each, "options", "validator") != null)
             .filter(each -> !MongodbCatalogue.isEnforced(each))
-            .map(each -> Row.of("name", each.get("name")))
+            .map(each -> each.getString("name"))
             .toList(),
         "all are enforced");
   }

@@ -13,7 +13,6 @@ import dev.synod.inspection.server.SyncTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
@@ -144,11 +143,6 @@ public final class MongodbInspection implements Inspection {
             + count(status, "metrics", "commands", "aggregate", "total");
     return new Counters(
         reads + updates + deletes, count(status, "opcounters", "insert"), updates, deletes);
-  }
-
-  @Override
-  public List<Set<String>> openTransactions() {
-    return List.of();
   }
 
   @Override

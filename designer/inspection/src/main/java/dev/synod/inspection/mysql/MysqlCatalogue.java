@@ -1,11 +1,11 @@
 package dev.synod.inspection.mysql;
 
+import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Reference;
 import dev.synod.inspection.server.Schema.Rule;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Schema.Unique;
-import dev.synod.inspection.sql.Answer;
 import dev.synod.inspection.sql.CheckConstraint;
 import dev.synod.inspection.sql.LikelyRules;
 import dev.synod.inspection.sql.ReadingSession;
@@ -91,13 +91,13 @@ final class MysqlCatalogue {
 
   Schema schema() {
     Map<String, Map<String, List<String>>> keys = new HashMap<>();
-    for (Row row : session.ask(KEYS).orThrow()) {
+    for (Row row : session.ask(KEYS)) {
       keys.computeIfAbsent(row.text("tab"), table -> new LinkedHashMap<>())
           .computeIfAbsent(row.text("name"), name -> new ArrayList<>())
           .add(row.text("col"));
     }
     List<Table> tables =
-        session.ask(TABLES).orThrow().stream()
+        session.ask(TABLES).stream()
             .map(row ->
                 new Table(
                     row.text("name"),
@@ -123,14 +123,12 @@ final class MysqlCatalogue {
           };
       columns.forEach(column -> ruled.add(rule.table() + "." + column));
     }
-    if (session.ask(LIKELY_RULES) instanceof Answer.Rows(List<Row> columns)) {
-      unknown.addAll(
-          LikelyRules.unknown(
-              columns.stream()
-                  .filter(row -> names.contains(row.text("tab")) && !ruled.contains(column(row)))
-                  .map(row -> Row.of("name", column(row)))
-                  .toList()));
-    }
+    unknown.addAll(
+        LikelyRules.unknown(
+            session.askIfPossible(LIKELY_RULES).stream()
+                .filter(row -> names.contains(row.text("tab")) && !ruled.contains(column(row)))
+                .map(MysqlCatalogue::column)
+                .toList()));
   }
 
   private static List<String> primary(Map<String, Map<String, List<String>>> keys, String table) {
@@ -139,7 +137,7 @@ final class MysqlCatalogue {
 
   private List<Rule> rules(Map<String, Map<String, List<String>>> keys) {
     Set<String> generated = new HashSet<>();
-    session.ask(GENERATED).orThrow().forEach(row -> generated.add(column(row)));
+    session.ask(GENERATED).forEach(row -> generated.add(column(row)));
     List<Rule> rules = new ArrayList<>();
     keys.forEach((table, indexes) ->
         indexes.forEach((name, columns) -> {
@@ -147,13 +145,13 @@ final class MysqlCatalogue {
             rules.add(new Unique(table, columns, name.equals("PRIMARY") ? table + "_key" : name));
           }
         }));
-    switch (session.ask(mariadb ? CONDITIONS_OF_MARIADB : CONDITIONS)) {
-      case Answer.Rows(List<Row> rows) ->
-          rows.forEach(row ->
-              rules.addAll(
-                  CheckConstraint.bounds(
-                      row.text("tab"), row.text("name"), row.text("definition"))));
-      case Answer.Unknown(String reason) -> unknown.add("bounds of numbers: " + reason);
+    try {
+      for (Row row : session.ask(mariadb ? CONDITIONS_OF_MARIADB : CONDITIONS)) {
+        rules.addAll(
+            CheckConstraint.bounds(row.text("tab"), row.text("name"), row.text("definition")));
+      }
+    } catch (InspectionException refused) {
+      unknown.add("bounds of numbers: " + refused.getMessage());
     }
     return rules;
   }
@@ -164,7 +162,7 @@ final class MysqlCatalogue {
 
   private List<Reference> references(Map<String, Map<String, List<String>>> keys) {
     Map<String, List<Row>> constraints = new LinkedHashMap<>();
-    for (Row row : session.ask(REFERENCES).orThrow()) {
+    for (Row row : session.ask(REFERENCES)) {
       constraints
           .computeIfAbsent(row.text("tab") + "." + row.text("name"), name -> new ArrayList<>())
           .add(row);

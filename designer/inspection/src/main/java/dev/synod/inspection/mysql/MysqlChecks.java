@@ -4,6 +4,7 @@ import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
+import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,8 @@ final class MysqlChecks {
 
   private MysqlChecks() {}
 
-  static final Check COMMITS =
-      new Check(
+  static final Check<ReadingSession> COMMITS =
+      Check.ofRow(
           "A crash loses acknowledged writes",
           Danger.LAST_WRITES,
           "innodb_flush_log_at_trx_commit or sync_binlog not 1",
@@ -27,8 +28,7 @@ final class MysqlChecks {
           select @@global.innodb_flush_log_at_trx_commit as redo, @@global.sync_binlog as binlog,
                  @@global.log_bin as logged
           """,
-          rows -> {
-            Row row = rows.getFirst();
+          row -> {
             boolean logged = row.text("logged").matches("1|true");
             boolean forced = row.count("redo") == 1 && (!logged || row.count("binlog") == 1);
             return Judgement.of(
@@ -39,8 +39,8 @@ final class MysqlChecks {
                         logged ? "sync_binlog " + row.count("binlog") : "no binary log"));
           });
 
-  static final Check BACKUPS =
-      new Check(
+  static final Check<ReadingSession> BACKUPS =
+      Check.ofRows(
           "There is no trace of backups",
           Danger.LIMIT,
           "no binary log",
@@ -52,8 +52,8 @@ final class MysqlChecks {
                   : Judgement.of(true, "no binary log; dumps leave no trace"));
 
   /** Without the right, the list has only the role's own connections. */
-  static final Check NO_REPLICA =
-      new Check(
+  static final Check<ReadingSession> NO_REPLICA =
+      Check.ofRow(
           "The loss of the server stops all work until a backup is restored",
           Danger.OUTAGE,
           "no replica",
@@ -65,8 +65,7 @@ final class MysqlChecks {
                   where privilege_type = 'PROCESS') as allowed
           from information_schema.processlist
           """,
-          rows -> {
-            Row row = rows.getFirst();
+          row -> {
             if (row.count("members") > 0) {
               return Judgement.of(false, "a member of a Galera cluster");
             }
@@ -85,8 +84,8 @@ final class MysqlChecks {
         or variable_name like 'rpl_semi_sync_%_no_times'
       """;
 
-  static final Check NO_SYNCHRONOUS =
-      new Check(
+  static final Check<ReadingSession> NO_SYNCHRONOUS =
+      Check.ofRows(
           "The loss of the server loses acknowledged writes",
           Danger.LAST_WRITES,
           "no semi-synchronous replica",
@@ -105,8 +104,8 @@ final class MysqlChecks {
                     : "semi-synchronous replication is off");
           });
 
-  static final Check FELL_BACK =
-      new Check(
+  static final Check<ReadingSession> FELL_BACK =
+      Check.ofRows(
           "Semi-synchronous replication became asynchronous",
           Danger.LIMIT,
           "off after a time-out",
@@ -130,13 +129,16 @@ final class MysqlChecks {
         .orElse("");
   }
 
-  static final Check REPLICA =
-      new Check(
+  /** A row for each server that this one is a replica of. */
+  static final String SOURCES = "show replica status";
+
+  static final Check<ReadingSession> REPLICA =
+      Check.ofRows(
           "This replica has stopped or is late",
           Danger.LIMIT,
           "not running, or over 60 s behind",
           "read its last error; compare rows before it is trusted again",
-          "show replica status",
+          SOURCES,
           rows -> {
             if (rows.isEmpty()) {
               return Judgement.of(false, "this is no replica");
@@ -156,8 +158,8 @@ final class MysqlChecks {
                 !runs || behind > 60, runs ? "%.0f s behind".formatted(behind) : "stopped");
           });
 
-  static final Check WRITABLE =
-      new Check(
+  static final Check<ReadingSession> WRITABLE =
+      Check.ofRow(
           "Applications can write to this replica by mistake",
           Danger.RULE,
           "read_only off",
@@ -167,8 +169,7 @@ final class MysqlChecks {
           from information_schema.processlist
           where state like '%master to send event%' or state like '%source to send event%'
           """,
-          rows -> {
-            Row row = rows.getFirst();
+          row -> {
             boolean replica = row.count("threads") > 0;
             boolean locked = !row.text("locked").matches("0|false|OFF");
             return Judgement.of(
@@ -176,8 +177,8 @@ final class MysqlChecks {
                 replica ? "read_only " + (locked ? "on" : "off") : "this is no replica");
           });
 
-  static final Check ENGINES =
-      new Check(
+  static final Check<ReadingSession> ENGINES =
+      Check.ofRows(
           "A table has no transactions, and a crash can damage it",
           Danger.LIMIT,
           "an engine other than InnoDB",
@@ -188,8 +189,8 @@ final class MysqlChecks {
           """,
           rows -> Names.none(rows, "all are in InnoDB"));
 
-  static final Check NO_KEY =
-      new Check(
+  static final Check<ReadingSession> NO_KEY =
+      Check.ofRows(
           "A replica takes long for changes of many rows",
           Danger.LIMIT,
           "no primary key",
@@ -203,8 +204,8 @@ final class MysqlChecks {
           rows -> Names.none(rows, "each table has one"));
 
   /** Without distinct, MariaDB compares each table with each column, which takes minutes. */
-  static final Check IDS =
-      new Check(
+  static final Check<ReadingSession> IDS =
+      Check.ofRows(
           "Generated ids run out, and inserts stop",
           Danger.LIMIT,
           "70 % of the column's type",
@@ -234,8 +235,8 @@ final class MysqlChecks {
                         .formatted(Names.list(shown), shown.getFirst().number("percent")));
           });
 
-  static final Check CONNECTIONS =
-      new Check(
+  static final Check<ReadingSession> CONNECTIONS =
+      Check.ofRow(
           "Connections run out",
           Danger.LIMIT,
           "80 % of max_connections",
@@ -246,17 +247,15 @@ final class MysqlChecks {
                   where privilege_type = 'PROCESS') as allowed
           from information_schema.processlist where user <> 'system user'
           """,
-          rows -> {
-            Row row = rows.getFirst();
-            return row.count("allowed") == 0
-                ? Judgement.unknown("the role lacks the right process")
-                : Judgement.of(
-                    row.count("used") >= FULL_CONNECTIONS * row.count("most"),
-                    "%d of %d".formatted(row.count("used"), row.count("most")));
-          });
+          row ->
+              row.count("allowed") == 0
+                  ? Judgement.unknown("the role lacks the right process")
+                  : Judgement.of(
+                      row.count("used") >= FULL_CONNECTIONS * row.count("most"),
+                      "%d of %d".formatted(row.count("used"), row.count("most"))));
 
-  static final Check OLD_TRANSACTION =
-      new Check(
+  static final Check<ReadingSession> OLD_TRANSACTION =
+      Check.ofRows(
           "An old transaction keeps the server from cleaning up",
           Danger.LIMIT,
           "open for over 1 h",
@@ -275,7 +274,7 @@ final class MysqlChecks {
                     : "the oldest is open for %d s".formatted(seconds));
           });
 
-  static final List<Check> ALL =
+  static final List<Check<ReadingSession>> ALL =
       List.of(
           COMMITS,
           NO_REPLICA,

@@ -7,7 +7,7 @@ import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.Snapshot.Counters;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Answer;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import dev.synod.inspection.timing.CommitPlan;
@@ -46,7 +46,7 @@ public final class MysqlInspection implements Inspection, Committable {
     this.source = source;
     this.session = session;
     this.mariadb = mariadb;
-    Row server = session.ask(SERVER).orThrow().getFirst();
+    Row server = session.ask(SERVER).getFirst();
     if (!server.has("base")) {
       throw new InspectionException(
           "found no database in the address, expected one, such as jdbc:mariadb://server/shop");
@@ -141,13 +141,12 @@ public final class MysqlInspection implements Inspection, Committable {
 
   @Override
   public Snapshot counters() {
-    double now =
-        session.ask("select unix_timestamp(now(6)) as at").orThrow().getFirst().number("at");
+    double now = session.ask("select unix_timestamp(now(6)) as at").getFirst().number("at");
     double uptime =
         status("show global status where variable_name = 'Uptime'").values().iterator().next();
     Map<String, Counters> tables = new TreeMap<>();
     if (counts) {
-      for (Row row : session.ask(COUNTERS).orThrow()) {
+      for (Row row : session.ask(COUNTERS)) {
         tables.put(
             row.text("name"),
             new Counters(row.count("scans"), row.count("ins"), row.count("upd"), row.count("del")));
@@ -155,8 +154,7 @@ public final class MysqlInspection implements Inspection, Committable {
     } else {
       tables.put(Snapshot.SERVER, totals());
     }
-    boolean checked =
-        session.ask(CLOCK).orThrow().stream().anyMatch(row -> row.text("value").equals("OFF"));
+    boolean checked = session.ask(CLOCK).stream().anyMatch(row -> row.text("value").equals("OFF"));
     // After a restart, the counters are lower than before.
     return new Snapshot(now, "", now - uptime, checked, tables);
   }
@@ -178,7 +176,7 @@ public final class MysqlInspection implements Inspection, Committable {
   }
 
   private Map<String, Long> status(String query) {
-    return session.ask(query).orThrow().stream()
+    return session.ask(query).stream()
         .collect(
             Collectors.toMap(
                 row -> row.text("variable_name"), row -> Long.parseLong(row.text("value"))));
@@ -195,16 +193,20 @@ public final class MysqlInspection implements Inspection, Committable {
   @Override
   public List<Set<String>> openTransactions() {
     Map<String, Set<String>> written = new TreeMap<>();
-    if (counts && session.ask(WRITTEN) instanceof Answer.Rows(List<Row> rows)) {
-      rows.forEach(row ->
-          written.computeIfAbsent(row.text("who"), who -> new TreeSet<>()).add(row.text("name")));
+    if (counts) {
+      session
+          .askIfPossible(WRITTEN)
+          .forEach(row ->
+              written
+                  .computeIfAbsent(row.text("who"), who -> new TreeSet<>())
+                  .add(row.text("name")));
     }
     return written.values().stream().filter(together -> together.size() > 1).toList();
   }
 
   @Override
   public List<Finding> findings() {
-    return MysqlChecks.ALL.stream().map(check -> check.ask(session)).toList();
+    return Check.askAll(MysqlChecks.ALL, session);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.synod.inspection.mysql;
 
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Answer;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Obstacles;
 import dev.synod.inspection.sql.ReadingSession;
@@ -36,23 +36,21 @@ final class MysqlTiming {
     if (mariadb) {
       return new SyncTimer.Off("MariaDB does not time the fsyncs of its log");
     }
-    return switch (session.ask(TIMER)) {
-      case Answer.Unknown(String reason) -> new SyncTimer.Off(reason);
-      case Answer.Rows(List<Row> rows) ->
-          rows.isEmpty()
-              ? new SyncTimer.Off("performance_schema is off")
-              : new SyncTimer.Reading(
-                  rows.getFirst().count("count"), rows.getFirst().number("millis"));
-    };
+    try {
+      List<Row> rows = session.ask(TIMER);
+      return rows.isEmpty()
+          ? new SyncTimer.Off("performance_schema is off")
+          : new SyncTimer.Reading(rows.getFirst().count("count"), rows.getFirst().number("millis"));
+    } catch (InspectionException refused) {
+      return new SyncTimer.Off(ReadingSession.reason(refused));
+    }
   }
 
   /** No session can switch its fsyncs off, so an empty transaction gives the round trip. */
   static CommitPlan plan(ReadingSession session, String schema) {
-    Row state = session.ask(STATE).orThrow().getFirst();
+    Row state = session.ask(STATE).getFirst();
     boolean replica =
-        state.count("locked") == 1
-            || (session.ask(MysqlChecks.REPLICA.query()) instanceof Answer.Rows(List<Row> sources)
-                && !sources.isEmpty());
+        state.count("locked") == 1 || !session.askIfPossible(MysqlChecks.SOURCES).isEmpty();
     String limits = "set session lock_wait_timeout = 1, innodb_lock_wait_timeout = 1";
     Transaction disk =
         new Transaction(
@@ -72,7 +70,7 @@ final class MysqlTiming {
         1 + (int) state.count("binlog"));
   }
 
-  private static final Check NO_FSYNC =
+  private static final Check<ReadingSession> NO_FSYNC =
       Obstacles.any(
           "Commits do not wait for the disk",
           "set it to 1",
@@ -82,8 +80,8 @@ final class MysqlTiming {
           from dual where @@global.innodb_flush_log_at_trx_commit <> 1
           """);
 
-  private static final Check WAITS_FOR_OTHERS =
-      new Check(
+  private static final Check<ReadingSession> WAITS_FOR_OTHERS =
+      Check.ofRows(
           "Commits wait for other servers, which hides the time of the disk",
           Danger.LIMIT,
           "any",
@@ -97,7 +95,7 @@ final class MysqlTiming {
               Check.Judgement.of(
                   !rows.isEmpty(), rows.isEmpty() ? "" : rows.getFirst().text("variable_name")));
 
-  private static final Check ANOTHER_RUN =
+  private static final Check<ReadingSession> ANOTHER_RUN =
       Obstacles.any(
           "Another measurement runs, or was killed",
           "wait for it, or drop database …",
@@ -108,7 +106,7 @@ final class MysqlTiming {
               .formatted(Committable.PREFIX));
 
   /** Without the right to see its sources, a replica would look like a primary. */
-  private static final List<Check> OF_A_PRIMARY =
+  private static final List<Check<ReadingSession>> OF_A_PRIMARY =
       List.of(
           NO_FSYNC, WAITS_FOR_OTHERS, ANOTHER_RUN, MysqlChecks.REPLICA, MysqlChecks.CONNECTIONS);
 }

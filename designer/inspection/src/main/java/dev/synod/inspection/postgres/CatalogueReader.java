@@ -1,11 +1,11 @@
 package dev.synod.inspection.postgres;
 
+import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Reference;
 import dev.synod.inspection.server.Schema.Rule;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Schema.Unique;
-import dev.synod.inspection.sql.Answer;
 import dev.synod.inspection.sql.CheckConstraint;
 import dev.synod.inspection.sql.LikelyRules;
 import dev.synod.inspection.sql.ReadingSession;
@@ -147,7 +147,7 @@ final class CatalogueReader {
 
   CatalogueReader(ReadingSession session) {
     this.session = session;
-    this.rows = session.ask(TABLES).orThrow();
+    this.rows = session.ask(TABLES);
     name();
   }
 
@@ -157,7 +157,7 @@ final class CatalogueReader {
   }
 
   Schema schema() {
-    List<Row> constraints = session.ask(CONSTRAINTS).orThrow();
+    List<Row> constraints = session.ask(CONSTRAINTS);
     Map<String, List<String>> keys = new HashMap<>();
     constraints.stream()
         .filter(row -> row.text("kind").equals("p"))
@@ -177,15 +177,13 @@ final class CatalogueReader {
   }
 
   private void likelyRules() {
-    if (session.ask(WITHOUT_RULE) instanceof Answer.Rows(List<Row> columns)) {
-      unknown.addAll(
-          LikelyRules.unknown(
-              columns.stream()
-                  .filter(row -> !table(row, "id").isEmpty())
-                  .map(row -> Row.of("name", table(row, "id") + "." + row.text("col")))
-                  .distinct()
-                  .toList()));
-    }
+    unknown.addAll(
+        LikelyRules.unknown(
+            session.askIfPossible(WITHOUT_RULE).stream()
+                .filter(row -> !table(row, "id").isEmpty())
+                .map(row -> table(row, "id") + "." + row.text("col"))
+                .distinct()
+                .toList()));
   }
 
   private record Size(long rows, long bytes, boolean kept) {
@@ -231,23 +229,19 @@ final class CatalogueReader {
     List<Rule> rules = new ArrayList<>();
     for (Row row : constraints) {
       String table = table(row, "id");
-      String kind = row.text("kind");
-      if (table.isEmpty()) {
-        continue;
-      }
-      if (!kind.equals("f") && !row.is("generated")) {
+      if (!table.isEmpty() && !row.text("kind").equals("f") && !row.is("generated")) {
         rules.add(new Unique(table, row.list("columns"), row.text("name")));
       }
     }
-    switch (session.ask(CONDITIONS)) {
-      case Answer.Rows(List<Row> rows) ->
-          rows.stream()
-              .filter(row -> !table(row, "id").isEmpty())
-              .forEach(row ->
-                  rules.addAll(
-                      CheckConstraint.bounds(
-                          table(row, "id"), row.text("name"), row.text("definition"))));
-      case Answer.Unknown(String reason) -> unknown.add("bounds of numbers: " + reason);
+    try {
+      for (Row row : session.ask(CONDITIONS)) {
+        if (!table(row, "id").isEmpty()) {
+          rules.addAll(
+              CheckConstraint.bounds(table(row, "id"), row.text("name"), row.text("definition")));
+        }
+      }
+    } catch (InspectionException refused) {
+      unknown.add("bounds of numbers: " + refused.getMessage());
     }
     return rules;
   }
@@ -284,15 +278,19 @@ final class CatalogueReader {
 
   private Map<String, Double> skew() {
     Map<String, Double> skew = new HashMap<>();
-    if (session.ask(MAY_SEE_STATISTICS) instanceof Answer.Rows(List<Row> seen)
-        && seen.getFirst().count("columns") > 0
-        && session.ask(SKEW) instanceof Answer.Rows(List<Row> rows)) {
-      rows.forEach(row -> skew.merge(table(row, "parent"), row.number("zipf"), Math::max));
-    } else {
-      unknown.add(
-          "which rows are used most: pg_stats shows nothing, before ANALYZE or without the right"
-              + " to read the tables");
+    try {
+      if (session.ask(MAY_SEE_STATISTICS).getFirst().count("columns") > 0) {
+        session
+            .ask(SKEW)
+            .forEach(row -> skew.merge(table(row, "parent"), row.number("zipf"), Math::max));
+        return skew;
+      }
+    } catch (InspectionException refused) {
+      // The same as without statistics.
     }
+    unknown.add(
+        "which rows are used most: pg_stats shows nothing, before ANALYZE or without the right"
+            + " to read the tables");
     return skew;
   }
 }

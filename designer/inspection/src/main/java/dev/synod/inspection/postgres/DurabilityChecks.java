@@ -6,6 +6,7 @@ import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
+import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,12 +16,12 @@ final class DurabilityChecks {
 
   private DurabilityChecks() {}
 
-  static List<Check> all() {
+  static List<Check<ReadingSession>> all() {
     return List.of(DAMAGE, ACKNOWLEDGED_EARLY, ARCHIVE, BACKUPS, UNLOGGED, CHECKSUMS);
   }
 
-  static final Check DAMAGE =
-      new Check(
+  static final Check<ReadingSession> DAMAGE =
+      Check.ofRows(
           "A power failure damages the data",
           Danger.ALL_WRITES,
           "fsync or full_page_writes off",
@@ -29,14 +30,11 @@ final class DurabilityChecks {
           select name, setting from pg_settings where name in ('fsync', 'full_page_writes')
           order by 1
           """,
-          rows ->
-              Judgement.of(
-                  rows.stream().anyMatch(row -> row.text("setting").equals("off")),
-                  settings(rows)));
+          DurabilityChecks::noneOff);
 
   /** The setting of the server, and those of roles and databases. */
-  static final Check ACKNOWLEDGED_EARLY =
-      new Check(
+  static final Check<ReadingSession> ACKNOWLEDGED_EARLY =
+      Check.ofRows(
           "A crash loses the writes of the last moment",
           Danger.LAST_WRITES,
           "synchronous_commit off",
@@ -52,19 +50,18 @@ final class DurabilityChecks {
                  split_part(c, '=', 2)
           from pg_db_role_setting, unnest(setconfig) as c where c like 'synchronous\\_commit=%'
           """,
-          rows ->
-              Judgement.of(
-                  rows.stream().anyMatch(row -> row.text("setting").equals("off")),
-                  settings(rows)));
+          DurabilityChecks::noneOff);
 
-  private static String settings(List<Row> rows) {
-    return rows.stream()
-        .map(row -> row.text("name") + " " + row.text("setting"))
-        .collect(Collectors.joining(", "));
+  private static Judgement noneOff(List<Row> settings) {
+    return Judgement.of(
+        settings.stream().anyMatch(row -> row.text("setting").equals("off")),
+        settings.stream()
+            .map(row -> row.text("name") + " " + row.text("setting"))
+            .collect(Collectors.joining(", ")));
   }
 
-  static final Check ARCHIVE =
-      new Check(
+  static final Check<ReadingSession> ARCHIVE =
+      Check.ofRow(
           "The archive of the log fails",
           Danger.LIMIT,
           "a failure after the last success",
@@ -75,8 +72,7 @@ final class DurabilityChecks {
                  last_failed_time > coalesce(last_archived_time, '-infinity') as fails
           from pg_stat_archiver
           """,
-          rows -> {
-            Row archive = rows.getFirst();
+          archive -> {
             if (archive.text("mode").equals("off")) {
               return Judgement.of(false, "archive_mode off");
             }
@@ -87,8 +83,8 @@ final class DurabilityChecks {
                 : Judgement.of(false, "last success: " + last);
           });
 
-  static final Check BACKUPS =
-      new Check(
+  static final Check<ReadingSession> BACKUPS =
+      Check.ofRow(
           "There is no trace of backups",
           Danger.LIMIT,
           "no archive of the log",
@@ -96,8 +92,7 @@ final class DurabilityChecks {
           "select current_setting('archive_mode') as mode, archived_count as archived, "
               + MANAGED
               + " from pg_stat_archiver",
-          rows -> {
-            Row archive = rows.getFirst();
+          archive -> {
             if (archive.is("managed")) {
               return Judgement.unknown("the cloud makes them; its console shows them");
             }
@@ -110,8 +105,8 @@ final class DurabilityChecks {
                         .formatted(archive.text("mode")));
           });
 
-  static final Check UNLOGGED =
-      new Check(
+  static final Check<ReadingSession> UNLOGGED =
+      Check.ofRows(
           "A table is empty after a crash",
           Danger.LIMIT,
           "an unlogged table",
@@ -122,8 +117,8 @@ final class DurabilityChecks {
           """,
           rows -> Names.none(rows, "no unlogged table"));
 
-  static final Check CHECKSUMS =
-      new Check(
+  static final Check<ReadingSession> CHECKSUMS =
+      Check.ofRows(
           "Damaged pages stay unnoticed",
           Danger.LIMIT,
           "data_checksums off",

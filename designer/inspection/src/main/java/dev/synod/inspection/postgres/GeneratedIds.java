@@ -1,9 +1,6 @@
 package dev.synod.inspection.postgres;
 
-import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
-import dev.synod.inspection.server.InspectionException;
-import dev.synod.inspection.sql.Answer;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.ReadingSession;
@@ -36,60 +33,58 @@ final class GeneratedIds {
       """
           .formatted(SEQUENCES_OF_A_QUERY);
 
-  private GeneratedIds() {}
-
   /**
    * A column owns its sequence, or only names it in its default. A sequence without a value was
    * never used, or cannot be seen.
    */
-  static final Check CHECK =
-      new Check(
+  private static final String COLUMNS =
+      """
+      with uses as materialized (
+        select objid as sequence, refobjid as tab, refobjsubid as col from pg_depend
+        where classid = 'pg_class'::regclass and deptype in ('a', 'i') and refobjsubid > 0
+        union
+        select d.refobjid, e.adrelid, e.adnum from pg_attrdef e
+        join pg_depend d on d.classid = 'pg_attrdef'::regclass and d.objid = e.oid
+        join pg_class r on r.oid = e.adrelid and not r.relispartition
+        where d.refclassid = 'pg_class'::regclass and d.refobjsubid = 0)
+      select a.attrelid::regclass::text || '.' || a.attname as name, p.seen, c.days,
+             (100.0 * v.last / m.most)::float8 as percent,
+             ((m.most - v.last) / nullif(t.n_tup_ins / c.days, 0))::float8 as left_days
+      from pg_sequence s
+      join uses u on u.sequence = s.seqrelid
+      join pg_attribute a on a.attrelid = u.tab and a.attnum = u.col
+      left join pg_stat_user_tables t on t.relid = a.attrelid
+      cross join (select extract(epoch from now() - stats_reset)::float8 / 86400 as days
+                  from pg_stat_archiver) c,
+      lateral (select has_sequence_privilege(s.seqrelid, 'select, usage') as seen) p,
+      lateral (select case when p.seen then pg_sequence_last_value(s.seqrelid) end as last) v,
+      lateral (select least(s.seqmax, case a.atttypid when 'int2'::regtype then 32767
+                 when 'int4'::regtype then 2147483647 else 9223372036854775807 end) as most) m
+      where s.seqincrement > 0
+      """;
+
+  private GeneratedIds() {}
+
+  static final Check<ReadingSession> CHECK =
+      new Check<>(
           "Generated ids run out, and inserts stop",
           Danger.LIMIT,
           "70 % of the column's type, or a year at the mean rate",
           "make the column a bigint: new column, trigger, copy, swap",
-          """
-          with uses as materialized (
-            select objid as sequence, refobjid as tab, refobjsubid as col from pg_depend
-            where classid = 'pg_class'::regclass and deptype in ('a', 'i') and refobjsubid > 0
-            union
-            select d.refobjid, e.adrelid, e.adnum from pg_attrdef e
-            join pg_depend d on d.classid = 'pg_attrdef'::regclass and d.objid = e.oid
-            join pg_class r on r.oid = e.adrelid and not r.relispartition
-            where d.refclassid = 'pg_class'::regclass and d.refobjsubid = 0)
-          select a.attrelid::regclass::text || '.' || a.attname as name, p.seen, c.days,
-                 (100.0 * v.last / m.most)::float8 as percent,
-                 ((m.most - v.last) / nullif(t.n_tup_ins / c.days, 0))::float8 as left_days
-          from pg_sequence s
-          join uses u on u.sequence = s.seqrelid
-          join pg_attribute a on a.attrelid = u.tab and a.attnum = u.col
-          left join pg_stat_user_tables t on t.relid = a.attrelid
-          cross join (select extract(epoch from now() - stats_reset)::float8 / 86400 as days
-                      from pg_stat_archiver) c,
-          lateral (select has_sequence_privilege(s.seqrelid, 'select, usage') as seen) p,
-          lateral (select case when p.seen then pg_sequence_last_value(s.seqrelid) end as last) v,
-          lateral (select least(s.seqmax, case a.atttypid when 'int2'::regtype then 32767
-                     when 'int4'::regtype then 2147483647 else 9223372036854775807 end) as most) m
-          where s.seqincrement > 0
-          """,
-          GeneratedIds::judge);
+          session -> judge(columns(session)));
 
   /** Asks for the sequences in parts, each in a transaction of its own. */
-  static Finding ask(ReadingSession session) {
-    try {
-      List<Row> columns = new ArrayList<>();
-      long before = 0;
-      for (Row part : session.ask(LIMITS).orThrow()) {
-        String range =
-            " and s.seqrelid > %d and s.seqrelid <= %d".formatted(before, part.count("last"));
-        columns.addAll(session.ask(CHECK.query() + range).orThrow());
-        before = part.count("last");
-      }
-      columns.sort(Comparator.comparingDouble(column -> -column.number("percent")));
-      return CHECK.judged(new Answer.Rows(columns));
-    } catch (InspectionException failure) {
-      return CHECK.judged(new Answer.Unknown(ReadingSession.reason(failure)));
+  private static List<Row> columns(ReadingSession session) {
+    List<Row> columns = new ArrayList<>();
+    long before = 0;
+    for (Row part : session.ask(LIMITS)) {
+      String range =
+          " and s.seqrelid > %d and s.seqrelid <= %d".formatted(before, part.count("last"));
+      columns.addAll(session.ask(COLUMNS + range));
+      before = part.count("last");
     }
+    columns.sort(Comparator.comparingDouble(column -> -column.number("percent")));
+    return columns;
   }
 
   static Judgement judge(List<Row> columns) {

@@ -4,6 +4,7 @@ import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
+import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.time.Duration;
 import java.util.List;
@@ -17,13 +18,13 @@ final class LimitChecks {
 
   private LimitChecks() {}
 
-  static List<Check> all() {
+  static List<Check<ReadingSession>> all() {
     return List.of(
         SLOTS, TRANSACTION_IDS, GeneratedIds.CHECK, CONNECTIONS, OLD_TRANSACTION, PARTITIONS);
   }
 
-  static final Check SLOTS =
-      new Check(
+  static final Check<ReadingSession> SLOTS =
+      Check.ofRows(
           "A forgotten replication slot fills the disk",
           Danger.LIMIT,
           "inactive and over 1 GB behind, or no longer reserved",
@@ -51,8 +52,8 @@ final class LimitChecks {
     return !slot.is("active") && (slot.count("bytes") > GIGABYTE || !reserved);
   }
 
-  static final Check TRANSACTION_IDS =
-      new Check(
+  static final Check<ReadingSession> TRANSACTION_IDS =
+      Check.ofRow(
           "Transaction ids run out, and all writes stop",
           Danger.LIMIT,
           "age over 1 billion of 2",
@@ -62,15 +63,14 @@ final class LimitChecks {
                  greatest(age(datfrozenxid), mxid_age(datminmxid))::int8 as age
           from pg_database order by 2 desc limit 1
           """,
-          rows -> {
-            Row oldest = rows.getFirst();
-            return Judgement.of(
-                oldest.count("age") > MOST_TRANSACTIONS,
-                "%s: %,d million".formatted(oldest.text("name"), oldest.count("age") / 1_000_000));
-          });
+          oldest ->
+              Judgement.of(
+                  oldest.count("age") > MOST_TRANSACTIONS,
+                  "%s: %,d million"
+                      .formatted(oldest.text("name"), oldest.count("age") / 1_000_000)));
 
-  static final Check CONNECTIONS =
-      new Check(
+  static final Check<ReadingSession> CONNECTIONS =
+      Check.ofRow(
           "Connections run out",
           Danger.LIMIT,
           "80 % of max_connections",
@@ -79,16 +79,14 @@ final class LimitChecks {
           select count(*) as used, current_setting('max_connections')::int as most
           from pg_stat_activity where backend_type = 'client backend' or backend_type is null
           """,
-          rows -> {
-            Row row = rows.getFirst();
-            return Judgement.of(
-                row.count("used") >= FULL_CONNECTIONS * row.count("most"),
-                "%d of %d".formatted(row.count("used"), row.count("most")));
-          });
+          row ->
+              Judgement.of(
+                  row.count("used") >= FULL_CONNECTIONS * row.count("most"),
+                  "%d of %d".formatted(row.count("used"), row.count("most"))));
 
   /** Times of other sessions are empty without rights. */
-  static final Check OLD_TRANSACTION =
-      new Check(
+  static final Check<ReadingSession> OLD_TRANSACTION =
+      Check.ofRows(
           "An old transaction keeps the server from cleaning up",
           Danger.LIMIT,
           "open for over 1 h, or prepared for over 10 min",
@@ -121,8 +119,8 @@ final class LimitChecks {
     return transaction.number("seconds") > (transaction.is("prepared") ? 600 : 3_600);
   }
 
-  static final Check PARTITIONS =
-      new Check(
+  static final Check<ReadingSession> PARTITIONS =
+      Check.ofRows(
           "Tomorrow's rows have no partition",
           Danger.LIMIT,
           "rows in the default partition, or under two periods left",

@@ -1,6 +1,7 @@
 package dev.synod.inspection.postgres;
 
 import dev.synod.inspection.sql.Check;
+import dev.synod.inspection.sql.ReadingSession;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,7 +18,7 @@ final class PostgresChecks {
   private PostgresChecks() {}
 
   /** The questions that a server of this major version can answer. */
-  static List<Check> of(int major) {
+  static List<Check<ReadingSession>> of(int major) {
     return Stream.of(
             DurabilityChecks.all(),
             ReplicationChecks.all(),

@@ -6,7 +6,7 @@ import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Answer;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import dev.synod.inspection.timing.CommitPlan;
@@ -45,7 +45,7 @@ public final class PostgresInspection implements Inspection, Committable {
   private PostgresInspection(DataSource source, ReadingSession session) {
     this.source = source;
     this.session = session;
-    Row server = session.ask(SERVER).orThrow().getFirst();
+    Row server = session.ask(SERVER).getFirst();
     this.version = server.text("version").replaceFirst(" .*", "");
     this.major = (int) server.count("major");
   }
@@ -106,9 +106,8 @@ public final class PostgresInspection implements Inspection, Committable {
 
   @Override
   public String system() {
-    return session.ask(SYSTEM) instanceof Answer.Rows(List<Row> rows)
-        ? rows.getFirst().text("system")
-        : "";
+    List<Row> rows = session.askIfPossible(SYSTEM);
+    return rows.isEmpty() ? "" : rows.getFirst().text("system");
   }
 
   /** Services can forbid this. */
@@ -133,7 +132,7 @@ public final class PostgresInspection implements Inspection, Committable {
     Map<Long, String> tables = catalogue().tables();
     Map<String, Snapshot.Counters> counters = new TreeMap<>();
     Row server = null;
-    for (Row row : session.ask(COUNTERS).orThrow()) {
+    for (Row row : session.ask(COUNTERS)) {
       server = row;
       String table = tables.get(row.count("id"));
       if (table != null) {
@@ -177,12 +176,10 @@ public final class PostgresInspection implements Inspection, Committable {
   public List<Set<String>> openTransactions() {
     Map<Long, String> tables = catalogue().tables();
     Map<String, Set<String>> written = new TreeMap<>();
-    if (session.ask(WRITTEN) instanceof Answer.Rows(List<Row> rows)) {
-      for (Row row : rows) {
-        String table = tables.get(row.count("id"));
-        if (table != null) {
-          written.computeIfAbsent(row.text("who"), who -> new TreeSet<>()).add(table);
-        }
+    for (Row row : session.askIfPossible(WRITTEN)) {
+      String table = tables.get(row.count("id"));
+      if (table != null) {
+        written.computeIfAbsent(row.text("who"), who -> new TreeSet<>()).add(table);
       }
     }
     written.values().removeIf(together -> together.size() < 2);
@@ -199,10 +196,7 @@ public final class PostgresInspection implements Inspection, Committable {
 
   @Override
   public List<Finding> findings() {
-    return PostgresChecks.of(major).stream()
-        .map(check ->
-            check.equals(GeneratedIds.CHECK) ? GeneratedIds.ask(session) : check.ask(session))
-        .toList();
+    return Check.askAll(PostgresChecks.of(major), session);
   }
 
   @Override

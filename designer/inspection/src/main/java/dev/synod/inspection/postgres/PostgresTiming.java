@@ -1,8 +1,8 @@
 package dev.synod.inspection.postgres;
 
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Answer;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Obstacles;
@@ -44,18 +44,18 @@ final class PostgresTiming {
             ? TIMER.formatted("wal_sync", "wal_sync_time", "pg_stat_wal")
             : TIMER.formatted(
                 "fsyncs", "fsync_time", "pg_stat_io where object = 'wal' and context = 'normal'");
-    return switch (session.ask(query)) {
-      case Answer.Unknown(String reason) -> new SyncTimer.Off(reason);
-      case Answer.Rows(List<Row> rows) ->
-          rows.getFirst().is("timed")
-              ? new SyncTimer.Reading(
-                  rows.getFirst().count("count"), rows.getFirst().number("millis"))
-              : new SyncTimer.Off("track_wal_io_timing is off; switching it on needs no restart");
-    };
+    try {
+      Row row = session.ask(query).getFirst();
+      return row.is("timed")
+          ? new SyncTimer.Reading(row.count("count"), row.number("millis"))
+          : new SyncTimer.Off("track_wal_io_timing is off; switching it on needs no restart");
+    } catch (InspectionException refused) {
+      return new SyncTimer.Off(ReadingSession.reason(refused));
+    }
   }
 
   static CommitPlan plan(ReadingSession session, String schema) {
-    Row state = session.ask(STATE).orThrow().getFirst();
+    Row state = session.ask(STATE).getFirst();
     boolean standby = state.is("standby");
     Transaction disk = insert(Wait.DISK, "local", schema);
     // Not remote_apply: it waits as long as a standby does not apply changes.
@@ -91,7 +91,7 @@ final class PostgresTiming {
     return all;
   }
 
-  private static final Check NO_RIGHT =
+  private static final Check<ReadingSession> NO_RIGHT =
       Obstacles.any(
           "The role lacks a right",
           "grant it for the time of the measurement",
@@ -105,7 +105,7 @@ final class PostgresTiming {
           """);
 
   /** Only the role's own default is overridden, which protects the commands that read. */
-  private static final Check READ_ONLY =
+  private static final Check<ReadingSession> READ_ONLY =
       Obstacles.any(
           "Somebody has stopped writes to the database",
           "measure when it takes writes again",
@@ -120,27 +120,27 @@ final class PostgresTiming {
                                                        'default_transaction_read_only=true']))
           """);
 
-  private static final Check NO_FSYNC =
+  private static final Check<ReadingSession> NO_FSYNC =
       Obstacles.any(
           "Commits do not wait for the disk",
           "switch it on",
           "select 'fsync off' as name where current_setting('fsync') = 'off'");
 
-  private static final Check PUBLISHED =
+  private static final Check<ReadingSession> PUBLISHED =
       Obstacles.any(
           "A new table would be published, and subscribers that lack it would stop",
           "measure in another database of the server",
           "select 'publication ' || pubname as name from pg_publication where puballtables");
 
-  private static final Check ANOTHER_RUN =
+  private static final Check<ReadingSession> ANOTHER_RUN =
       Obstacles.any(
           "Another measurement runs, or was killed",
           "wait for it, or drop schema … cascade",
           "select nspname::text as name from pg_namespace where starts_with(nspname, '%s')"
               .formatted(Committable.PREFIX));
 
-  private static final Check STANDBY_MISSING =
-      new Check(
+  private static final Check<ReadingSession> STANDBY_MISSING =
+      Check.ofRow(
           "A synchronous standby is missing, so commits hang",
           Danger.OUTAGE,
           "fewer than required",
@@ -149,15 +149,14 @@ final class PostgresTiming {
           select count(*) as there, current_setting('synchronous_standby_names') as required
           from pg_stat_replication where state = 'streaming' and sync_state in ('sync', 'quorum')
           """,
-          rows -> {
-            Row row = rows.getFirst();
+          row -> {
             int required = ReplicationChecks.required(row.text("required"));
             return Judgement.of(
                 row.count("there") < required,
                 "%d required, %d there".formatted(required, row.count("there")));
           });
 
-  private static final Check REPLAY_BEHIND =
+  private static final Check<ReadingSession> REPLAY_BEHIND =
       Obstacles.any(
           "A standby does not keep up with applying changes",
           "read its log",
@@ -168,7 +167,7 @@ final class PostgresTiming {
           """);
 
   /** SQL does not show free disk space, but it shows the two usual causes of a full disk. */
-  private static final List<Check> OF_A_PRIMARY =
+  private static final List<Check<ReadingSession>> OF_A_PRIMARY =
       List.of(
           NO_RIGHT,
           READ_ONLY,

@@ -6,6 +6,7 @@ import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
+import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
 import java.util.function.Function;
@@ -24,7 +25,7 @@ final class ReplicationChecks {
 
   private ReplicationChecks() {}
 
-  static List<Check> all() {
+  static List<Check<ReadingSession>> all() {
     return List.of(NO_STANDBY, NO_SYNCHRONOUS, BLOCKING, NOT_APPLIED, PAUSED);
   }
 
@@ -43,8 +44,8 @@ final class ReplicationChecks {
           + MANAGED
           + " from pg_stat_replication";
 
-  static final Check NO_STANDBY =
-      new Check(
+  static final Check<ReadingSession> NO_STANDBY =
+      Check.ofRow(
           "The loss of the server stops all work until a backup is restored",
           Danger.OUTAGE,
           "no standby",
@@ -52,8 +53,8 @@ final class ReplicationChecks {
           STANDBYS,
           ofPrimary(row -> Judgement.of(row.count("standbys") == 0, count(row))));
 
-  static final Check NO_SYNCHRONOUS =
-      new Check(
+  static final Check<ReadingSession> NO_SYNCHRONOUS =
+      Check.ofRow(
           "The loss of the server loses acknowledged writes",
           Danger.LAST_WRITES,
           "no synchronous standby",
@@ -67,8 +68,8 @@ final class ReplicationChecks {
                       : "%s, none synchronous, %.0f ms behind"
                           .formatted(count(row), 1_000 * row.number("lag")))));
 
-  static final Check BLOCKING =
-      new Check(
+  static final Check<ReadingSession> BLOCKING =
+      Check.ofRow(
           "The loss of a standby stops all writes",
           Danger.OUTAGE,
           "as many synchronous standbys as required",
@@ -83,8 +84,8 @@ final class ReplicationChecks {
                     "%d required, %d there".formatted(required, row.count("candidates")));
           }));
 
-  static final Check NOT_APPLIED =
-      new Check(
+  static final Check<ReadingSession> NOT_APPLIED =
+      Check.ofRow(
           "A standby receives changes, but does not apply them",
           Danger.LIMIT,
           "over 16 MB received and not applied",
@@ -95,8 +96,8 @@ final class ReplicationChecks {
                   row.count("waiting") > MOST_BYTES_NOT_APPLIED,
                   "%,d MB not applied".formatted(row.count("waiting") >> 20))));
 
-  static final Check PAUSED =
-      new Check(
+  static final Check<ReadingSession> PAUSED =
+      Check.ofRow(
           "This standby has stopped applying changes",
           Danger.LIMIT,
           "replay paused",
@@ -105,14 +106,12 @@ final class ReplicationChecks {
           select pg_is_in_recovery() as standby,
                  case when pg_is_in_recovery() then pg_is_wal_replay_paused() end as paused
           """,
-          rows -> {
-            Row row = rows.getFirst();
-            return Judgement.of(
-                row.is("paused"),
-                !row.is("standby")
-                    ? "this is no standby"
-                    : row.is("paused") ? "paused" : "replaying");
-          });
+          row ->
+              Judgement.of(
+                  row.is("paused"),
+                  !row.is("standby")
+                      ? "this is no standby"
+                      : row.is("paused") ? "paused" : "replaying"));
 
   private static String count(Row row) {
     long standbys = row.count("standbys");
@@ -120,9 +119,8 @@ final class ReplicationChecks {
   }
 
   /** Only the primary of a system knows its standbys, and a managed service does not show them. */
-  private static Function<List<Row>, Judgement> ofPrimary(Function<Row, Judgement> judge) {
-    return rows -> {
-      Row row = rows.getFirst();
+  private static Function<Row, Judgement> ofPrimary(Function<Row, Judgement> judge) {
+    return row -> {
       if (row.is("standby")) {
         return Judgement.unknown(Finding.OF_THE_PRIMARY);
       }

@@ -3,6 +3,7 @@ package dev.synod.inspection.postgres;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Names;
+import dev.synod.inspection.sql.ReadingSession;
 import java.util.List;
 
 /** Checks of constraints that are declared but may not hold. */
@@ -12,14 +13,14 @@ final class RuleChecks {
 
   private RuleChecks() {}
 
-  static List<Check> of(int major) {
+  static List<Check<ReadingSession>> of(int major) {
     return major < FIRST_WITH_VERSIONS_OF_DATABASES
         ? List.of(NOT_ENFORCED, NO_KEY)
         : List.of(NOT_ENFORCED, NO_KEY, SORT_ORDER);
   }
 
-  static final Check NOT_ENFORCED =
-      new Check(
+  static final Check<ReadingSession> NOT_ENFORCED =
+      Check.ofRows(
           "A rule is written down, but not enforced",
           Danger.RULE,
           "a constraint that is not valid, an invalid unique index, or a disabled trigger",
@@ -36,8 +37,8 @@ final class RuleChecks {
           """,
           rows -> Names.none(rows, "all are enforced"));
 
-  static final Check NO_KEY =
-      new Check(
+  static final Check<ReadingSession> NO_KEY =
+      Check.ofRows(
           "Updates of a table fail once it is replicated logically",
           Danger.LIMIT,
           "no primary key",
@@ -52,8 +53,8 @@ final class RuleChecks {
           """,
           rows -> Names.none(rows, "each table has one"));
 
-  static final Check SORT_ORDER =
-      new Check(
+  static final Check<ReadingSession> SORT_ORDER =
+      Check.ofRows(
           "The system library sorts texts in another way than the indexes: unique ones miss"
               + " duplicates",
           Danger.RULE,

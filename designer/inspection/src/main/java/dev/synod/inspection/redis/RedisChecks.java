@@ -6,7 +6,6 @@ import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
-import java.util.function.Function;
 
 /** All questions to a Redis server. They are about one row: the values of {@code INFO}. */
 final class RedisChecks {
@@ -15,13 +14,8 @@ final class RedisChecks {
 
   private RedisChecks() {}
 
-  private static Check check(
-      String cause, Danger danger, String threshold, String mend, Function<Row, Judgement> judge) {
-    return new Check(cause, danger, threshold, mend, "INFO", rows -> judge.apply(rows.getFirst()));
-  }
-
-  static final Check RESTART =
-      check(
+  static final Check<Row> RESTART =
+      new Check<>(
           "A restart loses data",
           Danger.ALL_WRITES,
           "no append-only file",
@@ -34,8 +28,8 @@ final class RedisChecks {
                           .formatted(row.text("rdb_changes_since_last_save"))
                       : "an append-only file"));
 
-  static final Check LAST_SECOND =
-      check(
+  static final Check<Row> LAST_SECOND =
+      new Check<>(
           "A crash loses the last second of writes",
           Danger.LAST_WRITES,
           "appendfsync not always",
@@ -47,8 +41,8 @@ final class RedisChecks {
                       "appendfsync " + row.text("appendfsync"))
                   : Judgement.unknown("no right to read the settings"));
 
-  static final Check NO_REPLICA =
-      check(
+  static final Check<Row> NO_REPLICA =
+      new Check<>(
           "The loss of the server stops all work until it is back",
           Danger.OUTAGE,
           "no replica",
@@ -60,16 +54,16 @@ final class RedisChecks {
                       row.text("connected_slaves").equals("0"),
                       row.text("connected_slaves") + " replicas"));
 
-  static final Check FAILOVER =
-      check(
+  static final Check<Row> FAILOVER =
+      new Check<>(
           "A failover loses acknowledged writes",
           Danger.LAST_WRITES,
           "always: replicas are asynchronous",
           "keep data that must not be lost in another database",
           row -> Judgement.of(true, row.text("connected_slaves") + " replicas"));
 
-  static final Check UNBOUNDED =
-      check(
+  static final Check<Row> UNBOUNDED =
+      new Check<>(
           "What a failover loses has no limit",
           Danger.ALL_WRITES,
           "no replica, or min-replicas-to-write 0",
@@ -87,8 +81,8 @@ final class RedisChecks {
                         .formatted(row.text("connected_slaves"), least));
           });
 
-  static final Check EVICTION =
-      check(
+  static final Check<Row> EVICTION =
+      new Check<>(
           "Data that do not expire are evicted when memory is full",
           Danger.ALL_WRITES,
           "an allkeys policy, and keys without expiry",
@@ -102,8 +96,8 @@ final class RedisChecks {
                     .formatted(row.text("maxmemory_policy"), row.count("lasting")));
           });
 
-  static final Check FULL =
-      check(
+  static final Check<Row> FULL =
+      new Check<>(
           "Memory runs out, and writes are refused",
           Danger.LIMIT,
           "80 % of maxmemory without eviction",
@@ -120,6 +114,6 @@ final class RedisChecks {
                     : "%,.0f of %,.0f MB".formatted(used / 1e6, most / 1e6));
           });
 
-  static final List<Check> ALL =
+  static final List<Check<Row>> ALL =
       List.of(RESTART, LAST_SECOND, NO_REPLICA, FAILOVER, UNBOUNDED, EVICTION, FULL);
 }

@@ -8,7 +8,7 @@ import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.Snapshot.Counters;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Answer;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Row;
 import dev.synod.inspection.sql.TimeBudget;
 import java.io.IOException;
@@ -222,14 +222,8 @@ public final class RedisInspection implements Inspection {
   }
 
   @Override
-  public List<Set<String>> openTransactions() {
-    return List.of();
-  }
-
-  @Override
   public List<Finding> findings() {
-    Answer info = new Answer.Rows(List.of(info()));
-    return RedisChecks.ALL.stream().map(check -> check.judged(info)).toList();
+    return Check.askAll(RedisChecks.ALL, info());
   }
 
   @Override

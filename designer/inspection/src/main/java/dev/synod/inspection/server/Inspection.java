@@ -32,8 +32,13 @@ public interface Inspection extends AutoCloseable {
    */
   Snapshot counters();
 
-  /** For each open transaction, the tables that it has written so far, if it is at least two. */
-  List<Set<String>> openTransactions();
+  /**
+   * For each open transaction, the tables that it has written so far, if it is at least two; none
+   * if the engine does not tell.
+   */
+  default List<Set<String>> openTransactions() {
+    return List.of();
+  }
 
   /** What endangers the data or the service, each cause once, also those not found or unknown. */
   List<Finding> findings();

@@ -10,12 +10,12 @@ public final class LikelyRules {
 
   private LikelyRules() {}
 
-  /** What to tell about such columns without a constraint, which {@code name} names. */
-  public static List<String> unknown(List<Row> columns) {
+  /** What to tell about such columns without a constraint. */
+  public static List<String> unknown(List<String> columns) {
     return columns.isEmpty()
         ? List.of()
         : List.of(
             "whether the application keeps these unique, or from falling below 0: "
-                + Names.list(columns));
+                + Names.some(columns));
   }
 }

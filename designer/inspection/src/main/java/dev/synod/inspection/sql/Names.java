@@ -11,15 +11,23 @@ public final class Names {
 
   private Names() {}
 
+  /** Finds trouble if there is any name. */
+  public static Judgement noneOf(List<String> names, String good) {
+    return Judgement.of(!names.isEmpty(), names.isEmpty() ? good : some(names));
+  }
+
   /** Finds trouble if there is any row, which its column {@code name} names. */
   public static Judgement none(List<Row> rows, String good) {
     return Judgement.of(!rows.isEmpty(), rows.isEmpty() ? good : list(rows));
   }
 
-  /** The first names, and how many more there are. */
+  /** The first names in the column {@code name}, and how many more there are. */
   public static String list(List<Row> rows) {
-    String first =
-        rows.stream().limit(SHOWN).map(row -> row.text("name")).collect(Collectors.joining(", "));
-    return rows.size() > SHOWN ? "%s and %,d more".formatted(first, rows.size() - SHOWN) : first;
+    return some(rows.stream().map(row -> row.text("name")).toList());
+  }
+
+  static String some(List<String> names) {
+    String first = names.stream().limit(SHOWN).collect(Collectors.joining(", "));
+    return names.size() > SHOWN ? "%s and %,d more".formatted(first, names.size() - SHOWN) : first;
   }
 }

@@ -10,14 +10,14 @@ public final class Obstacles {
   private Obstacles() {}
 
   /** A cause that is found if the query gives any row, which its column {@code name} names. */
-  public static Check any(String cause, String mend, String query) {
-    return new Check(
+  public static Check<ReadingSession> any(String cause, String mend, String query) {
+    return Check.ofRows(
         cause, Finding.Danger.LIMIT, "any", mend, query, rows -> Names.none(rows, "none"));
   }
 
   /** A line for each cause of trouble that is found, or that cannot be ruled out. */
-  public static List<String> of(ReadingSession session, List<Check> checks) {
-    return checks.stream().map(check -> check.ask(session)).flatMap(Obstacles::line).toList();
+  public static List<String> of(ReadingSession session, List<Check<ReadingSession>> checks) {
+    return Check.askAll(checks, session).stream().flatMap(Obstacles::line).toList();
   }
 
   private static Stream<String> line(Finding finding) {

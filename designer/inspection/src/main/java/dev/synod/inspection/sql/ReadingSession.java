@@ -50,24 +50,33 @@ public final class ReadingSession implements AutoCloseable {
     }
   }
 
-  /** Asks the server. */
-  public Answer ask(String query) {
+  /**
+   * Asks the server.
+   *
+   * @throws InspectionException if it refuses or does not answer
+   */
+  public List<Row> ask(String query) {
+    return budget.spend(() -> ask(query, budget.nextMillis()));
+  }
+
+  /** Asks for what a server or a role may lack; no rows if it refuses or does not answer. */
+  public List<Row> askIfPossible(String query) {
     try {
-      return budget.spend(() -> ask(query, budget.nextMillis()));
-    } catch (InspectionException late) {
-      return new Answer.Unknown(reason(late));
+      return ask(query);
+    } catch (InspectionException refused) {
+      return List.of();
     }
   }
 
-  private Answer ask(String query, long millis) {
+  private List<Row> ask(String query, long millis) {
     try (Statement statement = connection.createStatement()) {
       connection.setNetworkTimeout(Runnable::run, Math.toIntExact(millis + GRACE_MILLIS));
       statement.execute(limit.statement(millis));
       try (ResultSet answer = statement.executeQuery(query)) {
-        return new Answer.Rows(rows(answer));
+        return rows(answer);
       }
     } catch (SQLException failure) {
-      return new Answer.Unknown(reason(failure));
+      throw new InspectionException(reason(failure));
     } finally {
       end();
     }

@@ -14,15 +14,6 @@ public record Row(Map<String, @Nullable Object> values) {
     values = Collections.unmodifiableMap(new TreeMap<>(values));
   }
 
-  /** A row of columns and values in turn. */
-  public static Row of(@Nullable Object... columnsAndValues) {
-    Map<String, @Nullable Object> values = new TreeMap<>();
-    for (int index = 0; index < columnsAndValues.length; index += 2) {
-      values.put(String.valueOf(columnsAndValues[index]), columnsAndValues[index + 1]);
-    }
-    return new Row(values);
-  }
-
   public boolean has(String column) {
     return values.get(column) != null;
   }

@@ -11,7 +11,7 @@ import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Question;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.GuideCode;
@@ -73,14 +73,14 @@ class EtcdInspectionTest {
             .formatted(ports.getFirst(), script));
   }
 
-  private static Finding finding(List<Finding> findings, Question question) {
+  private static Finding finding(List<Finding> findings, Check<?> question) {
     return findings.stream()
         .filter(finding -> finding.cause().equals(question.cause()))
         .findFirst()
         .orElseThrow();
   }
 
-  private Finding await(String url, Question question, Outcome outcome) {
+  private Finding await(String url, Check<?> question, Outcome outcome) {
     List<Finding> last = new ArrayList<>();
     members
         .getFirst()

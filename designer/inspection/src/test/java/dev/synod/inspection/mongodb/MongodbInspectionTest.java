@@ -18,7 +18,7 @@ import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.SyncTimer;
-import dev.synod.inspection.sql.Question;
+import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.GuideCode;
@@ -87,13 +87,13 @@ class MongodbInspectionTest {
         .toList();
   }
 
-  private void awaitFound(String url, Question... questions) {
+  private void awaitFound(String url, Check<?>... questions) {
     servers
         .getFirst()
         .await(() -> {
           try (Inspection inspection = MongodbInspection.open(url, "", null)) {
             assertThat(causes(inspection, Outcome.FOUND))
-                .containsExactlyElementsOf(Stream.of(questions).map(Question::cause).toList());
+                .containsExactlyElementsOf(Stream.of(questions).map(Check::cause).toList());
             return causes(inspection, Outcome.UNKNOWN).isEmpty();
           }
         });

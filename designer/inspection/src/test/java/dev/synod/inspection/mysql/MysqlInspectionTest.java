@@ -173,7 +173,7 @@ class MysqlInspectionTest {
     }
   }
 
-  private static Finding ask(MysqlServer server, Check check) {
+  private static Finding ask(MysqlServer server, Check<?> check) {
     try (Inspection inspection = open(server)) {
       return inspection.findings().stream()
           .filter(finding -> finding.cause().equals(check.cause()))
@@ -182,13 +182,13 @@ class MysqlInspectionTest {
     }
   }
 
-  private static void assertFound(MysqlServer server, Check check, String measured) {
+  private static void assertFound(MysqlServer server, Check<?> check, String measured) {
     Finding finding = ask(server, check);
     assertThat(finding.outcome()).as(finding.toString()).isEqualTo(Outcome.FOUND);
     assertThat(finding.measured()).contains(measured);
   }
 
-  private static void assertNone(MysqlServer server, Check check) {
+  private static void assertNone(MysqlServer server, Check<?> check) {
     Finding finding = ask(server, check);
     assertThat(finding.outcome()).as(finding.toString()).isEqualTo(Outcome.NONE);
   }

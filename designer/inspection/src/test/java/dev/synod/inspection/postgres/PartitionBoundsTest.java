@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,8 +25,18 @@ class PartitionBoundsTest {
 
   private static Outcome judge(String bound, boolean fallback, long rows, String today) {
     Row partition =
-        Row.of(
-            "name", "events", "bound", bound, "fallback", fallback, "rows", rows, "today", today);
+        new Row(
+            Map.of(
+                "name",
+                "events",
+                "bound",
+                bound,
+                "fallback",
+                fallback,
+                "rows",
+                rows,
+                "today",
+                today));
     return PartitionBounds.judge(List.of(partition)).outcome();
   }
 

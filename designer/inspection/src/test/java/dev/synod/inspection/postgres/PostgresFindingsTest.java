@@ -36,7 +36,7 @@ class PostgresFindingsTest {
     server.close();
   }
 
-  private static Finding ask(PostgresServer server, String user, Check check) {
+  private static Finding ask(PostgresServer server, String user, Check<?> check) {
     String url = server.url("postgres").replace("user=postgres", "user=" + user);
     try (PostgresInspection inspection = PostgresInspection.open(url, user, null)) {
       return inspection.findings().stream()
@@ -46,21 +46,21 @@ class PostgresFindingsTest {
     }
   }
 
-  private static void assertFound(Check check, String measured) {
+  private static void assertFound(Check<?> check, String measured) {
     assertFound(server, check, measured);
   }
 
-  private static void assertFound(PostgresServer server, Check check, String measured) {
+  private static void assertFound(PostgresServer server, Check<?> check, String measured) {
     Finding finding = ask(server, "postgres", check);
     assertThat(finding.outcome()).as(finding.toString()).isEqualTo(Outcome.FOUND);
     assertThat(finding.measured()).contains(measured);
   }
 
-  private static void assertNone(Check check) {
+  private static void assertNone(Check<?> check) {
     assertNone(server, check);
   }
 
-  private static void assertNone(PostgresServer server, Check check) {
+  private static void assertNone(PostgresServer server, Check<?> check) {
     Finding finding = ask(server, "postgres", check);
     assertThat(finding.outcome()).as(finding.toString()).isEqualTo(Outcome.NONE);
   }
@@ -173,7 +173,8 @@ class PostgresFindingsTest {
 
   @Test
   void idsThatRunOutWithinAYear() {
-    Row tickets = Row.of("name", "tickets.id", "seen", true, "percent", 20.0, "left_days", 90.0);
+    Row tickets =
+        new Row(Map.of("name", "tickets.id", "seen", true, "percent", 20.0, "left_days", 90.0));
     Map<String, Object> older = new TreeMap<>(tickets.values());
     older.put("days", 30.0);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @RequiresTool("pg_ctlcluster")
 class PostgresStandbysTest {
 
-  private static final List<Check> CHECKS = ReplicationChecks.all();
+  private static final List<? extends Check<?>> CHECKS = ReplicationChecks.all();
 
   private static Map<String, Finding> findings(PostgresServer server) {
     try (PostgresInspection inspection =

@@ -79,7 +79,7 @@ class RedisInspectionTest {
     }
   }
 
-  private Finding ask(Check check) {
+  private Finding ask(Check<?> check) {
     try (Inspection inspection = RedisInspection.open(url, null, null)) {
       return inspection.findings().stream()
           .filter(finding -> finding.cause().equals(check.cause()))

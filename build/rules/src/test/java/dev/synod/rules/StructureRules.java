@@ -60,8 +60,9 @@ final class StructureRules {
     uses.put("proof", List.of("core", "design", "simulator", "checker", "prover"));
     uses.put("advisor", List.of("core", "design", "partitioning"));
     uses.put("deployment", List.of("core", "design"));
-    uses.put("rehearsal", List.of("core", "design", "checker", "patterns", "deployment"));
     uses.put("inspection", List.of());
+    uses.put(
+        "rehearsal", List.of("core", "design", "checker", "patterns", "deployment", "inspection"));
     uses.put("report", List.of("core"));
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("junit", List.of("core", "checker", "simulator", "report"));

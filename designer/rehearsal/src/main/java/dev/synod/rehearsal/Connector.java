@@ -1,6 +1,7 @@
 package dev.synod.rehearsal;
 
 import dev.synod.core.topology.Place;
+import dev.synod.inspection.address.Tls;
 import dev.synod.rehearsal.client.CassandraClient;
 import dev.synod.rehearsal.client.EngineClient;
 import dev.synod.rehearsal.client.EtcdClient;
@@ -16,7 +17,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,14 +55,14 @@ record Connector(
       return standIn.connect();
     }
     if (EtcdClient.isFor(connections)) {
-      return new EtcdClient(connections, internet(address), secrets);
+      return new EtcdClient(connections, internet(address), tls(true));
     }
     if (ZooKeeperClient.isFor(connections)) {
-      return new ZooKeeperClient(connections, internet(address), secrets);
+      return new ZooKeeperClient(connections, internet(address), tls(true));
     }
     String password = password("SERVICE_PASSWORD");
     if (RedisClient.fits(connections)) {
-      return new RedisClient(connections, password, address, secrets);
+      return new RedisClient(connections, password, address, tls(true));
     }
     Path authority = secrets.resolve("ca.crt");
     if (MongodbClient.isFor(connections)) {
@@ -67,8 +70,24 @@ record Connector(
           connections, password("service"), authority, words -> room.open(place, words));
     }
     return CassandraClient.isFor(connections)
-        ? new CassandraClient(connections, place.region(), password, address, authority)
+        ? new CassandraClient(connections, place.region(), password, address, tls(false))
         : new SqlAddress(connections).client(password, address, authority);
+  }
+
+  /**
+   * A context that trusts the authority of the design only.
+   *
+   * @param identified whether it shows the certificate of the service
+   */
+  private SSLContext tls(boolean identified) {
+    try {
+      return Tls.context(
+          secrets.resolve("ca.crt"),
+          identified ? secrets.resolve("service.crt") : null,
+          secrets.resolve("service.key"));
+    } catch (IOException | GeneralSecurityException broken) {
+      throw new IllegalStateException(broken);
+    }
   }
 
   private static InetAddress internet(String address) {

@@ -1,5 +1,6 @@
 package dev.synod.rehearsal;
 
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -29,20 +30,14 @@ record Episode(
   /** What happens to machines. */
   enum Kind {
     /** All of their processes ended at once. */
-    KILLED("killed"),
+    KILLED,
     /** They ran on, and nobody reached them. */
-    CUT_OFF("cut off"),
+    CUT_OFF,
     /** All of their processes ended at once, and the machines started again. */
-    RESTARTED("restarted");
-
-    private final String word;
-
-    Kind(String word) {
-      this.word = word;
-    }
+    RESTARTED;
 
     String word() {
-      return word;
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 

@@ -84,7 +84,7 @@ public record ServerUrl(String text) {
         return "true".equals(on) ? SSLContext.getDefault() : null;
       }
       String key = parameter("key");
-      return PemFiles.context(
+      return Tls.context(
           authority == null ? null : Path.of(authority),
           certificate == null ? null : Path.of(certificate),
           key == null ? null : Path.of(key));

@@ -1,4 +1,4 @@
-/** The parts of addresses that MongoDB, etcd and Cassandra have in common, and their TLS. */
+/** The parts of addresses that MongoDB, etcd and Cassandra have in common, and TLS for clients. */
 @NullMarked
 package dev.synod.inspection.address;
 

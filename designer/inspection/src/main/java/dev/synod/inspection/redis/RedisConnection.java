@@ -1,19 +1,17 @@
 package dev.synod.inspection.redis;
 
+import dev.synod.inspection.address.Tls;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -21,32 +19,61 @@ import org.jspecify.annotations.Nullable;
  * A connection that speaks version 2 of the <a
  * href="https://redis.io/docs/latest/develop/reference/protocol-spec/">protocol</a>.
  */
-final class RedisConnection implements AutoCloseable {
+public final class RedisConnection implements AutoCloseable {
 
-  private static final int TIMEOUT_MILLIS = 5_000;
+  private static final int ANSWER_MILLIS = 5_000;
   private static final int USUAL_PORT = 6_379;
 
   private final Socket socket;
   private final InputStream input;
 
   /** The server refuses a command. */
-  static final class ErrorReplyException extends IOException {
+  public static final class ErrorReplyException extends Exception {
     private static final long serialVersionUID = 1;
 
-    ErrorReplyException(String reason) {
+    public ErrorReplyException(String reason) {
       super(reason);
+    }
+
+    /** The first word of the reason, such as MOVED. */
+    public String code() {
+      return text().split(" ", 2)[0];
+    }
+
+    public String text() {
+      return String.valueOf(getMessage());
     }
   }
 
   /** Connects, with TLS if the address begins with {@code rediss}. */
   RedisConnection(URI address) throws IOException {
-    int port = address.getPort() < 0 ? USUAL_PORT : address.getPort();
+    this(
+        address.getHost(),
+        address.getPort() < 0 ? USUAL_PORT : address.getPort(),
+        "",
+        address.getScheme().equals("rediss")
+            ? (SSLSocketFactory) SSLSocketFactory.getDefault()
+            : null,
+        ANSWER_MILLIS);
+  }
+
+  /**
+   * Connects.
+   *
+   * @param from the address of this computer to call from; empty for any
+   * @param tls null for none
+   */
+  public RedisConnection(
+      String host, int port, String from, @Nullable SSLSocketFactory tls, int connectMillis)
+      throws IOException {
     Socket plain = new Socket();
     try {
-      plain.connect(new InetSocketAddress(address.getHost(), port), TIMEOUT_MILLIS);
-      plain.setSoTimeout(TIMEOUT_MILLIS);
-      socket =
-          address.getScheme().equals("rediss") ? secure(plain, address.getHost(), port) : plain;
+      if (!from.isEmpty()) {
+        plain.bind(new InetSocketAddress(from, 0));
+      }
+      plain.connect(new InetSocketAddress(host, port), connectMillis);
+      plain.setSoTimeout(ANSWER_MILLIS);
+      socket = tls == null ? plain : Tls.over(plain, host, tls);
       input = new BufferedInputStream(socket.getInputStream());
     } catch (IOException failure) {
       plain.close();
@@ -54,73 +81,61 @@ final class RedisConnection implements AutoCloseable {
     }
   }
 
-  /** A plain SSLSocket takes a trusted certificate for any name. */
-  private static Socket secure(Socket plain, String host, int port) throws IOException {
-    SSLSocket socket =
-        (SSLSocket)
-            ((SSLSocketFactory) SSLSocketFactory.getDefault())
-                .createSocket(plain, host, port, true);
-    SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(parameters);
-    return socket;
-  }
-
   /**
-   * Sends a command and returns its answer: a text, a number, a list, or nothing.
-   *
-   * @throws ErrorReplyException if the server answers with an error
+   * Sends a command and returns its answer: a text, a number, or a list of these. A missing text is
+   * empty.
    */
-  @Nullable Object ask(String... words) throws IOException {
-    StringBuilder command = new StringBuilder("*%d\r\n".formatted(words.length));
+  public Object ask(String... words) throws IOException, ErrorReplyException {
+    StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
     for (String word : words) {
       int length = word.getBytes(StandardCharsets.UTF_8).length;
       command.append('$').append(length).append("\r\n").append(word).append("\r\n");
     }
-    OutputStream output = socket.getOutputStream();
-    output.write(command.toString().getBytes(StandardCharsets.UTF_8));
-    output.flush();
+    socket.getOutputStream().write(command.toString().getBytes(StandardCharsets.UTF_8));
     return answer();
   }
 
-  private @Nullable Object answer() throws IOException {
-    int kind = input.read();
-    String line = line();
+  private Object answer() throws IOException, ErrorReplyException {
+    int kind = next();
     return switch (kind) {
-      case '+' -> line;
-      case '-' -> throw new ErrorReplyException(line);
-      case ':' -> Long.valueOf(line);
-      case '$' -> bulk(Integer.parseInt(line));
-      case '*' -> list(Integer.parseInt(line));
-      case -1 -> throw new EOFException("the server closed the connection");
-      default ->
-          throw new IOException(String.format(Locale.ROOT, "found byte %d, expected Redis", kind));
+      case '+' -> line();
+      case '-' -> throw new ErrorReplyException(line());
+      case ':' -> Long.valueOf(line());
+      case '$' -> text(Integer.parseInt(line()));
+      case '*' -> list(Integer.parseInt(line()));
+      default -> throw new IOException("found byte " + kind + ", expected Redis");
     };
   }
 
+  private int next() throws IOException {
+    int next = input.read();
+    if (next < 0) {
+      throw new EOFException("the server closed the connection");
+    }
+    return next;
+  }
+
   private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = input.read(); next != '\r' && next != -1; next = input.read()) {
-      line.append((char) next);
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (int next = next(); next != '\n'; next = next()) {
+      line.write(next);
     }
-    input.read();
-    return line.toString();
+    return line.toString(StandardCharsets.UTF_8).stripTrailing();
   }
 
-  private @Nullable String bulk(int length) throws IOException {
+  private String text(int length) throws IOException {
     if (length < 0) {
-      return null;
+      return "";
     }
-    byte[] bytes = input.readNBytes(length);
-    input.readNBytes(2);
-    return new String(bytes, StandardCharsets.UTF_8);
+    byte[] text = input.readNBytes(length);
+    line(); // the end of its line, which is missing if the text was cut off
+    return new String(text, StandardCharsets.UTF_8);
   }
 
-  private List<Object> list(int length) throws IOException {
+  private List<Object> list(int length) throws IOException, ErrorReplyException {
     List<Object> list = new ArrayList<>();
-    for (int index = 0; index < length; index++) {
-      Object next = answer();
-      list.add(next == null ? "" : next);
+    while (list.size() < length) {
+      list.add(answer());
     }
     return list;
   }

@@ -1,5 +1,6 @@
 package dev.synod.inspection.redis;
 
+import dev.synod.inspection.redis.RedisConnection.ErrorReplyException;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
@@ -50,24 +51,23 @@ public final class RedisInspection implements Inspection {
    * Connects to a server.
    *
    * @param url such as {@code redis://server:6379}, without a password
-   * @param user null for the default user
    * @param password null if there is none
    * @throws InspectionException if the server refuses or does not answer
    */
-  public static RedisInspection open(String url, @Nullable String user, @Nullable String password) {
+  public static RedisInspection open(String url, String user, @Nullable String password) {
     try {
       RedisConnection connection = new RedisConnection(URI.create(url));
       try {
         if (password != null) {
-          connection.ask("AUTH", user == null ? "default" : user, password);
+          connection.ask("AUTH", user, password);
         }
         connection.ask("INFO", "server");
         return new RedisInspection(connection);
-      } catch (IOException failure) {
+      } catch (IOException | ErrorReplyException failure) {
         connection.close();
         throw failure;
       }
-    } catch (IOException failure) {
+    } catch (IOException | ErrorReplyException failure) {
       String reason = String.valueOf(failure.getMessage());
       throw new InspectionException(reason, reason.startsWith("NOAUTH"));
     }
@@ -92,7 +92,7 @@ public final class RedisInspection implements Inspection {
   private Row info() {
     Map<String, @Nullable Object> values = new TreeMap<>();
     long lasting = 0;
-    for (String line : String.valueOf(ask("INFO", "all")).split("\r\n", -1)) {
+    for (String line : ask("INFO", "all").toString().split("\r\n", -1)) {
       String[] pair = line.split(":", 2);
       if (pair.length == 2) {
         values.put(pair[0], pair[1]);
@@ -108,17 +108,17 @@ public final class RedisInspection implements Inspection {
         if (connection.ask("CONFIG", "GET", setting) instanceof List<?> pair && pair.size() == 2) {
           values.put(setting, pair.getLast());
         }
-      } catch (IOException refused) {
+      } catch (IOException | ErrorReplyException refused) {
         // Services forbid it, and the checks say so.
       }
     }
     return new Row(values);
   }
 
-  private @Nullable Object ask(String... words) {
+  private Object ask(String... words) {
     try {
       return connection.ask(words);
-    } catch (IOException failure) {
+    } catch (IOException | ErrorReplyException failure) {
       throw new InspectionException(String.valueOf(failure.getMessage()));
     }
   }

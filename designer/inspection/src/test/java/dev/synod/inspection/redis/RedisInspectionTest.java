@@ -13,7 +13,6 @@ import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.RequiresTool;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -39,7 +38,7 @@ class RedisInspectionTest {
   private RedisConnection client;
 
   @BeforeEach
-  void start() throws IOException {
+  void start() throws Exception {
     url = server("");
     client = new RedisConnection(URI.create(url));
   }
@@ -51,7 +50,7 @@ class RedisInspectionTest {
     servers.forEach(server -> server.onExit().join());
   }
 
-  private String server(String replica) throws IOException {
+  private String server(String replica) throws Exception {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
@@ -70,7 +69,7 @@ class RedisInspectionTest {
             .start());
     String address = "redis://127.0.0.1:" + port;
     for (int poll = 1; ; poll++) {
-      try (Inspection inspection = RedisInspection.open(address, null, null)) {
+      try (Inspection inspection = RedisInspection.open(address, "default", null)) {
         return address;
       } catch (InspectionException notYet) {
         assertThat(poll).isLessThan(POLLS);
@@ -80,7 +79,7 @@ class RedisInspectionTest {
   }
 
   private Finding ask(Check<?> check) {
-    try (Inspection inspection = RedisInspection.open(url, null, null)) {
+    try (Inspection inspection = RedisInspection.open(url, "default", null)) {
       return inspection.findings().stream()
           .filter(finding -> finding.cause().equals(check.cause()))
           .findFirst()
@@ -88,17 +87,17 @@ class RedisInspectionTest {
     }
   }
 
-  private void set(String setting, String value) throws IOException {
+  private void set(String setting, String value) throws Exception {
     client.ask("CONFIG", "SET", setting, value);
   }
 
   @Test
-  void beginningsOfKeysStandForTables() throws IOException {
+  void beginningsOfKeysStandForTables() throws Exception {
     for (int number = 0; number < 30; number++) {
       client.ask("SET", "cart:" + number, "hats");
       client.ask("SET", "ann@example.com" + number, "secret");
     }
-    try (Inspection inspection = RedisInspection.open(url, null, null)) {
+    try (Inspection inspection = RedisInspection.open(url, "default", null)) {
       Schema schema = inspection.schema();
       Snapshot first = inspection.counters();
       for (int number = 0; number < 20; number++) {
@@ -117,7 +116,7 @@ class RedisInspectionTest {
   }
 
   @Test
-  void restartsThatLoseData() throws IOException {
+  void restartsThatLoseData() throws Exception {
     assertThat(ask(RedisChecks.RESTART).outcome()).isEqualTo(Outcome.FOUND);
     set("appendonly", "yes");
     assertThat(ask(RedisChecks.RESTART).outcome()).isEqualTo(Outcome.NONE);
@@ -127,7 +126,7 @@ class RedisInspectionTest {
   }
 
   @Test
-  void dataThatAreEvicted() throws IOException {
+  void dataThatAreEvicted() throws Exception {
     set("maxmemory", "100mb");
     client.ask("SET", "balance", "5");
     assertThat(ask(RedisChecks.EVICTION).outcome()).isEqualTo(Outcome.NONE);
@@ -142,7 +141,7 @@ class RedisInspectionTest {
   }
 
   @Test
-  void failoversThatLoseData() throws IOException {
+  void failoversThatLoseData() throws Exception {
     assertThat(ask(RedisChecks.NO_REPLICA).outcome()).isEqualTo(Outcome.FOUND);
     server(url);
     for (int poll = 0;
@@ -158,13 +157,13 @@ class RedisInspectionTest {
   }
 
   @Test
-  void serversThatRefuseSayWhy() throws IOException {
+  void serversThatRefuseSayWhy() throws Exception {
     set("requirepass", "right");
-    assertThatThrownBy(() -> RedisInspection.open(url, null, null))
+    assertThatThrownBy(() -> RedisInspection.open(url, "default", null))
         .isInstanceOfSatisfying(
             InspectionException.class, failure -> assertThat(failure.isPasswordMissing()).isTrue());
-    assertThatThrownBy(() -> RedisInspection.open(url, null, "wrong"))
+    assertThatThrownBy(() -> RedisInspection.open(url, "default", "wrong"))
         .hasMessageStartingWith("WRONGPASS");
-    RedisInspection.open(url, null, "right").close();
+    RedisInspection.open(url, "default", "right").close();
   }
 }

@@ -22,16 +22,8 @@ import com.datastax.oss.driver.internal.core.context.DefaultNettyOptions;
 import com.datastax.oss.driver.internal.core.context.NettyOptions;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import io.netty.bootstrap.Bootstrap;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -41,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A client of Cassandra, by its driver for Java. */
@@ -54,7 +45,7 @@ public final class CassandraClient implements EngineClient {
   private final String region;
   private final String password;
   private final String address;
-  private final Path authority;
+  private final SSLContext tls;
   private @Nullable CqlSession session;
 
   /**
@@ -63,15 +54,14 @@ public final class CassandraClient implements EngineClient {
    * @param connections the lines of the page that say where to connect to
    * @param region the client's own
    * @param address of this computer to call from
-   * @param authority the file with the certificate that the nodes' are checked by
    */
   public CassandraClient(
-      List<String> connections, String region, String password, String address, Path authority) {
+      List<String> connections, String region, String password, String address, SSLContext tls) {
     this.nodes = nodes(connections);
     this.region = region;
     this.password = password;
     this.address = address;
-    this.authority = authority;
+    this.tls = tls;
   }
 
   private static List<InetSocketAddress> nodes(List<String> connections) {
@@ -161,7 +151,7 @@ public final class CassandraClient implements EngineClient {
               .addContactPoints(nodes)
               .withLocalDatacenter(region)
               .withAuthCredentials("service", password)
-              .withSslContext(trust())
+              .withSslContext(tls)
               .withConfigLoader(
                   DriverConfigLoader.programmaticBuilder()
                       .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, LIMIT)
@@ -172,25 +162,6 @@ public final class CassandraClient implements EngineClient {
       session = open;
     }
     return open;
-  }
-
-  private SSLContext trust() {
-    try (InputStream certificate = Files.newInputStream(authority)) {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      trusted.setCertificateEntry(
-          "authority", CertificateFactory.getInstance("X.509").generateCertificate(certificate));
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(trusted);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context;
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    } catch (GeneralSecurityException wrong) {
-      throw new IllegalStateException(wrong);
-    }
   }
 
   /** Makes sessions whose connections begin at an address. */

@@ -2,14 +2,12 @@ package dev.synod.rehearsal.client;
 
 import static java.math.BigInteger.ONE;
 
-import dev.synod.design.document.YamlNode;
 import dev.synod.rehearsal.client.EtcdGateway.CallException;
 import dev.synod.rehearsal.client.EtcdTransaction.Condition;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLContext;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A client of etcd. It does what etcdctl does with a statement, and reads the value before it
@@ -35,9 +34,8 @@ public final class EtcdClient implements EngineClient {
    *
    * @param connections the lines of the page that say where to connect to
    * @param address of this computer to call from
-   * @param secrets the folder with the certificate of the service
    */
-  public EtcdClient(List<String> connections, InetAddress address, Path secrets) {
+  public EtcdClient(List<String> connections, InetAddress address, SSLContext tls) {
     this(
         new EtcdGateway(
             MEMBER
@@ -46,7 +44,7 @@ public final class EtcdClient implements EngineClient {
                 .map(MatchResult::group)
                 .toList(),
             address,
-            new Certificate(secrets).context()));
+            tls));
   }
 
   /** Whether lines of a page name members of etcd. */
@@ -104,8 +102,8 @@ public final class EtcdClient implements EngineClient {
         return new Answer.Done(false);
       }
       Bindings bindings = new Bindings(all);
-      YamlNode.Mapping answer = gateway.transact(transaction.json(bindings));
-      if (EtcdGateway.text(answer, "succeeded").equals("true")) {
+      JsonNode answer = gateway.transact(transaction.json(bindings));
+      if (answer.path("succeeded").asBoolean(false)) {
         return new Answer.Done(!deletedNothing(answer));
       }
       Map<String, Row> now = rows(answer);
@@ -138,40 +136,27 @@ public final class EtcdClient implements EngineClient {
   }
 
   /** The values that a transaction has read, by their keys. */
-  private static Map<String, Row> rows(YamlNode.Mapping answer) {
+  private static Map<String, Row> rows(JsonNode answer) {
     Map<String, Row> rows = new LinkedHashMap<>();
-    for (YamlNode.Mapping response : mappings(answer.get("responses"))) {
-      if (response.get("response_range") instanceof YamlNode.Mapping range) {
-        for (YamlNode.Mapping row : mappings(range.get("kvs"))) {
-          rows.put(
-              decoded(row, "key"),
-              new Row(decoded(row, "value"), EtcdGateway.text(row, "mod_revision")));
-        }
+    for (JsonNode response : answer.path("responses")) {
+      for (JsonNode row : response.path("response_range").path("kvs")) {
+        rows.put(
+            decoded(row, "key"),
+            new Row(decoded(row, "value"), row.path("mod_revision").asString("")));
       }
     }
     return rows;
   }
 
-  private static List<YamlNode.Mapping> mappings(@Nullable YamlNode list) {
-    return list instanceof YamlNode.Sequence sequence
-        ? sequence.items().stream()
-            .filter(YamlNode.Mapping.class::isInstance)
-            .map(YamlNode.Mapping.class::cast)
-            .toList()
-        : List.of();
-  }
-
-  private static String decoded(YamlNode.Mapping of, String field) {
+  private static String decoded(JsonNode of, String field) {
     return new String(
-        Base64.getDecoder().decode(EtcdGateway.text(of, field)), StandardCharsets.UTF_8);
+        Base64.getDecoder().decode(of.path(field).asString("")), StandardCharsets.UTF_8);
   }
 
   /** Whether the transaction only deletes a key that did not exist. */
-  private static boolean deletedNothing(YamlNode.Mapping answer) {
-    List<YamlNode.Mapping> responses = mappings(answer.get("responses"));
-    return !responses.isEmpty()
-        && responses.getFirst().get("response_delete_range") instanceof YamlNode.Mapping deletion
-        && EtcdGateway.text(deletion, "deleted").isEmpty();
+  private static boolean deletedNothing(JsonNode answer) {
+    JsonNode deletion = answer.path("responses").path(0).path("response_delete_range");
+    return deletion.isObject() && !deletion.has("deleted");
   }
 
   @Override

@@ -1,8 +1,5 @@
 package dev.synod.rehearsal.client;
 
-import dev.synod.design.document.DocumentException;
-import dev.synod.design.document.YamlNode;
-import dev.synod.design.document.YamlReader;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -12,10 +9,12 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The members of an etcd cluster as they speak HTTP, with JSON. Asks one until it fails. */
 final class EtcdGateway implements AutoCloseable {
@@ -66,20 +65,20 @@ final class EtcdGateway implements AutoCloseable {
   }
 
   /** Runs a transaction, given in JSON, on the first member that accepts the connection. */
-  YamlNode.Mapping transact(String transaction) throws CallException {
+  JsonNode transact(String transaction) throws CallException {
     String why = "";
     for (int i = 0; i < members.size(); i++) {
       try {
-        YamlNode.Mapping answer = post(members.get(current), transaction);
-        String code = text(answer, "code");
+        JsonNode answer = post(members.get(current), transaction);
+        String code = answer.path("code").asString("");
         if (!code.isEmpty()) {
-          throw new CallException(text(answer, "message"), REFUSALS.contains(code));
+          throw new CallException(answer.path("message").asString(""), REFUSALS.contains(code));
         }
         return answer;
       } catch (ConnectException | HttpConnectTimeoutException unreachable) {
         why = members.get(current) + ": " + unreachable.getMessage();
         next();
-      } catch (IOException | DocumentException lost) {
+      } catch (IOException | JacksonException lost) {
         next();
         throw new CallException(String.valueOf(lost.getMessage()), false);
       }
@@ -91,8 +90,7 @@ final class EtcdGateway implements AutoCloseable {
     current = (current + 1) % members.size();
   }
 
-  private YamlNode.Mapping post(String member, String transaction)
-      throws IOException, DocumentException {
+  private JsonNode post(String member, String transaction) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(member + "/v3/kv/txn"))
             .timeout(ANSWERING)
@@ -100,8 +98,8 @@ final class EtcdGateway implements AutoCloseable {
             .build();
     try {
       HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-      if (YamlReader.read("answer", response.body().getBytes(StandardCharsets.UTF_8))
-          instanceof YamlNode.Mapping answer) {
+      JsonNode answer = JsonMapper.shared().readTree(response.body());
+      if (answer.isObject()) {
         return answer;
       }
       throw new IOException("found %s, expected an object".formatted(response.body()));
@@ -109,11 +107,6 @@ final class EtcdGateway implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", interrupted);
     }
-  }
-
-  /** The text of a field; empty if it is not there. */
-  static String text(YamlNode.Mapping of, String field) {
-    return of.get(field) instanceof YamlNode.Scalar scalar ? scalar.text() : "";
   }
 
   @Override

@@ -1,14 +1,15 @@
 package dev.synod.rehearsal.client;
 
-import dev.synod.rehearsal.client.RedisConnection.ErrorReplyException;
+import dev.synod.inspection.redis.RedisConnection;
+import dev.synod.inspection.redis.RedisConnection.ErrorReplyException;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
 
 /**
  * A client of Redis, which asks the Sentinels for the primary, or follows what the servers of a
@@ -32,9 +33,12 @@ public final class RedisClient implements EngineClient {
           "TRYAGAIN");
 
   private static final int REDIRECTS = 3;
+  private static final int CONNECT_MILLIS = 2_000;
 
   private final List<RedisAddress> addresses;
-  private final ServiceIdentity identity;
+  private final String password;
+  private final String from;
+  private final SSLContext tls;
   private final Map<String, RedisConnection> connections = new HashMap<>();
 
   /** The servers that answered for keys. */
@@ -46,12 +50,13 @@ public final class RedisClient implements EngineClient {
    * A client that is not connected yet.
    *
    * @param lines those of {@code operations.md} that say where to connect to
-   * @param address its own one, to which it binds; empty for any
-   * @param secrets the folder in which {@code copy.sh} has put certificates
+   * @param from its own address, to which it binds; empty for any
    */
-  public RedisClient(List<String> lines, String password, String address, Path secrets) {
+  public RedisClient(List<String> lines, String password, String from, SSLContext tls) {
     this.addresses = RedisAddress.of(lines);
-    this.identity = ServiceIdentity.of(password, address, secrets);
+    this.password = password;
+    this.from = from;
+    this.tls = tls;
   }
 
   /** Whether these lines lead to Redis. */
@@ -107,7 +112,7 @@ public final class RedisClient implements EngineClient {
     RedisConnection connection = first;
     for (int redirects = 0; ; redirects++) {
       try {
-        return connection.ask(command.words());
+        return connection.ask(command.words().toArray(String[]::new));
       } catch (ErrorReplyException refused) {
         if (!refused.code().equals("MOVED") || redirects == REDIRECTS) {
           throw refused;
@@ -138,7 +143,7 @@ public final class RedisClient implements EngineClient {
   /** The primary according to the first Sentinel that answers, if that server confirms its role. */
   private String primary(RedisAddress address) throws IOException, ErrorReplyException {
     String server = named(address);
-    if (connected(server, false).ask(List.of("ROLE")) instanceof List<?> role
+    if (connected(server, false).ask("ROLE") instanceof List<?> role
         && "master".equals(role.getFirst())) {
       places.put("", server);
       return server;
@@ -147,10 +152,12 @@ public final class RedisClient implements EngineClient {
   }
 
   private String named(RedisAddress address) throws IOException, ErrorReplyException {
-    List<String> question = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", address.name());
+
     for (String sentinel : address.servers()) {
-      try (RedisConnection connection = RedisConnection.open(sentinel, identity)) {
-        if (connection.ask(question) instanceof List<?> found && found.size() == 2) {
+      try (RedisConnection connection = open(sentinel)) {
+        if (connection.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", address.name())
+                instanceof List<?> found
+            && found.size() == 2) {
           return found.get(0) + ":" + found.get(1);
         }
       } catch (IOException unreachable) {
@@ -172,13 +179,29 @@ public final class RedisClient implements EngineClient {
     if (known != null) {
       return known;
     }
-    RedisConnection connection = RedisConnection.open(server, identity);
+    RedisConnection connection = open(server);
     connections.put(name, connection);
     RedisAddress first = addresses.getFirst();
     if (near && !first.isSentinel() && first.servers().size() > 1) {
-      connection.ask(List.of("READONLY"));
+      connection.ask("READONLY");
     }
     return connection;
+  }
+
+  /** Connects to a server, given with its port, as the service. */
+  private RedisConnection open(String server) throws IOException, ErrorReplyException {
+    int colon = server.lastIndexOf(':');
+    int port = Integer.parseInt(server.substring(colon + 1));
+    RedisConnection connection =
+        new RedisConnection(
+            server.substring(0, colon), port, from, tls.getSocketFactory(), CONNECT_MILLIS);
+    try {
+      connection.ask("AUTH", "service", password);
+      return connection;
+    } catch (IOException | ErrorReplyException failure) {
+      connection.close();
+      throw failure;
+    }
   }
 
   /** Connects again next time, and perhaps to others. */

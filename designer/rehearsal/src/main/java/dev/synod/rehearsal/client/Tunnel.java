@@ -1,5 +1,6 @@
 package dev.synod.rehearsal.client;
 
+import dev.synod.inspection.address.Tls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -9,7 +10,6 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -69,11 +69,7 @@ final class Tunnel implements AutoCloseable {
         Socket plain = new Socket()) {
       plain.bind(new InetSocketAddress(address, 0));
       plain.connect(new InetSocketAddress(host, port), CONNECTING_MILLIS);
-      try (SSLSocket server =
-          (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
-        SSLParameters parameters = server.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        server.setSSLParameters(parameters);
+      try (SSLSocket server = Tls.over(plain, host, context.getSocketFactory())) {
         server.setSoTimeout(CONNECTING_MILLIS);
         server.startHandshake();
         server.setSoTimeout(0);

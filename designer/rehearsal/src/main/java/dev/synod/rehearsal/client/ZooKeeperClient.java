@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +47,13 @@ public final class ZooKeeperClient implements EngineClient {
    *
    * @param connections the lines of the page that say where to connect to
    * @param address of this computer to call from
-   * @param secrets the folder with the certificate of the service
    */
-  public ZooKeeperClient(List<String> connections, InetAddress address, Path secrets) {
-    SSLContext context = new Certificate(secrets).context();
+  public ZooKeeperClient(List<String> connections, InetAddress address, SSLContext tls) {
     tunnels =
         SERVER
             .matcher(String.join("\n", connections))
             .results()
-            .map(server -> new Tunnel(server.group(), address, context))
+            .map(server -> new Tunnel(server.group(), address, tls))
             .toList();
     String servers = tunnels.stream().map(Tunnel::entrance).collect(Collectors.joining(","));
     sessions = () -> new ZooKeeper(servers, SESSION_MILLIS, event -> {});

@@ -81,8 +81,8 @@ final class Caller {
     switch (statement.does()) {
       case "take", "top" -> find(data, statement);
       case "read" -> read(data, statement, data.keyToUse(random));
-      case "insert" -> create(data, statement, data.keyToCreate(random, "key-" + text()));
-      case "write" -> save(data, statement, data.keyToUse(random));
+      case "insert" -> write(data, statement, data.keyToCreate(random, "key-" + text()));
+      case "write" -> write(data, statement, data.keyToUse(random));
       case "delete" -> delete(data, statement, data.keyToUse(random));
       default -> change(data, statement, data.keyToUse(random));
     }
@@ -99,10 +99,7 @@ final class Caller {
       if (read(data, data.reading(), key) instanceof Answer.Rows(var rows) && !rows.isEmpty()) {
         continue;
       }
-      Answer answer =
-          creation.does().equals("insert")
-              ? create(data, creation, key)
-              : save(data, creation, key);
+      Answer answer = write(data, creation, key);
       if (!answer.equals(new Answer.Done(true))) {
         return Optional.of(
             "%s of %s: %s"
@@ -150,15 +147,8 @@ final class Caller {
     log.accept(new Recorded(place, statement, call));
   }
 
-  private Answer create(DataSet data, Statement statement, String key) {
-    return write(data, statement, RowType.CREATE, key);
-  }
-
-  private Answer save(DataSet data, Statement statement, String key) {
-    return write(data, statement, RowType.SAVE, key);
-  }
-
-  private Answer write(DataSet data, Statement statement, String function, String key) {
+  private Answer write(DataSet data, Statement statement, String key) {
+    String function = statement.does().equals("insert") ? RowType.CREATE : RowType.SAVE;
     Map<String, String> row = data.columns().fresh(key, text());
     return call(
         data,

@@ -7,14 +7,13 @@ import dev.synod.core.history.Value;
 import dev.synod.deployment.Table;
 import dev.synod.rehearsal.instructions.Operations;
 import dev.synod.rehearsal.instructions.Operations.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -28,8 +27,9 @@ public final class DataSet {
   private final Columns columns;
   private final List<String> keepers;
   private final List<Statement> statements;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final List<String> keys = new ArrayList<>(List.of(Columns.KEPT));
+
+  /** It only grows, so an index stays valid. */
+  private final List<String> keys = new CopyOnWriteArrayList<>(List.of(Columns.KEPT));
 
   /** A class of data, and what the page of its engine has for it. */
   public DataSet(Table table, Operations page) {
@@ -145,12 +145,8 @@ public final class DataSet {
 
   /** All keys that a row was created for, or may have been. */
   List<String> keys() {
-    lock.lock();
-    try {
-      return List.copyOf(keys);
-    } finally {
-      lock.unlock();
-    }
+
+    return List.copyOf(keys);
   }
 
   /** The key of the next row to create: a new one, as most services use them, or one of the few. */
@@ -158,24 +154,16 @@ public final class DataSet {
     if (random.nextInt(3) == 0) {
       return HOT.get(random.nextInt(HOT.size()));
     }
-    lock.lock();
-    try {
-      keys.add(next);
-      return next;
-    } finally {
-      lock.unlock();
-    }
+
+    keys.add(next);
+    return next;
   }
 
   /** The key of a row to read or change: one of the few, or one of the last. */
   String keyToUse(RandomGenerator random) {
-    lock.lock();
-    try {
-      return random.nextInt(3) > 0
-          ? HOT.get(random.nextInt(HOT.size()))
-          : keys.get(Math.max(1, keys.size() - 1 - random.nextInt(10)));
-    } finally {
-      lock.unlock();
-    }
+
+    return random.nextInt(3) > 0
+        ? HOT.get(random.nextInt(HOT.size()))
+        : keys.get(Math.max(1, keys.size() - 1 - random.nextInt(10)));
   }
 }

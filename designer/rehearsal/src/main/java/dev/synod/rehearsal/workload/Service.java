@@ -9,12 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,8 @@ public final class Service implements AutoCloseable {
   private final List<EngineClient> clients = new ArrayList<>();
   private final List<Caller> callers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
-  private final List<Recorded> log = new ArrayList<>();
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Queue<Recorded> log = new ConcurrentLinkedQueue<>();
+
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile @Nullable Throwable fault;
 
@@ -71,7 +72,7 @@ public final class Service implements AutoCloseable {
 
   private Caller caller(EngineClient client, Map<String, Calls> policies, Place place) {
     return new Caller(
-        client, policies, place, this::record, new SplittableRandom(seed + threads.size()));
+        client, policies, place, log::add, new SplittableRandom(seed + threads.size()));
   }
 
   /** Starts a client. */
@@ -102,15 +103,6 @@ public final class Service implements AutoCloseable {
     }
   }
 
-  private void record(Recorded call) {
-    lock.lock();
-    try {
-      log.add(call);
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /**
    * All calls so far.
    *
@@ -120,12 +112,8 @@ public final class Service implements AutoCloseable {
     if (fault != null) {
       throw new IllegalStateException("a client has ended", fault);
     }
-    lock.lock();
-    try {
-      return List.copyOf(log);
-    } finally {
-      lock.unlock();
-    }
+
+    return List.copyOf(log);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.synod.inspection.address;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +20,16 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** TLS from the files that the engines' own programs take. */
-final class PemFiles {
+/** TLS for clients, from the PEM files that the engines' own programs take. */
+public final class Tls {
 
-  private PemFiles() {}
+  private Tls() {}
 
   /**
    * A context.
@@ -34,7 +38,7 @@ final class PemFiles {
    * @param certificate of the client; null if it has none
    * @param key of that certificate; null if it is in the same file
    */
-  static SSLContext context(
+  public static SSLContext context(
       @Nullable Path authority, @Nullable Path certificate, @Nullable Path key)
       throws IOException, GeneralSecurityException {
     KeyStore trusted = null;
@@ -52,6 +56,16 @@ final class PemFiles {
         trust.getTrustManagers(),
         null);
     return context;
+  }
+
+  /** TLS over a connection. A plain SSLSocket would take a trusted certificate for any name. */
+  public static SSLSocket over(Socket connected, String host, SSLSocketFactory sockets)
+      throws IOException {
+    SSLSocket socket = (SSLSocket) sockets.createSocket(connected, host, connected.getPort(), true);
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    return socket;
   }
 
   private static KeyManager[] identity(Path certificate, Path file)

@@ -6,6 +6,8 @@ import dev.synod.core.evidence.Evidence;
 import dev.synod.core.evidence.EvidenceSet.Coverage;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.ClassDesign;
+import dev.synod.design.architecture.ClassDesign.FailureDomain;
+import dev.synod.design.architecture.ClassDesign.Survival;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.NamedQuantity;
@@ -187,6 +189,31 @@ class DesignReportTest {
     evidence = RecordCodec.with(Evidence.class, evidence, "staleness", measured);
     return Dom.parse(SampleSimulation.page(SHOP, List.of(evidence)))
         .texts(BASKETS + table("Guarantees") + "/tbody/tr[starts-with(th, 'Reads see')]/*");
+  }
+
+  @Test
+  void survivalSaysWhyItIsNotJudged() {
+    Survival byAgent = new Survival(FailureDomain.ZONE, 1, SHOP.environment().basis(), 5.0);
+    Survival byHand = new Survival(FailureDomain.ZONE, 1, SHOP.environment().basis(), 1_800.0);
+
+    assertThat(survival(List.of()))
+        .endsWith("the design survives no failure unharmed. | not judged | not yet");
+    assertThat(survival(List.of(byHand)))
+        .endsWith("people have acted, and nobody does in these runs. | not judged | not yet");
+    assertThat(survival(List.of(byAgent)))
+        .endsWith("ended before its runs with failures. | not judged | not yet");
+  }
+
+  /** The row about survival, for evidence without a finding on it. */
+  private static String survival(List<Survival> survives) {
+    ClassDesign inventory =
+        RecordCodec.with(ClassDesign.class, SHOP.classes().getFirst(), "survives", survives);
+    Evidence holding = ofInventory(SampleSimulation.of(SHOP).getFirst(), 2);
+    Dom page =
+        Dom.parse(SampleSimulation.page(SHOP.withClasses(List.of(inventory)), List.of(holding)));
+    return String.join(
+        " | ",
+        page.texts(INVENTORY + table("Guarantees") + "/tbody/tr[starts-with(th, 'Survives')]/*"));
   }
 
   @Test

@@ -7,6 +7,8 @@ import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.ClassDesign.Invariant;
+import dev.synod.design.architecture.ClassDesign.Promotion;
+import dev.synod.design.architecture.ClassDesign.Survival;
 import dev.synod.design.architecture.Objectives;
 import dev.synod.report.evidence.Verdicts;
 import dev.synod.report.html.Html;
@@ -92,10 +94,29 @@ final class GuaranteesSection {
   }
 
   private Optional<String> note(String id, Evidence found) {
+    boolean judged = found.findings().stream().anyMatch(each -> each.guarantee().id().equals(id));
     return simulation
         .coverage(id, found)
         .map(Coverage::explanation)
-        .or(() -> id.equals(STALENESS) ? Optional.of(stalenessNote(found)) : Optional.empty());
+        .or(() ->
+            switch (id) {
+              case STALENESS -> Optional.of(stalenessNote(found));
+              case SURVIVAL -> judged ? Optional.empty() : Optional.of(survivalNote());
+              default -> Optional.empty();
+            });
+  }
+
+  /** Why no run has judged whether clients are answered during a failure. */
+  private String survivalNote() {
+    if (dataClass.survives().isEmpty()) {
+      return "No machine fails in these runs: the design survives no failure unharmed.";
+    }
+    boolean byHand =
+        dataClass.replication().promotion() == Promotion.MANUAL
+            || dataClass.survives().stream().allMatch(Survival::isByHand);
+    return byHand
+        ? "Operations go on only after people have acted, and nobody does in these runs."
+        : "The simulation ended before its runs with failures.";
   }
 
   private String stalenessNote(Evidence found) {

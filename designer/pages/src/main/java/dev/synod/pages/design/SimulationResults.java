@@ -17,11 +17,6 @@ import java.util.Optional;
 /** The simulation results of a design. */
 record SimulationResults(List<Evidence> evidence, List<Coverage> invariants) {
 
-  SimulationResults {
-    evidence = List.copyOf(evidence);
-    invariants = List.copyOf(invariants);
-  }
-
   Optional<Evidence> of(ClassDesign dataClass) {
     return evidence.stream().filter(one -> one.subject().equals(dataClass.id())).findFirst();
   }

@@ -11,13 +11,13 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.RunnerUp;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
-import dev.synod.design.architecture.OperationDesign;
 import dev.synod.design.architecture.Partitioning;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.architecture.Quantity;
 import dev.synod.pages.design.ClassSummary;
 import dev.synod.pages.design.DesignWords;
 import dev.synod.pages.design.FailureWords;
+import dev.synod.pages.design.OperationDetails;
 import dev.synod.pages.design.RegionTable;
 import dev.synod.report.html.Block;
 import dev.synod.report.html.Markup;
@@ -42,14 +42,14 @@ record ClassExplanation(Design design, ClassDesign dataClass) {
             topic("because", reasons),
             topic("if weaker", witness()),
             topic("copies", List.of(copies())),
-            topic("operations", operations()),
             topic("partitions", partitions()),
             topic("survives", List.of(ClassSummary.of(design, dataClass).survives())),
-            topic("failures", failures()),
             topic("outages", outages()),
             topic("stale reads", staleReads()),
             topic("load", load()),
             topic("assumed", assumptions()),
+            FailureWords.effects(design, dataClass),
+            operations(),
             RegionTable.printed(dataClass),
             Table.onlyPrinted(merged(others))
                 .words("not chosen", Alternative::candidate)
@@ -87,20 +87,13 @@ record ClassExplanation(Design design, ClassDesign dataClass) {
   }
 
   /** Which copies answer each operation, if that differs between operations. */
-  private List<String> operations() {
-    Map<String, List<String>> answers = new LinkedHashMap<>();
-    for (OperationDesign each : dataClass.operations()) {
-      answers
-          .computeIfAbsent(
-              "%s (%s)".formatted(DesignWords.answers(each, dataClass), each.consistency().id()),
-              who -> new ArrayList<>())
-          .add(each.operation());
-    }
-    return answers.size() < 2
-        ? List.of()
-        : answers.entrySet().stream()
-            .map(each -> String.join(", ", each.getValue()) + " by " + each.getKey())
-            .toList();
+  private Markup operations() {
+    long ways =
+        dataClass.operations().stream()
+            .map(each -> List.of(each.answeredBy(), each.copies(), each.consistency()))
+            .distinct()
+            .count();
+    return ways < 2 ? Markup.none() : OperationDetails.answers(dataClass);
   }
 
   private List<String> partitions() {
@@ -109,14 +102,6 @@ record ClassExplanation(Design design, ClassDesign dataClass) {
   }
 
   // ---- predicted behaviour
-
-  private List<String> failures() {
-    List<String> failures = new ArrayList<>(FailureWords.of(design, dataClass));
-    if (!dataClass.partitions().isEmpty()) {
-      failures.add(DesignWords.cutOff(dataClass));
-    }
-    return failures;
-  }
 
   private List<String> outages() {
     return dataClass.predicted().availability().isEmpty()

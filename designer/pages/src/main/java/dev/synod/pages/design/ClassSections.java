@@ -8,8 +8,6 @@ import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Page;
-import dev.synod.report.html.Table;
-import dev.synod.report.html.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +56,10 @@ final class ClassSections {
                     Element.of(
                         "div",
                         isBroad ? Markup.none() : regions,
-                        once(failures(dataClass), "Effects of a failure", number),
+                        once(
+                            FailureWords.effects(design, dataClass),
+                            "Effects of a failure",
+                            number),
                         Html.bullets("Reasons", dataClass.consistency().reasons())),
                     Element.of(
                         "div",
@@ -68,21 +69,6 @@ final class ClassSections {
                 .as("pair"),
             Html.folds(folds(dataClass, promises)))
         .with("id", "class-" + number);
-  }
-
-  /** The effects of losing a machine, a zone and a region, and of partitions. */
-  private Element failures(ClassDesign dataClass) {
-    FailureWords words = new FailureWords(dataClass, design.flushSecondsOf(dataClass) != null);
-    String cutOff = DesignWords.cutOff(dataClass);
-    return Element.of(
-        "div",
-        Table.small("Effects of a failure", words.losses())
-            .words("Lost", loss -> Words.capital(loss.domains()))
-            .words("Operations", loss -> loss.effect().operations())
-            .words("Acknowledged writes", loss -> loss.effect().writes()),
-        cutOff.isEmpty()
-            ? Markup.none()
-            : Element.of("p", Words.capital(cutOff) + ".").as("small"));
   }
 
   /** The part, or a link to an earlier class with the same part. */

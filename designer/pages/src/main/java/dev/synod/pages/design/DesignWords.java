@@ -166,7 +166,7 @@ public final class DesignWords {
   }
 
   /** The copies that answer an operation. */
-  public static String answers(OperationDesign operation, ClassDesign dataClass) {
+  static String answers(OperationDesign operation, ClassDesign dataClass) {
     return switch (operation.answeredBy()) {
       case LEADER -> "the " + FailureWords.leader(dataClass.replication().scheme());
       case NEAREST_COPY -> "the nearest copy";
@@ -194,7 +194,7 @@ public final class DesignWords {
   }
 
   /** The effect of a partition that isolates a region; empty if not known. */
-  public static String cutOff(ClassDesign dataClass) {
+  static String cutOff(ClassDesign dataClass) {
     Set<String> callers = new HashSet<>();
     dataClass.workload().forEach(load -> callers.addAll(load.perSecond().keySet()));
     return cutOff(

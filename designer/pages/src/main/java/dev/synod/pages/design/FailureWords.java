@@ -9,6 +9,10 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.ClassDesign.Survival;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Quantity;
+import dev.synod.report.html.Block;
+import dev.synod.report.html.Element;
+import dev.synod.report.html.Markup;
+import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,35 +27,26 @@ public final class FailureWords {
 
   private final ClassDesign dataClass;
   private final Replication replication;
-  private final boolean inMemory;
 
   FailureWords(ClassDesign dataClass) {
-    this(dataClass, false);
-  }
-
-  /**
-   * The words for a class.
-   *
-   * @param inMemory whether writes are acknowledged before they are on a disk
-   */
-  FailureWords(ClassDesign dataClass, boolean inMemory) {
-    this.inMemory = inMemory;
     this.dataClass = dataClass;
     this.replication = dataClass.replication();
   }
 
-  /** The effects of losing a machine, a zone and a region; equal effects share a sentence. */
-  public static List<String> of(Design design, ClassDesign dataClass) {
-    return of(dataClass, design.flushSecondsOf(dataClass) != null);
-  }
-
-  static List<String> of(ClassDesign dataClass, boolean inMemory) {
-    return new FailureWords(dataClass, inMemory)
-        .losses().stream()
-            .map(loss ->
-                "after the loss of %s, operations %s; acknowledged writes: %s"
-                    .formatted(loss.domains, loss.effect.operations, loss.effect.writes))
-            .toList();
+  /** The effects of failures and partitions, for the page and the terminal. */
+  public static Element effects(Design design, ClassDesign dataClass) {
+    String cutOff = DesignWords.cutOff(dataClass);
+    List<Loss> losses =
+        new FailureWords(dataClass).losses(design.flushSecondsOf(dataClass) != null);
+    return Element.of(
+        "div",
+        Table.small("Effects of a failure", losses)
+            .words(
+                "Lost",
+                loss -> new Table.Cell(loss.domains, Markup.text(Words.capital(loss.domains))))
+            .words("Operations", loss -> loss.effect.operations)
+            .words("Acknowledged writes", loss -> loss.effect.writes),
+        cutOff.isEmpty() ? Markup.none() : Block.sentence(cutOff));
   }
 
   /**
@@ -61,11 +56,17 @@ public final class FailureWords {
    */
   record Loss(String domains, Effect effect) {}
 
-  /** The losses of a machine, a zone and a region. */
-  List<Loss> losses() {
+  /**
+   * The losses of a machine, a zone and a region.
+   *
+   * @param inMemory whether writes are acknowledged before they are on a disk
+   */
+  List<Loss> losses(boolean inMemory) {
     Map<Effect, List<String>> effects = new LinkedHashMap<>();
     for (FailureDomain domain : FailureDomain.values()) {
-      effects.computeIfAbsent(effect(domain), effect -> new ArrayList<>()).add("a " + name(domain));
+      effects
+          .computeIfAbsent(effect(domain, inMemory), effect -> new ArrayList<>())
+          .add("a " + name(domain));
     }
     return effects.entrySet().stream()
         .map(each ->
@@ -135,7 +136,7 @@ public final class FailureWords {
   record Effect(String operations, String writes) {}
 
   /** The effect of losing a machine, a zone or a region, in the worst place. */
-  private Effect effect(FailureDomain domain) {
+  private Effect effect(FailureDomain domain, boolean inMemory) {
     boolean isLed = replication.leader() != null;
     String pause = isLed ? "pause for " + pause() : "go on";
     return switch (Aftermath.of(dataClass, domain)) {

@@ -17,7 +17,7 @@ import java.util.List;
  * Folded details about the operations of a data class: which copies answer, partitions, timeouts
  * and retries.
  */
-final class OperationDetails {
+public final class OperationDetails {
 
   private static final String CALLS =
       "An attempt ends after its timeout, all attempts together after the deadline. Before each"
@@ -46,12 +46,14 @@ final class OperationDetails {
     return folds;
   }
 
-  private static Markup answers(ClassDesign dataClass) {
+  /** Which copies answer each operation, for the page and the terminal. */
+  public static Markup answers(ClassDesign dataClass) {
     return Table.stacking("Operations of " + dataClass.id(), dataClass.operations())
         .names("Operation", OperationDesign::operation)
         .phrases("Answered by", each -> DesignWords.answers(each, dataClass))
         .words("Consistency", each -> Words.of(each.consistency()))
-        .phrases("Why", OperationDesign::reason);
+        .phrases("Why", OperationDesign::reason)
+        .notPrinted();
   }
 
   private static Markup partitions(Partitioning partitioning) {

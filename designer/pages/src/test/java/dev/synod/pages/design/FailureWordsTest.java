@@ -25,7 +25,12 @@ class FailureWordsTest {
 
   private static List<String> words(
       Replication replication, @Nullable Quantity failover, Survival... survives) {
-    return FailureWords.of(design(replication, failover, survives), false);
+    return new FailureWords(design(replication, failover, survives))
+        .losses(false).stream()
+            .map(loss ->
+                "after the loss of %s, operations %s; acknowledged writes: %s"
+                    .formatted(loss.domains(), loss.effect().operations(), loss.effect().writes()))
+            .toList();
   }
 
   private static String survives(

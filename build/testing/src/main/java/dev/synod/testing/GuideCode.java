@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A block of Java in a guide, {@code ```java}, which is compiled and run as it stands there.
@@ -100,7 +102,7 @@ public record GuideCode(String guide, int line, String code, String printed) {
 
   /**
    * Compiles the block, with any warning as an error, against the class path of the test, and runs
-   * it.
+   * it. The temporary folders that it creates are deleted afterwards.
    *
    * @return what it printed
    * @throws AssertionError if it does not compile
@@ -112,20 +114,33 @@ public record GuideCode(String guide, int line, String code, String printed) {
     if (compiled == null) {
       throw new AssertionError(this + " does not compile:\n" + complaints + "\n" + program());
     }
+    Path scratch = Files.createTempDirectory("synod-guide");
     PrintStream usual = System.out;
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8)) {
       System.setOut(printer);
-      compiled.loadClass(InMemoryCompiler.NAME).getMethod("run").invoke(null);
+      compiled.loadClass(InMemoryCompiler.NAME).getMethod("run", Path.class).invoke(null, scratch);
     } catch (InvocationTargetException thrown) {
       throw thrown.getCause() instanceof Exception exception ? exception : thrown;
     } finally {
       System.setOut(usual);
+      delete(scratch);
     }
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  /** The block within a class of its own; the imports stay ahead of it. */
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  /**
+   * The block within a class of its own; the imports stay ahead of it. The JDK reads its temporary
+   * directory once, so the block gets a folder of its own as an argument.
+   */
   private String program() {
     String imports =
         code.lines()
@@ -136,8 +151,8 @@ public record GuideCode(String guide, int line, String code, String printed) {
     return imports
         + "public final class "
         + InMemoryCompiler.NAME
-        + " {\n  public static void run() throws Exception {\n"
-        + statements
+        + " {\n  public static void run(java.nio.file.Path $scratch) throws Exception {\n"
+        + statements.replace("Files.createTempDirectory(", "Files.createTempDirectory($scratch, ")
         + "\n  }\n}\n";
   }
 

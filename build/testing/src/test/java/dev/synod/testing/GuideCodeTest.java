@@ -3,6 +3,7 @@ package dev.synod.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +74,22 @@ class GuideCodeTest {
   @Test
   void aBlockWithoutEndIsRefused() {
     assertThatThrownBy(() -> blocks("```java\nint x;\n")).hasMessageContaining("guide.md:1");
+  }
+
+  @Test
+  void theTemporaryFoldersOfABlockAreDeleted() throws Exception {
+    String guide =
+        """
+        ```java
+        import java.nio.file.Files;
+        var file = Files.createTempDirectory("guide").resolve("data");
+        System.out.print(Files.writeString(file, "some"));
+        ```
+        """;
+
+    Path file = Path.of(blocks(guide).getFirst().run());
+
+    assertThat(file).hasFileName("data");
+    assertThat(file.getParent()).doesNotExist();
   }
 }

@@ -11,7 +11,6 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.evidence.Evidence;
 import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.evidence.EvidenceSet;
-import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternCampaign;
 import dev.synod.prover.campaign.PatternFindings;
 import dev.synod.prover.campaign.PatternRun;
@@ -59,16 +58,25 @@ record PatternRuns(
             first,
             length.seeds(),
             workers,
-            soFar -> length.ran(progress, scenario.subject(), soFar.seeds(), length.seeds()),
-            soFar -> options.seeds != null || !isEnough(scenario, soFar),
+            soFar -> {
+              length.ran(progress, scenario.subject(), soFar.seeds(), length.seeds());
+              return options.seeds != null || !isEnough(scenario, soFar);
+            },
             () -> interrupt.requested() || length.isOver());
     progress.clear();
     Evidence evidence = compared.apply(PatternFindings.evidence(scenario, first, totals));
     return finish(
         evidence,
         PatternFindings.unpromised(scenario, totals),
-        Thoroughness.of(evidence, pattern, null),
+        status(evidence) == ExitStatus.DONE
+            ? Thoroughness.of(evidence.seeds(), pattern, null)
+            : Thoroughness.NONE,
         List.of());
+  }
+
+  /** Few seeds cannot try every guarantee. That does not affect the status. */
+  private static int status(Evidence evidence) {
+    return ExitStatus.ofFindings(PatternFindings.tried(evidence));
   }
 
   private static boolean isEnough(PatternScenario scenario, PatternTotals totals) {
@@ -84,7 +92,7 @@ record PatternRuns(
     String bug = options.mutant;
     return bug == null
         ? ALL.scenario(pattern, store)
-        : new MutatedPattern(mutated(pattern, bug).scenario(pattern, store), bug);
+        : mutated(pattern, bug).scenario(pattern, store).mentioning(bug);
   }
 
   private static PatternScenarios mutated(String pattern, String bug) {
@@ -128,7 +136,7 @@ record PatternRuns(
     }
     page.write(Report.html(evidence), terminal);
     terminal.finish(json, () -> thoroughness.addedTo(json(evidence, unpromised, trace)));
-    return ExitStatus.of(List.of(evidence));
+    return status(evidence);
   }
 
   private ObjectNode json(
@@ -146,39 +154,5 @@ record PatternRuns(
                       .put("what", line.what())));
     }
     return node;
-  }
-
-  /** A scenario with a known bug, which its name and its replay command mention. */
-  private record MutatedPattern(PatternScenario scenario, String bug) implements PatternScenario {
-
-    @Override
-    public String subject() {
-      return scenario.subject() + " with " + bug;
-    }
-
-    @Override
-    public String description() {
-      return scenario.description() + ", with the known bug " + bug;
-    }
-
-    @Override
-    public List<Guarantee> guarantees() {
-      return scenario.guarantees();
-    }
-
-    @Override
-    public List<Guarantee> unpromised() {
-      return scenario.unpromised();
-    }
-
-    @Override
-    public PatternRun run(long seed, boolean recording) {
-      return scenario.run(seed, recording);
-    }
-
-    @Override
-    public String replay(long seed) {
-      return scenario.replay(seed) + " --mutant " + bug;
-    }
   }
 }

@@ -24,9 +24,11 @@ record Thoroughness(@Nullable Reach reach, @Nullable KnownBugs bugs) {
 
   /** The coverage of a campaign; none if it has found a violation or has no verdict. */
   static Thoroughness of(Evidence evidence, String target, @Nullable Reach reach) {
-    return evidence.holds()
-        ? new Thoroughness(reach, KnownBugs.foundBy(evidence.seeds(), target).orElse(null))
-        : NONE;
+    return evidence.holds() ? of(evidence.seeds(), target, reach) : NONE;
+  }
+
+  static Thoroughness of(long seeds, String target, @Nullable Reach reach) {
+    return new Thoroughness(reach, KnownBugs.foundBy(seeds, target).orElse(null));
   }
 
   void print(Terminal terminal) {

@@ -43,6 +43,21 @@ class ProvePatternTest {
     assertThat(Files.readString(folder.resolve("out/report.html"))).contains("progress");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "lock --seed 0, released, waiting",
+    "limits --seeds 1, useful-work, rate-kept",
+    "limits --seed 1, rate-kept, useful-work",
+  })
+  void aGuaranteeThatNoSeedTriesIsNotShownAsHolding(String arguments, String tried, String other) {
+    Outcome outcome = prove(arguments);
+
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.out())
+        .containsPattern(tried + " +holds\n")
+        .containsPattern(other + " +unknown: not tried in these seeds\n");
+  }
+
   @Test
   void unpromisedGuaranteesAreReportedToo() {
     Outcome outcome = prove("lock --seeds 30");

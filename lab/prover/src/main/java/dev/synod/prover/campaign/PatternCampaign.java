@@ -11,17 +11,11 @@ public final class PatternCampaign {
 
   private PatternCampaign() {}
 
-  /** Receives the totals after each run, one at a time. */
-  public interface Observer {
-    /** One more seed is done. */
-    void ran(PatternTotals soFar);
-  }
-
   /**
    * Runs seeds until all are done, {@code stop} is true, or the totals so far are enough.
    *
    * @param workers the number of parallel runs
-   * @param goesOn asked after each seed, in their order
+   * @param goesOn gets the totals after each seed, in their order
    * @param stop checked before each run
    * @throws IllegalStateException if the prover itself fails; the message has the command that
    *     repeats the run
@@ -31,7 +25,6 @@ public final class PatternCampaign {
       long firstSeed,
       long seeds,
       int workers,
-      Observer observer,
       Predicate<PatternTotals> goesOn,
       BooleanSupplier stop) {
     return Workers.sum(
@@ -42,10 +35,7 @@ public final class PatternCampaign {
         position -> scenario.run(firstSeed + position, false),
         position -> scenario.replay(firstSeed + position),
         PatternTotals::plus,
-        (run, totals) -> {
-          observer.ran(totals);
-          return goesOn.test(totals);
-        },
+        (run, totals) -> goesOn.test(totals),
         stop);
   }
 }

@@ -26,6 +26,7 @@ public final class PatternFindings {
   /** The name of the count of successful attempts. */
   public static final String DONE = "done";
 
+  private static final String NOT_TRIED = "not tried in these seeds";
   private static final long PICTURE_NANOS = 3_000_000_000L;
   private static final int MOST_MARKS = 200;
   private static final int MOST_FAULTS = 20;
@@ -53,7 +54,7 @@ public final class PatternFindings {
         totals.operations(),
         totals.faults(),
         new Evidence.Exercise(totals.planned(), activity, List.of()),
-        findings(scenario.guarantees(), totals),
+        findings(scenario.guarantees(), scenario, totals),
         List.of(),
         share(totals),
         counterexample(scenario, totals));
@@ -61,7 +62,16 @@ public final class PatternFindings {
 
   /** The results for guarantees that are checked but not promised. */
   public static List<Finding> unpromised(PatternScenario scenario, PatternTotals totals) {
-    return findings(scenario.unpromised(), totals);
+    return findings(scenario.unpromised(), scenario, totals);
+  }
+
+  /** The findings without those of guarantees that none of the seeds has tried. */
+  public static List<Finding> tried(Evidence evidence) {
+    return evidence.findings().stream()
+        .filter(finding ->
+            !(finding.verdict() instanceof Verdict.Unknown unknown
+                && unknown.reason().equals(NOT_TRIED)))
+        .toList();
   }
 
   private static double share(PatternTotals totals) {
@@ -69,20 +79,25 @@ public final class PatternFindings {
     return attempted == 0 ? 1 : (double) totals.activity().getOrDefault(DONE, 0L) / attempted;
   }
 
-  private static List<Finding> findings(List<Guarantee> guarantees, PatternTotals totals) {
+  private static List<Finding> findings(
+      List<Guarantee> guarantees, PatternScenario scenario, PatternTotals totals) {
     return guarantees.stream()
-        .map(guarantee -> new Finding(guarantee, verdict(guarantee, totals)))
+        .map(guarantee -> new Finding(guarantee, verdict(guarantee, scenario, totals)))
         .toList();
   }
 
-  private static Verdict verdict(Guarantee guarantee, PatternTotals totals) {
+  private static Verdict verdict(
+      Guarantee guarantee, PatternScenario scenario, PatternTotals totals) {
     Verdict.Effort effort = new Verdict.Effort(totals.steps(), 0);
     PatternTotals.Failures failures = totals.broken().get(guarantee.id());
     if (failures != null) {
       return new Verdict.Violated(witness(failures, totals.seeds()));
     }
-    return totals.operations() == 0
-        ? new Verdict.Unknown("no operation could be checked", effort)
+    if (totals.operations() == 0) {
+      return new Verdict.Unknown("no operation could be checked", effort);
+    }
+    return scenario.occasional().contains(guarantee) && !totals.tried().contains(guarantee.id())
+        ? new Verdict.Unknown(NOT_TRIED, effort)
         : new Verdict.Holds(effort);
   }
 

@@ -4,7 +4,9 @@ import dev.synod.core.guarantee.Guarantee;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The result of one seed.
@@ -15,6 +17,7 @@ import java.util.TreeMap;
  * @param planned the faults of the schedule, by label
  * @param faults the faults that took effect, by label
  * @param activity other counts, by name
+ * @param tried the ids of the guarantees that it checks, of those that not all seeds do
  * @param broken the first violation of each violated guarantee, by time
  * @param trace the events in words, if the run was recorded
  */
@@ -26,6 +29,7 @@ public record PatternRun(
     Map<String, Long> planned,
     Map<String, Long> faults,
     Map<String, Long> activity,
+    SortedSet<String> tried,
     List<Broken> broken,
     List<Line> trace) {
 
@@ -39,6 +43,7 @@ public record PatternRun(
     planned = Collections.unmodifiableMap(new TreeMap<>(planned));
     faults = Collections.unmodifiableMap(new TreeMap<>(faults));
     activity = Collections.unmodifiableMap(new TreeMap<>(activity));
+    tried = Collections.unmodifiableSortedSet(new TreeSet<>(tried));
     broken = List.copyOf(broken);
     trace = List.copyOf(trace);
   }

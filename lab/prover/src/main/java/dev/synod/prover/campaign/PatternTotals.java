@@ -3,7 +3,9 @@ package dev.synod.prover.campaign;
 import dev.synod.prover.campaign.PatternRun.Broken;
 import java.util.Collections;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The sum of the results of several seeds, in any order.
@@ -14,6 +16,7 @@ import java.util.TreeMap;
  * @param planned the faults of the schedules, by label
  * @param faults the faults that took effect, by label
  * @param activity other counts, by name
+ * @param tried as {@link PatternRun#tried}, of any run
  * @param hash over all runs
  * @param broken the violated guarantees, by id
  */
@@ -24,13 +27,22 @@ public record PatternTotals(
     Map<String, Long> planned,
     Map<String, Long> faults,
     Map<String, Long> activity,
+    SortedSet<String> tried,
     long hash,
     Map<String, Failures> broken) {
 
   /** The totals before the first run. */
   public static final PatternTotals NONE =
       new PatternTotals(
-          0, 0, 0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), 0, new TreeMap<>());
+          0,
+          0,
+          0,
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeSet<>(),
+          0,
+          new TreeMap<>());
 
   /**
    * The seeds that violate a guarantee.
@@ -51,6 +63,7 @@ public record PatternTotals(
     planned = Collections.unmodifiableMap(new TreeMap<>(planned));
     faults = Collections.unmodifiableMap(new TreeMap<>(faults));
     activity = Collections.unmodifiableMap(new TreeMap<>(activity));
+    tried = Collections.unmodifiableSortedSet(new TreeSet<>(tried));
     broken = Collections.unmodifiableMap(new TreeMap<>(broken));
   }
 
@@ -61,6 +74,8 @@ public record PatternTotals(
       Failures one = new Failures(1, run.seed(), each);
       failures.merge(each.guarantee().id(), one, Failures::plus);
     }
+    SortedSet<String> allTried = new TreeSet<>(tried);
+    allTried.addAll(run.tried());
     return new PatternTotals(
         seeds + 1,
         steps + run.steps(),
@@ -68,6 +83,7 @@ public record PatternTotals(
         Totals.added(planned, run.planned()),
         Totals.added(faults, run.faults()),
         Totals.added(activity, run.activity()),
+        allTried,
         hash + Totals.hash(run.seed(), run.traceHash()),
         failures);
   }

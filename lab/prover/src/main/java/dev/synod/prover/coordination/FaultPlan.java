@@ -1,10 +1,15 @@
 package dev.synod.prover.coordination;
 
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+import static dev.synod.prover.coordination.StoreWorld.PROCESSES;
+
 import dev.synod.simulator.random.Prng;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The faults of one seed, drawn by swarm testing: each kind is missing in about half of the seeds,
@@ -36,136 +41,89 @@ record FaultPlan(
   /**
    * Draws the faults of a seed.
    *
-   * @param clients the number of processes
-   * @param leaseNanos the lease, to which the length of pauses is related
    * @param store whose replica may take over, or be away
    * @param starves whether processes may lack threads, processors, logins and timely answers
    */
-  static FaultPlan draw(
-      Prng random,
-      int clients,
-      long leaseNanos,
-      long healNanos,
-      StoreModel store,
-      boolean starves) {
-    Map<PatternFault, Integer> perMillion = new EnumMap<>(PatternFault.class);
-    disturbCalls(random, perMillion);
-    List<ScheduledFault> scheduled = new ArrayList<>();
-    fault(random, scheduled, PatternFault.CRASH, clients, healNanos, leaseNanos / 4, leaseNanos);
-    fault(
-        random, scheduled, PatternFault.LONG_PAUSE, clients, healNanos, leaseNanos, 3 * leaseNanos);
-    fault(
-        random,
-        scheduled,
-        PatternFault.SHORT_PAUSE,
-        clients,
-        healNanos,
-        leaseNanos / 20,
-        leaseNanos);
-    fault(random, scheduled, PatternFault.STORE_RESTART, 1, healNanos, leaseNanos / 10, leaseNanos);
-    fault(
-        random,
-        scheduled,
-        PatternFault.STORE_CLOCK_STEP,
-        1,
-        healNanos,
-        leaseNanos / 10,
-        leaseNanos / 2);
+  static FaultPlan draw(Prng random, long healNanos, StoreModel store, boolean starves) {
+    Draw draw = new Draw(random, healNanos, new EnumMap<>(PatternFault.class), new ArrayList<>());
+    draw.atRandom(PatternFault.LOST_REQUEST, 60_000);
+    draw.atRandom(PatternFault.LOST_REPLY, 60_000);
+    draw.atRandom(PatternFault.DUPLICATED_REQUEST, 60_000);
+    draw.atRandom(PatternFault.LATE_REQUEST, 60_000);
+    draw.atRandom(PatternFault.CRASH_BEFORE_CALL, 8_000);
+    draw.atRandom(PatternFault.CRASH_AFTER_CALL, 8_000);
+    draw.atRandom(PatternFault.LOST_HINT, 500_000);
+    draw.schedule(PatternFault.CRASH, PROCESSES, LEASE_NANOS / 4, LEASE_NANOS);
+    draw.schedule(PatternFault.LONG_PAUSE, PROCESSES, LEASE_NANOS, 3 * LEASE_NANOS);
+    draw.schedule(PatternFault.SHORT_PAUSE, PROCESSES, LEASE_NANOS / 20, LEASE_NANOS);
+    draw.schedule(PatternFault.STORE_RESTART, 1, LEASE_NANOS / 10, LEASE_NANOS);
+    draw.schedule(PatternFault.STORE_CLOCK_STEP, 1, LEASE_NANOS / 10, LEASE_NANOS / 2);
     if (store == StoreModel.ASYNC || store == StoreModel.SYNC) {
-      fault(random, scheduled, PatternFault.FAIL_OVER, 1, healNanos, leaseNanos / 4, leaseNanos);
+      draw.schedule(PatternFault.FAIL_OVER, 1, LEASE_NANOS / 4, LEASE_NANOS);
     }
     if (store == StoreModel.SYNC) {
-      fault(random, scheduled, PatternFault.STANDBY_AWAY, 1, healNanos, leaseNanos, 3 * leaseNanos);
-      loseThePrimaryWhileAlone(random, scheduled);
+      draw.schedule(PatternFault.STANDBY_AWAY, 1, LEASE_NANOS, 3 * LEASE_NANOS);
+      draw.loseThePrimaryWhileAlone();
     }
     if (starves) {
-      starve(random.split("threads"), perMillion, scheduled, clients, leaseNanos, healNanos);
+      starve(draw.split("threads"));
     }
-    scheduled.sort((one, other) -> Long.compare(one.atNanos(), other.atNanos()));
+    draw.scheduled.sort(Comparator.comparingLong(ScheduledFault::atNanos));
     long least = random.between(50_000, MILLI);
     long most = least + random.between(100_000, 10 * MILLI);
-    return new FaultPlan(perMillion, scheduled, healNanos, least, most);
+    return new FaultPlan(draw.perMillion, draw.scheduled, healNanos, least, most);
   }
 
-  private static void disturbCalls(Prng random, Map<PatternFault, Integer> perMillion) {
-    some(random, perMillion, PatternFault.LOST_REQUEST, 60_000);
-    some(random, perMillion, PatternFault.LOST_REPLY, 60_000);
-    some(random, perMillion, PatternFault.DUPLICATED_REQUEST, 60_000);
-    some(random, perMillion, PatternFault.LATE_REQUEST, 60_000);
-    some(random, perMillion, PatternFault.CRASH_BEFORE_CALL, 8_000);
-    some(random, perMillion, PatternFault.CRASH_AFTER_CALL, 8_000);
-    some(random, perMillion, PatternFault.LOST_HINT, 500_000);
+  private static void starve(Draw draw) {
+    draw.atRandom(PatternFault.NO_THREAD, 200_000);
+    draw.atRandom(PatternFault.LATE_THREAD, 200_000);
+    draw.split("replies").atRandom(PatternFault.LATE_REPLY, 200_000);
+    draw.schedule(PatternFault.BUSY_THREADS, PROCESSES, LEASE_NANOS / 4, 3 * LEASE_NANOS);
+    draw.schedule(PatternFault.NO_LOGIN, 1, LEASE_NANOS / 10, 2 * LEASE_NANOS);
+    draw.schedule(PatternFault.CUT_OFF, PROCESSES, LEASE_NANOS / 4, 2 * LEASE_NANOS);
   }
 
-  private static void starve(
+  /** A plan while it is drawn. */
+  private record Draw(
       Prng random,
+      long healNanos,
       Map<PatternFault, Integer> perMillion,
-      List<ScheduledFault> scheduled,
-      int clients,
-      long leaseNanos,
-      long healNanos) {
-    some(random, perMillion, PatternFault.NO_THREAD, 200_000);
-    some(random, perMillion, PatternFault.LATE_THREAD, 200_000);
-    some(random.split("replies"), perMillion, PatternFault.LATE_REPLY, 200_000);
-    fault(
-        random,
-        scheduled,
-        PatternFault.BUSY_THREADS,
-        clients,
-        healNanos,
-        leaseNanos / 4,
-        3 * leaseNanos);
-    fault(random, scheduled, PatternFault.NO_LOGIN, 1, healNanos, leaseNanos / 10, 2 * leaseNanos);
-    fault(
-        random,
-        scheduled,
-        PatternFault.CUT_OFF,
-        clients,
-        healNanos,
-        leaseNanos / 4,
-        2 * leaseNanos);
-  }
+      List<ScheduledFault> scheduled) {
 
-  /**
-   * Some standbys take over after the primary has restarted without them. Then all is lost that the
-   * primary showed since, which seldom happens by chance.
-   */
-  private static void loseThePrimaryWhileAlone(Prng random, List<ScheduledFault> scheduled) {
-    for (ScheduledFault away : List.copyOf(scheduled)) {
-      if (away.kind() == PatternFault.STANDBY_AWAY && random.chance(500_000)) {
-        long quarter = away.lengthNanos() / 4;
-        long restart = away.atNanos() + random.between(0, quarter);
-        long takeOver = away.atNanos() + random.between(2 * quarter, 4 * quarter);
-        scheduled.add(new ScheduledFault(PatternFault.STORE_RESTART, restart, 0, quarter));
-        scheduled.add(new ScheduledFault(PatternFault.FAIL_OVER, takeOver, 0, quarter));
+    /** Adds to the same plan, by other random numbers. */
+    Draw split(String label) {
+      return new Draw(random.split(label), healNanos, perMillion, scheduled);
+    }
+
+    void atRandom(PatternFault kind, int mostPerMillion) {
+      int drawn = (int) random.between(1, mostPerMillion);
+      if (random.chance(500_000)) {
+        perMillion.put(kind, drawn);
       }
     }
-  }
 
-  private static void some(
-      Prng random, Map<PatternFault, Integer> perMillion, PatternFault kind, int mostPerMillion) {
-    int drawn = (int) random.between(1, mostPerMillion);
-    if (random.chance(500_000)) {
-      perMillion.put(kind, drawn);
+    void schedule(PatternFault kind, int processes, long leastNanos, long mostNanos) {
+      for (long left = random.chance(500_000) ? random.between(1, 6) : 0; left > 0; left--) {
+        long at = random.between(0, healNanos - mostNanos);
+        int process = (int) random.between(0, processes - 1);
+        scheduled.add(new ScheduledFault(kind, at, process, random.between(leastNanos, mostNanos)));
+      }
     }
-  }
 
-  private static void fault(
-      Prng random,
-      List<ScheduledFault> scheduled,
-      PatternFault kind,
-      int processes,
-      long healNanos,
-      long leastNanos,
-      long mostNanos) {
-    long count = random.chance(500_000) ? random.between(1, 6) : 0;
-    for (long each = 0; each < count; each++) {
-      scheduled.add(
-          new ScheduledFault(
-              kind,
-              random.between(0, healNanos - mostNanos),
-              (int) random.between(0, processes - 1),
-              random.between(leastNanos, mostNanos)));
+    /**
+     * Some standbys take over after the primary has restarted without them. Then all is lost that
+     * the primary showed since, which seldom happens by chance.
+     */
+    void loseThePrimaryWhileAlone() {
+      for (ScheduledFault away : List.copyOf(scheduled)) {
+        if (away.kind() == PatternFault.STANDBY_AWAY && random.chance(500_000)) {
+          long quarter = away.lengthNanos() / 4;
+          long restart = away.atNanos() + random.between(0, quarter);
+          long takeOver = away.atNanos() + random.between(2 * quarter, 4 * quarter);
+          scheduled.add(new ScheduledFault(PatternFault.STORE_RESTART, restart, 0, quarter));
+          scheduled.add(new ScheduledFault(PatternFault.FAIL_OVER, takeOver, 0, quarter));
+        }
+      }
     }
   }
 
@@ -174,11 +132,11 @@ record FaultPlan(
     return now >= healNanos ? 0 : perMillion.getOrDefault(kind, 0);
   }
 
-  /** The number of planned faults of each kind. A kind of random faults counts as one. */
-  Map<PatternFault, Long> planned() {
-    Map<PatternFault, Long> planned = new EnumMap<>(PatternFault.class);
-    perMillion.keySet().forEach(kind -> planned.put(kind, 1L));
-    scheduled.forEach(fault -> planned.merge(fault.kind(), 1L, Long::sum));
+  /** The number of planned faults of each kind, by label. A kind of random faults counts as one. */
+  Map<String, Long> planned() {
+    Map<String, Long> planned = new TreeMap<>();
+    perMillion.keySet().forEach(kind -> planned.put(kind.label(), 1L));
+    scheduled.forEach(fault -> planned.merge(fault.kind().label(), 1L, Long::sum));
     return planned;
   }
 }

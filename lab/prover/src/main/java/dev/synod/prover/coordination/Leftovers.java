@@ -3,7 +3,6 @@ package dev.synod.prover.coordination;
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,7 +82,7 @@ public final class Leftovers {
       if (!left.isEmpty()) {
         String found =
             "%s has ended its work, but has left %s".formatted(member.name(), left.getFirst());
-        world.violations().broke(NONE, member.name(), found);
+        member.broke(NONE, found);
       }
     }
   }

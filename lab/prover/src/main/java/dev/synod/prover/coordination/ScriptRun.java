@@ -3,7 +3,6 @@ package dev.synod.prover.coordination;
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.SimulatedProcess;
 import dev.synod.simulator.threads.SimulatedThread;
@@ -30,7 +29,7 @@ public final class ScriptRun {
 
   private final SimulatedProcess process;
   private final SimulatedHost host;
-  private final Violations violations;
+  private final Trace trace;
   private final Prng random;
   private final Script script;
   private Supplier<ScriptedClient> clients =
@@ -59,35 +58,41 @@ public final class ScriptRun {
   private ScriptRun(
       SimulatedProcess process,
       SimulatedHost host,
-      Violations violations,
+      Trace trace,
       Prng random,
       List<Script> scripts) {
     this.process = process;
     this.host = host;
-    this.violations = violations;
+    this.trace = trace;
     this.random = random;
     script = oneOf(scripts);
   }
 
   /** Starts the script of this seed, in a thread of its own. */
-  public static void startOneOf(StoreWorld world, Member member, List<Script> scripts) {
+  public static void startOneOf(Member member, List<Script> scripts) {
+    StoreWorld world = member.world();
     ScriptRun run =
         new ScriptRun(
-            member.process(), member.host(), world.violations(), world.random("scripts"), scripts);
-    run.clients = () -> new ScriptedClient(world, member);
+            member.process(), member.host(), world.trace(), world.random("scripts"), scripts);
+    run.clients = () -> new ScriptedClient(member);
     run.start(() -> {
       // The store's clock has to catch up if it was set back, and late requests have to arrive.
       member.sleep(4 * LEASE_NANOS);
-      world.trace().note(member.name(), () -> "begins the script '" + run.script.name() + "'");
-      run.script.body().run(run);
+      member.note(() -> "begins the script '" + run.script.name() + "'");
+      run.runScript();
     });
   }
 
   /** The same for scripts that need no store. */
   public static void startOneOf(
-      SimulatedProcess process, Violations violations, Prng random, List<Script> scripts) {
-    ScriptRun run = new ScriptRun(process, new SimulatedHost(process), violations, random, scripts);
-    run.start(() -> run.script.body().run(run));
+      SimulatedProcess process, Trace trace, Prng random, List<Script> scripts) {
+    ScriptRun run = new ScriptRun(process, new SimulatedHost(process), trace, random, scripts);
+    run.start(run::runScript);
+  }
+
+  private void runScript() throws Exception {
+    trace.tries(script.guarantee());
+    script.body().run(this);
   }
 
   /** Adds a choice of this run to the messages of violations. */
@@ -176,7 +181,7 @@ public final class ScriptRun {
     if (!holds) {
       String found =
           "%s, script '%s'%s: %s".formatted(process.name(), script.name(), variant, otherwise);
-      violations.broke(script.guarantee(), process.name(), found);
+      trace.broke(script.guarantee(), process.name(), found);
     }
   }
 

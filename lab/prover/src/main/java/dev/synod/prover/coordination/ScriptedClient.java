@@ -8,7 +8,6 @@ import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.threads.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +43,10 @@ public final class ScriptedClient implements Link {
     HANGING_CALLS
   }
 
-  ScriptedClient(StoreWorld world, Member member) {
-    this.world = world;
+  ScriptedClient(Member member) {
+    this.world = member.world();
     this.member = member;
-    Observer observer = new TracingObserver(world, member, events::add);
+    Observer observer = new TracingObserver(member, events::add);
     leases =
         new Leases(
             world.store(member.process(), member.host(), this), member.host(), observer, OPTIONS);
@@ -74,7 +73,7 @@ public final class ScriptedClient implements Link {
 
   /** Lets the calls fail that begin in a span, which starts after a delay. */
   public void fail(Outage how, long delayNanos, long lengthNanos) {
-    world.trace().note(member.name(), () -> "%s for %d ms".formatted(how, lengthNanos / MILLI));
+    member.note(() -> "%s for %d ms".formatted(how, lengthNanos / MILLI));
     outage = how;
     fromNanos = world.now() + delayNanos;
     untilNanos = fromNanos + lengthNanos;

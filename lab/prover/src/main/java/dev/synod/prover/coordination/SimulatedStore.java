@@ -30,17 +30,8 @@ final class SimulatedStore implements CoordinationStore, OrderedScan, Watch {
   private final boolean forcing;
   private final Capabilities capabilities;
 
+  /** A client whose writes are durable at once if it is {@code forcing}. */
   SimulatedStore(
-      StoreFeatures features,
-      SimulatedProcess process,
-      Leftovers leftovers,
-      StoreEngine engine,
-      Link link,
-      KeyWatches watches) {
-    this(features, process, leftovers, engine, link, watches, true);
-  }
-
-  private SimulatedStore(
       StoreFeatures features,
       SimulatedProcess process,
       Leftovers leftovers,

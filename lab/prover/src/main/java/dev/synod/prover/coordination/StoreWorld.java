@@ -1,21 +1,14 @@
 package dev.synod.prover.coordination;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.patterns.lease.Backoff;
-import dev.synod.patterns.lease.LeaseOptions;
-import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.simulator.random.Prng;
-import dev.synod.simulator.threads.Outcome;
 import dev.synod.simulator.threads.RunLimits;
 import dev.synod.simulator.threads.Scheduler;
 import dev.synod.simulator.threads.SimulatedProcess;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -41,9 +34,6 @@ public final class StoreWorld {
   private static final long MOST_STEPS = 3_000_000;
   private static final long STEP_NANOS = 20_000;
   private static final int MOST_DRIFT = 400;
-  private static final LeaseOptions IMPATIENT =
-      new LeaseOptions(
-          Backoff.USUAL, Duration.ofNanos(SimulatedNetwork.TIMEOUT_NANOS / 2), 1_000, 3);
 
   private final Setting setting;
   private final long seed;
@@ -52,7 +42,7 @@ public final class StoreWorld {
   private final Prng random;
   private final FaultPlan faults;
   private final Trace trace;
-  private final Violations violations;
+
   private final SimulatedNetwork network;
   private final StoreFeatures features;
   private final StoreEngine engine;
@@ -74,7 +64,18 @@ public final class StoreWorld {
       long healNanos,
       long endNanos,
       boolean usesLeases,
-      Function<StoreWorld, Workload> workload) {}
+      Function<StoreWorld, Workload> workload) {
+
+    public PatternRun run(long seed, boolean recording) {
+      return new StoreWorld(this, seed, recording).run();
+    }
+
+    /** The scenario of a pattern, by its name on the command line. */
+    public PatternScenario scenario(String pattern, String description, Guarantee... guarantees) {
+      return PatternScenario.of(
+          pattern, store.label(), description, List.of(guarantees), this::run);
+    }
+  }
 
   /** The work of a process. */
   public interface Workload {
@@ -86,65 +87,17 @@ public final class StoreWorld {
     default void afterFaults(ProcessControl control) {}
   }
 
-  /** Work after the faults. */
-  public interface Script {
-    void run() throws InterruptedException;
-  }
-
-  /**
-   * One run of a process, from its start to its crash.
-   *
-   * @param number of the process, from 0
-   * @param incarnation how often it was started before
-   * @param random for the workload; the pattern uses that of its host
-   */
-  public record Member(
-      int number,
-      int incarnation,
-      SimulatedProcess process,
-      SimulatedHost host,
-      CoordinationStore store,
-      Prng random) {
-
-    public String name() {
-      return process.name();
-    }
-
-    /** Does work that nobody interrupts, in a thread of its own. */
-    public void start(String name, Script script) {
-      Runnable work =
-          () -> {
-            try {
-              script.run();
-            } catch (InterruptedException unexpected) {
-              throw new IllegalStateException(unexpected);
-            }
-          };
-      process.start(name, host.leftovers().during(Leftovers.WORK, name, work));
-    }
-
-    /** Sleeps without being interrupted. */
-    public void sleep(long nanos) {
-      process.signal().awaitUninterruptiblyUntil(process.reading() + nanos);
-    }
-  }
-
   /** Processes that have not started. */
-  public StoreWorld(Setting setting, long seed, boolean recording) {
+  private StoreWorld(Setting setting, long seed, boolean recording) {
     this.seed = seed;
     this.setting = setting;
     random = new Prng(seed).split("arena");
     scheduler = new Scheduler(seed, new RunLimits(setting.endNanos(), MOST_STEPS, STEP_NANOS));
     faults =
         FaultPlan.draw(
-            random.split("weather"),
-            PROCESSES,
-            LEASE_NANOS,
-            setting.healNanos(),
-            setting.store(),
-            setting.usesLeases());
+            random.split("weather"), setting.healNanos(), setting.store(), setting.usesLeases());
     trace = new Trace(scheduler::now, recording);
-    violations = new Violations(scheduler::now, trace);
+
     watches = new KeyWatches(trace);
     network = new SimulatedNetwork(scheduler, faults, random.split("wire"), trace, this::crash);
     features =
@@ -171,10 +124,6 @@ public final class StoreWorld {
     return trace;
   }
 
-  public Violations violations() {
-    return violations;
-  }
-
   public SimulatedNetwork network() {
     return network;
   }
@@ -183,19 +132,8 @@ public final class StoreWorld {
     return engine;
   }
 
-  /** Leases with the usual options, whose events are in the trace. */
-  public Leases leases(Member member) {
-    Observer observer = new TracingObserver(this, member, event -> {});
-    return new Leases(member.store(), member.host(), observer, LeaseOptions.USUAL);
-  }
-
-  /** The same, but half of them do not retry, so that the outcome of a write is often unknown. */
-  public Leases anyLeases(Member member) {
-    return member.random().chance(500_000) ? leases(member) : leases(member).withOptions(IMPATIENT);
-  }
-
   CoordinationStore store(SimulatedProcess process, SimulatedHost host, Link link) {
-    return new SimulatedStore(features, process, host.leftovers(), engine, link, watches);
+    return new SimulatedStore(features, process, host.leftovers(), engine, link, watches, true);
   }
 
   /** Whether a request may reach the store after its timeout. */
@@ -226,26 +164,14 @@ public final class StoreWorld {
 
   // ---- the run
 
-  public PatternRun run() {
+  private PatternRun run() {
     for (int number = 0; number < members.length; number++) {
       boot(number, 0);
     }
     SimulatedProcess control = scheduler.process("conductor", 0, 0);
     control.start("faults", new ProcessControl(control)::conduct);
-    Outcome outcome = scheduler.run();
-    violations.judgeEnd(outcome);
-    Map<String, Long> planned = new TreeMap<>();
-    faults.planned().forEach((kind, count) -> planned.put(kind.label(), count));
-    return new PatternRun(
-        seed,
-        scheduler.traceHash(),
-        scheduler.steps(),
-        violations.operations(),
-        planned,
-        trace.faults(),
-        trace.activity(),
-        violations.broken(),
-        trace.lines());
+    trace.judgeEnd(scheduler.run());
+    return trace.result(seed, scheduler, faults.planned());
   }
 
   private void boot(int number, int incarnation) {
@@ -259,7 +185,7 @@ public final class StoreWorld {
             thread -> startDelay(name, thread),
             (what, failure) -> trace.note(name, () -> what + ": " + failure));
     Member member =
-        new Member(number, incarnation, process, host, store(process, host, network), own);
+        new Member(this, number, incarnation, process, host, store(process, host, network), own);
     members[number] = member;
     trace.note(name, () -> "starts");
     member.start("main", () -> workload.live(member));

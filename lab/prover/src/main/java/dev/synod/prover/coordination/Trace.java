@@ -1,24 +1,35 @@
 package dev.synod.prover.coordination;
 
+import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternRun.Broken;
 import dev.synod.prover.campaign.PatternRun.Line;
+import dev.synod.simulator.threads.Outcome;
+import dev.synod.simulator.threads.Scheduler;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The trace of a run: counts of faults and, if the run is recorded, all events in words. */
+/**
+ * What happened in a run: counts of faults and of other events, the first violation of each
+ * guarantee and, if the run is recorded, all events in words.
+ */
 public final class Trace {
 
   private final LongSupplier clock;
   private final boolean recording;
-  private final Map<PatternFault, Long> faults = new EnumMap<>(PatternFault.class);
+  private final Map<String, Long> faults = new TreeMap<>();
   private final Map<String, Long> activity = new TreeMap<>();
   private final List<Line> lines = new ArrayList<>();
+  private final SortedSet<String> tried = new TreeSet<>();
+  private final Map<String, Broken> broken = new TreeMap<>();
+  private long operations;
 
   /**
    * An empty trace.
@@ -33,8 +44,18 @@ public final class Trace {
 
   /** A fault took effect. */
   public void fault(PatternFault kind, String who, Supplier<String> what) {
-    faults.merge(kind, 1L, Long::sum);
-    note(who, () -> PatternRun.FAULT + kind.label() + ": " + what.get());
+    fault(kind.label(), who, what);
+  }
+
+  /** The same for a fault of one pattern only. */
+  public void fault(String label, String who, Supplier<String> what) {
+    affected(label);
+    note(who, () -> PatternRun.FAULT + label + ": " + what.get());
+  }
+
+  /** Counts a fault without a line in the trace. */
+  public void affected(String label) {
+    faults.merge(label, 1L, Long::sum);
   }
 
   /** Counts an event for the campaign. */
@@ -49,18 +70,68 @@ public final class Trace {
     }
   }
 
-  /** The faults that took effect, by label. */
-  public Map<String, Long> faults() {
-    Map<String, Long> counts = new TreeMap<>();
-    faults.forEach((kind, count) -> counts.put(kind.label(), count));
-    return counts;
+  /** This run checks guarantees that not all runs do. */
+  public void tries(Guarantee... guarantees) {
+    for (Guarantee guarantee : guarantees) {
+      tried.add(guarantee.id());
+    }
   }
 
-  public Map<String, Long> activity() {
-    return Collections.unmodifiableMap(activity);
+  /** Counts an action that is checked. */
+  public void judged() {
+    judged(1);
   }
 
-  public List<Line> lines() {
-    return List.copyOf(lines);
+  public void judged(long actions) {
+    operations += actions;
+  }
+
+  public void broke(Guarantee guarantee, String who, String explanation) {
+    note(who, () -> PatternRun.VIOLATION + guarantee.id() + " is violated: " + explanation);
+    broken.putIfAbsent(guarantee.id(), new Broken(guarantee, explanation, clock.getAsLong()));
+  }
+
+  /** Checks that a run has ended. */
+  public void judgeEnd(Outcome outcome) {
+    String failure =
+        switch (outcome) {
+          case Outcome.Ended ended -> "";
+          case Outcome.Stopped stopped -> "";
+          case Outcome.Deadlocked(var threads) -> "deadlock: " + threads;
+          case Outcome.OutOfTime(var threads) -> "not completed in time: " + threads;
+          case Outcome.OutOfSteps(var threads) -> "too many steps: " + threads;
+          case Outcome.Blocked(String thread, var stack) ->
+              "%s is blocked outside of the simulated ports, in %s".formatted(thread, stack);
+          case Outcome.Threw(String thread, Throwable thrown) -> thread + " threw " + shown(thrown);
+        };
+    if (!failure.isEmpty()) {
+      broke(StoreWorld.PROGRESS, "scheduler", failure);
+    }
+  }
+
+  private static String shown(Throwable thrown) {
+    StackTraceElement[] stack = thrown.getStackTrace();
+    return thrown + (stack.length == 0 ? "" : " at " + stack[0]);
+  }
+
+  /**
+   * The result of the run, after its end.
+   *
+   * @param planned the faults of its schedule, by label
+   */
+  public PatternRun result(long seed, Scheduler scheduler, Map<String, Long> planned) {
+    List<Broken> byTime =
+        broken.values().stream().sorted(Comparator.comparingLong(Broken::atNanos)).toList();
+    return new PatternRun(
+        seed,
+        scheduler.traceHash(),
+        scheduler.steps(),
+        operations,
+        planned,
+        faults,
+        activity,
+        tried,
+        byTime,
+        lines);
   }
 }

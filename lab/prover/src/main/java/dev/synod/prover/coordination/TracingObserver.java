@@ -4,7 +4,6 @@ import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.observation.TransactionEvent;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,18 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class TracingObserver implements Observer {
 
-  private final StoreWorld world;
   private final Member member;
   private final Consumer<Object> listener;
   private final @Nullable RuntimeException failure;
   private final Map<Long, Span> terms = new TreeMap<>();
 
   /** An observer that also passes each event to a listener. */
-  TracingObserver(StoreWorld world, Member member, Consumer<Object> listener) {
-    this.world = world;
+  TracingObserver(Member member, Consumer<Object> listener) {
+
     this.member = member;
     this.listener = listener;
-    boolean fails = world.random("observers").chance(250_000);
+    boolean fails = member.world().random("observers").chance(250_000);
     failure = fails ? new IllegalStateException("the observer has failed") : null;
   }
 
@@ -49,7 +47,7 @@ final class TracingObserver implements Observer {
   }
 
   private void record(Object event) {
-    world.trace().note(member.name(), event::toString);
+    member.note(event::toString);
     listener.accept(event);
     if (failure != null) {
       throw failure;
@@ -76,6 +74,6 @@ final class TracingObserver implements Observer {
     String found =
         "the observer of %s was told of more ends than beginnings: %s"
             .formatted(member.name(), what);
-    world.violations().broke(Leftovers.NONE, member.name(), found);
+    member.broke(Leftovers.NONE, found);
   }
 }

@@ -41,8 +41,8 @@ public final class Scenarios implements PatternScenarios {
       case "idempotency" -> IdempotencyScenario.on(model);
       case "saga" -> SagaScenario.on(model);
       case "commit" -> CommitScenario.on(model);
-      case "calls" -> new CallScenario();
-      case "limits" -> new LimitsScenario(model);
+      case "calls" -> CallScenario.withoutStore();
+      case "limits" -> LimitsScenario.on(model);
       default ->
           throw new IllegalArgumentException(
               "found %s, expected one of %s".formatted(pattern, patterns()));

@@ -56,7 +56,6 @@ public final class FirstSeeds {
         first,
         seeds - first,
         1,
-        soFar -> {},
         totals -> !totals.broken().containsKey(guarantee),
         () -> false);
   }

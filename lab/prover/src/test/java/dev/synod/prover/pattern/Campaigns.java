@@ -17,19 +17,13 @@ public final class Campaigns {
   private Campaigns() {}
 
   public static PatternTotals run(PatternScenario scenario, long seeds) {
-    return PatternCampaign.run(scenario, 0, seeds, 2, soFar -> {}, totals -> true, () -> false);
+    return PatternCampaign.run(scenario, 0, seeds, 2, totals -> true, () -> false);
   }
 
   /** Runs seeds in order until one violates this guarantee, or all are done. */
   public static PatternTotals until(String guarantee, PatternScenario scenario, long seeds) {
     return PatternCampaign.run(
-        scenario,
-        0,
-        seeds,
-        1,
-        soFar -> {},
-        totals -> !totals.broken().containsKey(guarantee),
-        () -> false);
+        scenario, 0, seeds, 1, totals -> !totals.broken().containsKey(guarantee), () -> false);
   }
 
   /** The promises hold but for these, each of which is broken in some seed. */

@@ -223,7 +223,7 @@ final class CallClient {
 
   private void judge(Made call, @Nullable Exception failure) {
     long took = world.now() - call.begun;
-    world.violations().judged();
+    world.trace().judged();
     if (took > call.allowedNanos + SLACK_NANOS + world.pausedSince(process, call.begun)) {
       broke(
           CallScenario.DEADLINE,
@@ -280,6 +280,6 @@ final class CallClient {
   }
 
   private void broke(Guarantee guarantee, Made call, String what) {
-    world.violations().broke(guarantee, process.name(), "%s %s".formatted(call.name, what));
+    world.trace().broke(guarantee, process.name(), "%s %s".formatted(call.name, what));
   }
 }

@@ -1,13 +1,12 @@
 package dev.synod.prover.pattern.call;
 
 import dev.synod.core.guarantee.Guarantee;
-import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import java.util.List;
 
 /** Clients that call a service with outages. The policies of their calls are random. */
-public record CallScenario() implements PatternScenario {
+public final class CallScenario {
 
   static final Guarantee STORM_ENDS =
       new Guarantee.Liveness(
@@ -66,49 +65,36 @@ public record CallScenario() implements PatternScenario {
           "A fallback does not hide a programming error.",
           "the documentation of the package");
 
-  @Override
-  public String subject() {
-    return "calls";
-  }
+  private CallScenario() {}
 
-  @Override
-  public String description() {
-    return "%d processes make %d calls a second to a service that can answer %d, and fails for %d s"
-        .formatted(
-            CallWorld.CLIENTS,
-            CallWorld.CALLS_PER_SECOND,
-            OverloadedService.CAPACITY,
-            CallWorld.UNWELL_NANOS / 1_000_000_000);
-  }
-
-  @Override
-  public List<Guarantee> guarantees() {
-    return List.of(
-        STORM_ENDS,
-        DEADLINE,
-        TIME_ENOUGH,
-        BUDGET,
-        ONE_EFFECT,
-        CANCELLED,
-        ANSWER_WINS,
-        RETRY_AFTER,
-        MISTAKES_SHOW,
-        ScriptedCalls.AS_CONFIGURED,
-        StoreWorld.PROGRESS);
-  }
-
-  @Override
-  public List<Guarantee> unpromised() {
-    return List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    return new CallWorld(seed, recording).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove calls --seed " + seed;
+  /** The scenario, which needs no store. */
+  public static PatternScenario withoutStore() {
+    String description =
+        "%d processes make %d calls a second to a service that can answer %d, and fails for %d s"
+            .formatted(
+                CallWorld.CLIENTS,
+                CallWorld.CALLS_PER_SECOND,
+                OverloadedService.CAPACITY,
+                CallWorld.UNWELL_NANOS / 1_000_000_000);
+    List<Guarantee> guarantees =
+        List.of(
+            STORM_ENDS,
+            DEADLINE,
+            TIME_ENOUGH,
+            BUDGET,
+            ONE_EFFECT,
+            CANCELLED,
+            ANSWER_WINS,
+            RETRY_AFTER,
+            MISTAKES_SHOW,
+            ScriptedCalls.AS_CONFIGURED,
+            StoreWorld.PROGRESS);
+    return PatternScenario.of(
+            "calls",
+            null,
+            description,
+            guarantees,
+            (seed, recording) -> new CallWorld(seed, recording).run())
+        .checkingInSomeSeeds(ScriptedCalls.AS_CONFIGURED);
   }
 }

@@ -3,7 +3,6 @@ package dev.synod.prover.pattern.call;
 import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import dev.synod.prover.pattern.call.OverloadedService.Degradation;
 import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.RunLimits;
@@ -21,6 +20,7 @@ final class CallWorld {
   static final int CLIENTS = 2;
   static final int CALLS_PER_SECOND = 12;
   static final long SECOND = 1_000_000_000;
+  static final long UNWELL_FROM_NANOS = 3 * SECOND;
   static final long UNWELL_NANOS = 6 * SECOND;
 
   /** From here on calls have to be answered again. */
@@ -28,7 +28,6 @@ final class CallWorld {
 
   static final long LAST_CALL_NANOS = 28 * SECOND;
 
-  private static final long UNWELL_FROM_NANOS = 3 * SECOND;
   private static final long END_NANOS = 60 * SECOND;
   private static final long MOST_STEPS = 1_000_000;
   private static final long STEP_NANOS = 5_000;
@@ -39,13 +38,12 @@ final class CallWorld {
   private final Scheduler scheduler;
   private final Prng random;
   private final Trace trace;
-  private final Violations violations;
+
   private final Degradation degradation;
   private final OverloadedService service;
   private final Pause pause;
   private long calmCalls;
   private long calmAnswers;
-  private long paused;
 
   /** A client pauses. */
   private record Pause(int client, long fromNanos, long lengthNanos) {}
@@ -55,16 +53,9 @@ final class CallWorld {
     random = new Prng(seed).split("calls");
     scheduler = new Scheduler(seed, new RunLimits(END_NANOS, MOST_STEPS, STEP_NANOS));
     trace = new Trace(scheduler::now, recording);
-    violations = new Violations(scheduler::now, trace);
+
     degradation = drawn(random, Degradation.values());
-    service =
-        new OverloadedService(
-            scheduler,
-            random.split("service"),
-            trace,
-            degradation,
-            UNWELL_FROM_NANOS,
-            UNWELL_FROM_NANOS + UNWELL_NANOS);
+    service = new OverloadedService(scheduler, random.split("service"), trace, degradation);
     long length = random.chance(500_000) ? random.between(SECOND / 10, SECOND) : 0;
     pause = new Pause((int) random.between(0, CLIENTS - 1), random.between(0, CALM_NANOS), length);
   }
@@ -90,46 +81,27 @@ final class CallWorld {
         () ->
             ScriptRun.startOneOf(
                 scheduler.process("client-" + CLIENTS, 0, 0),
-                violations,
+                trace,
                 random.split("scripts"),
                 ScriptedCalls.ALL));
-    violations.judgeEnd(scheduler.run());
+    trace.judgeEnd(scheduler.run());
     if (calmAnswers < calmCalls * 9 / 10) {
-      violations.broke(
+      trace.broke(
           CallScenario.STORM_ENDS,
           "service",
           "only %d of %d calls were answered after it had recovered"
               .formatted(calmAnswers, calmCalls));
     }
-    Map<String, Long> faults = new TreeMap<>();
-    count(faults, degradation.label(), service.affected());
-    count(faults, PAUSE, paused);
     Map<String, Long> planned = new TreeMap<>();
-    count(planned, degradation.label(), 1);
-    count(planned, PAUSE, pause.lengthNanos() > 0 ? 1 : 0);
-    return new PatternRun(
-        seed,
-        scheduler.traceHash(),
-        scheduler.steps(),
-        violations.operations(),
-        planned,
-        faults,
-        trace.activity(),
-        violations.broken(),
-        trace.lines());
-  }
-
-  private static void count(Map<String, Long> counts, String label, long count) {
-    if (count > 0) {
-      counts.put(label, count);
+    planned.put(degradation.label(), 1L);
+    if (pause.lengthNanos() > 0) {
+      planned.put(PAUSE, 1L);
     }
+    return trace.result(seed, scheduler, planned);
   }
 
   private void pause(SimulatedProcess process) {
-    paused++;
-    trace.note(
-        process.name(),
-        () -> PatternRun.FAULT + PAUSE + ": " + pause.lengthNanos() / 1_000_000 + " ms");
+    trace.fault(PAUSE, process.name(), () -> pause.lengthNanos() / 1_000_000 + " ms");
     process.pauseUntil(scheduler.now() + pause.lengthNanos());
   }
 
@@ -137,10 +109,6 @@ final class CallWorld {
 
   Trace trace() {
     return trace;
-  }
-
-  Violations violations() {
-    return violations;
   }
 
   OverloadedService service() {

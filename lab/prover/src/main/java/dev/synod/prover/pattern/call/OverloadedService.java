@@ -47,11 +47,9 @@ final class OverloadedService {
   private final Prng random;
   private final Trace trace;
   private final Degradation degradation;
-  private final long fromNanos;
-  private final long untilNanos;
+
   private final ArrayDeque<Request> waiting = new ArrayDeque<>();
   private boolean working;
-  private long affected;
 
   /**
    * A request.
@@ -61,29 +59,16 @@ final class OverloadedService {
    */
   record Request(String name, Runnable effect, Consumer<@Nullable IOException> reply) {}
 
-  OverloadedService(
-      Scheduler scheduler,
-      Prng random,
-      Trace trace,
-      Degradation degradation,
-      long fromNanos,
-      long untilNanos) {
+  OverloadedService(Scheduler scheduler, Prng random, Trace trace, Degradation degradation) {
     this.scheduler = scheduler;
     this.random = random;
     this.trace = trace;
     this.degradation = degradation;
-    this.fromNanos = fromNanos;
-    this.untilNanos = untilNanos;
   }
 
   private boolean suffers(Degradation from) {
-    long now = scheduler.now();
-    return degradation == from && now >= fromNanos && now < untilNanos;
-  }
-
-  /** The number of requests during the degradation. */
-  long affected() {
-    return affected;
+    long since = scheduler.now() - CallWorld.UNWELL_FROM_NANOS;
+    return degradation == from && since >= 0 && since < CallWorld.UNWELL_NANOS;
   }
 
   /** Sends a request, which arrives after its network delay. */
@@ -97,7 +82,7 @@ final class OverloadedService {
     } else if (suffers(Degradation.BUSY)) {
       refuse(request, new UnavailableException("busy", RETRY_AFTER));
     } else if (suffers(Degradation.SILENT)) {
-      affected++;
+      trace.affected(degradation.label());
     } else if (waiting.size() >= MOST_WAITING) {
       trace.counted("refused-by-service");
       reply(request, new UnavailableException("too many requests"));
@@ -108,7 +93,7 @@ final class OverloadedService {
   }
 
   private void refuse(Request request, IOException refusal) {
-    affected++;
+    trace.affected(degradation.label());
     reply(request, refusal);
   }
 
@@ -125,7 +110,9 @@ final class OverloadedService {
     }
     working = true;
     boolean slow = suffers(Degradation.SLOW);
-    affected += slow ? 1 : 0;
+    if (slow) {
+      trace.affected(degradation.label());
+    }
     long takes = random.between(WORK_NANOS / 2, WORK_NANOS * 3 / 2) * (slow ? SLOWER : 1);
     scheduler.at(
         scheduler.now() + takes,

@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /**
  * Processes that change several ledgers in one transaction, and finish the transactions of crashed
@@ -39,18 +37,17 @@ public final class CommitScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new StoreScenario(
-        "commit",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, CommitWorkload::new),
-        ("%d processes run transactions on up to %d ledgers and recover those in doubt, for %d s"
-                + " with faults, then until none is in doubt")
-            .formatted(PROCESSES, Ledgers.COUNT, HEAL_NANOS / 1_000_000_000),
-        List.of(
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, CommitWorkload::new)
+        .scenario(
+            "commit",
+            ("%d processes run transactions on up to %d ledgers and recover those in doubt, for %d"
+                    + " s with faults, then until none is in doubt")
+                .formatted(PROCESSES, Ledgers.COUNT, HEAL_NANOS / 1_000_000_000),
             ONE_END,
             TRUE_REPORT,
             ScriptedTransactions.RECOVERED,
             Leftovers.NONE,
-            StoreWorld.PROGRESS),
-        List.of());
+            StoreWorld.PROGRESS)
+        .checkingInSomeSeeds(ScriptedTransactions.RECOVERED);
   }
 }

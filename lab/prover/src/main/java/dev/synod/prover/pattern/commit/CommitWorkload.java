@@ -15,10 +15,10 @@ import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.SimulatedNetwork;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.random.Prng;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +52,6 @@ final class CommitWorkload implements StoreWorld.Workload {
     ledgers =
         new Ledgers(
             world::now,
-            world.violations(),
             world.trace(),
             new Prng(world.seed()).split("ledgers"),
             CommitScenario.HEAL_NANOS);
@@ -68,11 +67,13 @@ final class CommitWorkload implements StoreWorld.Workload {
         new Leases(
             new MislabeledStore(member.store()),
             member.host(),
-            world.leases(member).observer(),
+            member.leases().observer(),
             PATIENCE);
     TwoPhaseCommit commit = new TwoPhaseCommit(leases, OPTIONS);
     List<Participant<String>> all =
-        IntStream.range(0, Ledgers.COUNT).mapToObj(ledger -> participant(ledger, member)).toList();
+        IntStream.range(0, Ledgers.COUNT)
+            .<Participant<String>>mapToObj(ledger -> new LedgerParticipant(ledger, ledgers, member))
+            .toList();
     Recovery recovery = commit.recovery(all.toArray(Participant[]::new));
     Prng random = member.random();
     while (world.now() < CALM_NANOS || !ledgers.quiet()) {
@@ -82,15 +83,11 @@ final class CommitWorkload implements StoreWorld.Workload {
       if (random.chance(300_000) || world.healed()) {
         recovery.run().forEach(finding -> found(member, finding));
       }
-      member.sleep(random.between(0, 200 * MILLI));
+      member.sleepUpTo(200 * MILLI);
     }
     if (member.number() == 0) {
-      ScriptRun.startOneOf(world, member, ScriptedTransactions.ALL);
+      ScriptRun.startOneOf(member, ScriptedTransactions.ALL);
     }
-  }
-
-  private Participant<String> participant(int ledger, Member member) {
-    return new LedgerParticipant(ledger, ledgers, world.network(), member);
   }
 
   private void change(Member member, TwoPhaseCommit commit, List<Participant<String>> all) {
@@ -108,27 +105,21 @@ final class CommitWorkload implements StoreWorld.Workload {
       ledgers.told(member.name(), id.get(), Decision.COMMITTED);
       world.trace().counted(PatternFindings.DONE);
     } catch (CommitException failed) {
-      world.trace().note(member.name(), failed::toString);
+      member.note(failed::toString);
       switch (failed.outcome()) {
         case ROLLED_BACK -> ledgers.told(member.name(), id.get(), Decision.ROLLED_BACK);
         case UNDECIDED -> world.trace().counted("undecided");
-        case HEURISTIC -> broke(member, failed.toString());
+        case HEURISTIC -> member.broke(CommitScenario.ONE_END, failed.toString());
       }
-    } catch (StoreException notBegun) {
-      world.trace().note(member.name(), notBegun::toString);
-    } catch (OutOfMemoryError noThread) {
-      world.trace().note(member.name(), noThread::toString);
+    } catch (StoreException | OutOfMemoryError notBegun) { // it may lack a login or a thread
+      member.note(notBegun::toString);
     }
   }
 
   private void found(Member member, Finding finding) {
-    world.trace().note(member.name(), finding::toString);
+    member.note(finding::toString);
     if (finding instanceof Finding.Heuristic) {
-      broke(member, finding.toString());
+      member.broke(CommitScenario.ONE_END, finding.toString());
     }
-  }
-
-  private void broke(Member member, String explanation) {
-    world.violations().broke(CommitScenario.ONE_END, member.name(), explanation);
   }
 }

@@ -7,20 +7,19 @@ import dev.synod.patterns.commit.Participant;
 import dev.synod.patterns.commit.ParticipantException;
 import dev.synod.patterns.commit.TransactionId;
 import dev.synod.patterns.commit.Vote;
-import dev.synod.prover.coordination.SimulatedNetwork;
-import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.coordination.Member;
 import dev.synod.simulator.random.Prng;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A process's client of a ledger. */
-record LedgerParticipant(int ledger, Ledgers ledgers, SimulatedNetwork network, Member member)
+record LedgerParticipant(int ledger, Ledgers ledgers, Member member)
     implements Participant<String> {
 
   private <T> T ask(String what, Supplier<Optional<T>> server) {
-    return network
-        .call(member.process(), what + " at " + name(), server)
+    return member
+        .call(what + " at " + name(), server)
         .orElseThrow(() -> new ParticipantException(name() + " did not answer", false, null));
   }
 

@@ -5,7 +5,6 @@ import dev.synod.patterns.commit.Decision;
 import dev.synod.patterns.commit.InDoubt;
 import dev.synod.patterns.commit.TransactionId;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import dev.synod.simulator.random.Prng;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class Ledgers {
   private static final TransactionId STRANGE = TransactionId.parse("1".repeat(64));
 
   private final LongSupplier clock;
-  private final Violations violations;
+
   private final Trace trace;
   private final Outage[] outages = new Outage[COUNT];
   private final Map<String, Entry> transactions = new TreeMap<>();
@@ -65,9 +64,9 @@ final class Ledgers {
     }
   }
 
-  Ledgers(LongSupplier clock, Violations violations, Trace trace, Prng random, long healNanos) {
+  Ledgers(LongSupplier clock, Trace trace, Prng random, long healNanos) {
     this.clock = clock;
-    this.violations = violations;
+
     this.trace = trace;
     for (int ledger = 0; ledger < COUNT; ledger++) {
       long from = random.between(0, healNanos);
@@ -195,7 +194,7 @@ final class Ledgers {
 
   private void change(int ledger, Entry entry, Part part, State next) {
     part.state = next;
-    violations.judged();
+    trace.judged();
     trace.counted(next.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     trace.note(name(ledger), () -> next + " " + entry.id);
     judge(name(ledger), entry);
@@ -228,7 +227,7 @@ final class Ledgers {
   private void broke(Guarantee guarantee, String who, Entry entry) {
     Map<String, State> states = new TreeMap<>();
     entry.parts.forEach((ledger, part) -> states.put(name(ledger), part.state));
-    violations.broke(
+    trace.broke(
         guarantee,
         who,
         "the participants of transaction %s are %s; its process was told: %s"

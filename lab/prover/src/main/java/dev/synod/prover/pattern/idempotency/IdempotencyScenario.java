@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /** Processes that repeat the same requests. Their effects are at a remote service. */
 public final class IdempotencyScenario {
@@ -61,13 +59,13 @@ public final class IdempotencyScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new StoreScenario(
-        "idempotency",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, IdempotencyWorkload::new),
-        ("%d processes repeat %d requests with leases of %d ms, for %d s with faults, then until"
-                + " each process has an answer to each request")
-            .formatted(PROCESSES, REQUESTS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
-        List.of(
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, IdempotencyWorkload::new)
+        .scenario(
+            "idempotency",
+            ("%d processes repeat %d requests with leases of %d ms, for %d s with faults, then"
+                    + " until each process has an answer to each request")
+                .formatted(
+                    PROCESSES, REQUESTS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
             ONE_EFFECT,
             ONE_EFFECT_BY_KEY,
             SAME_RESULT,
@@ -76,7 +74,6 @@ public final class IdempotencyScenario {
             RETENTION,
             ScriptedRequests.TRUE_OUTCOME,
             Leftovers.NONE,
-            StoreWorld.PROGRESS),
-        List.of());
+            StoreWorld.PROGRESS);
   }
 }

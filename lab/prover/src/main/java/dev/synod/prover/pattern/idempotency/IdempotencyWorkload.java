@@ -2,7 +2,6 @@ package dev.synod.prover.pattern.idempotency;
 
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
-import dev.synod.core.guarantee.Guarantee;
 import dev.synod.patterns.idempotency.ActionContext;
 import dev.synod.patterns.idempotency.ActionResult;
 import dev.synod.patterns.idempotency.FailureClassifier;
@@ -18,10 +17,9 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
-import dev.synod.prover.coordination.SecondThread;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.prover.pattern.idempotency.RemoteService.Kind;
 import dev.synod.simulator.random.Prng;
 import java.time.Duration;
@@ -49,7 +47,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
 
   IdempotencyWorkload(StoreWorld world) {
     this.world = world;
-    service = new RemoteService(world.violations(), world.trace());
+    service = new RemoteService(world.trace());
   }
 
   /**
@@ -75,7 +73,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   @Override
   public void live(Member member) throws InterruptedException {
     Prng random = member.random();
-    SecondThread.mayStart(world, member, () -> request(member, number(random)));
+    member.mayStartSecondThread(() -> request(member, number(random)));
     while (!world.healed()) {
       int number = number(random);
       if (random.chance(50_000)) {
@@ -83,26 +81,26 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
       } else {
         request(member, number);
       }
-      member.sleep(random.between(0, 300 * MILLI));
+      member.sleepUpTo(300 * MILLI);
     }
     for (int number = 0; number < IdempotencyScenario.REQUESTS; number++) {
       while (!request(member, number)) {
-        member.sleep(random.between(0, 300 * MILLI));
+        member.sleepUpTo(300 * MILLI);
       }
     }
     if (member.number() == 0) {
       repeatOpenCases(member);
     } else if (member.number() == 1) {
-      member.start("script", new ScriptedRetention(world, member)::run);
+      member.start("script", new ScriptedRetention(member)::run);
     } else if (member.number() == 2) {
-      ScriptRun.startOneOf(world, member, ScriptedRequests.ALL);
+      ScriptRun.startOneOf(member, ScriptedRequests.ALL);
     }
   }
 
   /** Repeats the requests with an unknown outcome after the retention. They must stay open. */
   private void repeatOpenCases(Member member) throws InterruptedException {
     member.sleep(IdempotencyScenario.RETENTION_NANOS + LEASE_NANOS);
-    world.leases(member).cleanUp();
+    member.leases().cleanUp();
     for (int number : open) {
       world.trace().counted("repeated-open-cases");
       execute(member, number, name(number));
@@ -110,7 +108,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   }
 
   private Idempotency idempotency(Member member, int number) {
-    Leases leases = world.anyLeases(member);
+    Leases leases = member.anyLeases();
     IdempotencyOptions options =
         new IdempotencyOptions(
             LEASE,
@@ -140,37 +138,26 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   private ActionResult<String> act(Member member, int number, String body, ActionContext context)
       throws InterruptedException {
     String request = name(number);
-    world
-        .trace()
-        .note(member.name(), () -> "works on %s, token %d".formatted(request, context.token()));
+    member.note(() -> "works on %s, token %d".formatted(request, context.token()));
     if (!body.equals(request)) {
-      broke(IdempotencyScenario.MISUSE, member, body + " was run with the key of " + request);
+      member.broke(IdempotencyScenario.MISUSE, body + " was run with the key of " + request);
     }
     Prng random = member.random();
     if (random.chance(50_000)) {
       return new ActionResult.Retryable<>("not now");
     }
-    think(member);
+    member.think(60 * MILLI, 50_000);
     String derived = context.downstreamKey("effect").value();
     String receipt =
-        world
-            .network()
+        member
             .call(
-                member.process(),
                 "effect of " + request,
                 () -> service.ask(kind(number), request, derived, context.token()))
             .orElse("");
-    think(member);
+    member.think(60 * MILLI, 50_000);
     return receipt.isEmpty()
         ? new ActionResult.Unknown<>("the service did not answer")
         : new ActionResult.Definite<>(receipt);
-  }
-
-  /** Mostly short, at times longer than a lease. */
-  private static void think(Member member) throws InterruptedException {
-    Prng random = member.random();
-    long most = random.chance(50_000) ? 2 * LEASE_NANOS : 60 * MILLI;
-    member.process().signal().awaitUntil(member.process().reading() + random.between(0, most));
   }
 
   /** Whether the request was answered. */
@@ -179,7 +166,7 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     String before = given.getOrDefault(request, "");
     world.trace().counted(PatternFindings.ATTEMPTED);
     Outcome<String> outcome = execute(member, number, request);
-    world.trace().note(member.name(), () -> request + ": " + outcome);
+    member.note(() -> request + ": " + outcome);
     String result =
         outcome instanceof Outcome.Completed<String>(String value, boolean old) ? value : "";
     if (!result.isEmpty()) {
@@ -190,9 +177,8 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     }
     boolean unavailable = outcome instanceof Outcome.Unavailable;
     if (!before.isEmpty() && !unavailable) {
-      broke(
+      member.broke(
           IdempotencyScenario.ANSWER_STAYS,
-          member,
           "%s was answered with %s first, and later with %s".formatted(request, before, outcome));
     }
     if (kind(number) == Kind.PLAIN && outcome instanceof Outcome.Unresolved) {
@@ -204,17 +190,15 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
   private void judgeResult(Member member, String request, String result) {
     String standing = service.standing(request);
     if (!result.equals(standing)) {
-      broke(
+      member.broke(
           IdempotencyScenario.SAME_RESULT,
-          member,
           "%s was answered with %s, but its last effect was %s"
               .formatted(request, result, standing));
     }
     String other = given.putIfAbsent(request, result);
     if (other != null && !other.equals(result)) {
-      broke(
+      member.broke(
           IdempotencyScenario.ANSWER_STAYS,
-          member,
           "%s was answered with %s first, and later with %s".formatted(request, other, result));
     }
   }
@@ -227,15 +211,10 @@ final class IdempotencyWorkload implements StoreWorld.Workload {
     }
     Outcome<String> outcome = execute(member, number, "another request");
     if (!(outcome instanceof Outcome.Mismatched || outcome instanceof Outcome.Unavailable)) {
-      broke(
+      member.broke(
           IdempotencyScenario.MISUSE,
-          member,
           "a different request with the key of %s was not refused, but got %s"
               .formatted(name(number), outcome));
     }
-  }
-
-  private void broke(Guarantee guarantee, Member member, String explanation) {
-    world.violations().broke(guarantee, member.name(), explanation);
   }
 }

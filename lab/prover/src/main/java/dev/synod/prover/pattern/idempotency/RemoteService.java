@@ -1,7 +1,7 @@
 package dev.synod.prover.pattern.idempotency;
 
+import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class RemoteService {
 
   private final Map<String, State> states = new TreeMap<>();
   private final Set<String> messages = new TreeSet<>();
-  private final Violations violations;
+
   private final Trace trace;
   private long receipts;
 
@@ -41,8 +41,8 @@ final class RemoteService {
     private long greatest;
   }
 
-  RemoteService(Violations violations, Trace trace) {
-    this.violations = violations;
+  RemoteService(Trace trace) {
+
     this.trace = trace;
   }
 
@@ -68,27 +68,24 @@ final class RemoteService {
     if (!messages.add(request + "/" + token)) {
       return state.receipts.getLast();
     }
-    String receipt = effect(state, request);
-    if (state.receipts.size() > 1) {
-      violations.broke(
-          IdempotencyScenario.ONE_EFFECT,
-          "service",
-          "%s had more than one effect: %s".formatted(request, state.receipts));
-    }
-    return receipt;
+    return onlyEffect(request, IdempotencyScenario.ONE_EFFECT);
   }
 
   private String keyed(String request, String derivedKey) {
     State known = state("key " + derivedKey);
-    if (!known.receipts.isEmpty()) {
-      return known.receipts.getFirst();
+    if (known.receipts.isEmpty()) {
+      known.receipts.add(onlyEffect(request, IdempotencyScenario.ONE_EFFECT_BY_KEY));
     }
+    return known.receipts.getFirst();
+  }
+
+  /** An effect that violates a guarantee unless it is the first of its request. */
+  private String onlyEffect(String request, Guarantee guarantee) {
     State state = state(request);
     String receipt = effect(state, request);
-    known.receipts.add(receipt);
     if (state.receipts.size() > 1) {
-      violations.broke(
-          IdempotencyScenario.ONE_EFFECT_BY_KEY,
+      trace.broke(
+          guarantee,
           "service",
           "%s had more than one effect: %s".formatted(request, state.receipts));
     }
@@ -111,7 +108,7 @@ final class RemoteService {
   private String effect(State state, String request) {
     String receipt = "receipt-" + ++receipts;
     state.receipts.add(receipt);
-    violations.judged();
+    trace.judged();
     trace.counted("effects");
     trace.note("service", () -> "%s takes effect: %s".formatted(request, receipt));
     return receipt;

@@ -12,9 +12,9 @@ import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreEngine;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +52,8 @@ final class ScriptedRetention {
   /** When the last run began. */
   private long begunNanos;
 
-  ScriptedRetention(StoreWorld world, Member member) {
-    this.world = world;
+  ScriptedRetention(Member member) {
+    this.world = member.world();
     this.member = member;
     IdempotencyOptions options =
         new IdempotencyOptions(
@@ -62,7 +62,7 @@ final class ScriptedRetention {
             Duration.ZERO,
             member.random().chance(500_000) ? Recovery.KEEP_UNRESOLVED : Recovery.RUN_AGAIN,
             1_000);
-    idempotency = new Idempotency(world.leases(member), options, FailureClassifier.cautious());
+    idempotency = new Idempotency(member.leases(), options, FailureClassifier.cautious());
   }
 
   void run() throws InterruptedException {
@@ -80,7 +80,7 @@ final class ScriptedRetention {
     }
     long ended = runs.getLast();
     while (runs.size() == SCOPES.size() && world.now() - ended < LONGEST_NANOS) {
-      member.sleep(member.random().between(0, LEASE_NANOS));
+      member.sleepUpTo(LEASE_NANOS);
       if (member.random().chance(300_000)) {
         idempotency.cleanUp(member.store().capabilities().limits().rows());
       }
@@ -103,18 +103,15 @@ final class ScriptedRetention {
           begunNanos = world.now();
           derived.add(context.downstreamKey("pay").value());
           derived.add(context.downstreamKey("ship").value());
-          member.sleep(member.random().between(0, 3 * LEASE_NANOS / 2));
+          member.sleepUpTo(3 * LEASE_NANOS / 2);
           runs.add(world.now());
           return new ActionResult.Definite<>("run " + runs.size());
         });
   }
 
   private void broke(String what) {
-    world
-        .violations()
-        .broke(
-            IdempotencyScenario.RETENTION,
-            member.name(),
-            "with a retention of %d ms, %s".formatted(RETENTION_NANOS / 1_000_000, what));
+    member.broke(
+        IdempotencyScenario.RETENTION,
+        "with a retention of %d ms, %s".formatted(RETENTION_NANOS / 1_000_000, what));
   }
 }

@@ -12,7 +12,7 @@ import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import dev.synod.prover.coordination.Violations;
+import dev.synod.prover.coordination.Trace;
 import dev.synod.prover.pattern.limit.Overload.Course;
 import dev.synod.prover.pattern.limit.Overload.Phase;
 import dev.synod.prover.pattern.limit.Overload.Score;
@@ -22,10 +22,8 @@ import java.util.List;
 /**
  * Backpressure. With an even seed: a service under twice its capacity, behind an adaptive limit.
  * With an odd one: processes that share a rate limit, and send no more than their credits allow.
- *
- * @param store of the shared rate limit
  */
-public record LimitsScenario(StoreModel store) implements PatternScenario {
+public final class LimitsScenario {
 
   static final Guarantee USEFUL_WORK =
       new Guarantee.Liveness(
@@ -77,32 +75,17 @@ public record LimitsScenario(StoreModel store) implements PatternScenario {
   private static final double AGAIN = 0.75;
   private static final double NEARLY_ALL = 0.9;
 
-  @Override
-  public String subject() {
-    return "limits (store: " + store.label() + ")";
-  }
+  private LimitsScenario() {}
 
-  @Override
-  public String description() {
-    return ("even seeds: %d times as many calls as a service can answer, while it becomes slower"
-            + " and faster; odd seeds: %d processes that share a rate and send by credits, with"
-            + " faults")
-        .formatted(LOAD, PROCESSES);
-  }
-
-  /** A store that may lose writes can exceed the rate after a failover. */
-  @Override
-  public List<Guarantee> guarantees() {
-    return store == StoreModel.ASYNC
-        ? List.of(
-            USEFUL_WORK,
-            CAPACITY_FOUND,
-            CRITICAL_FIRST,
-            RATE_REACHED,
-            CREDITS_KEPT,
-            ScriptedLimits.PERMITS,
-            StoreWorld.PROGRESS)
-        : List.of(
+  /** The scenario with the shared rate limit on a kind of store. */
+  public static PatternScenario on(StoreModel store) {
+    String description =
+        ("even seeds: %d times as many calls as a service can answer, while it becomes slower"
+                + " and faster; odd seeds: %d processes that share a rate and send by credits, with"
+                + " faults")
+            .formatted(LOAD, PROCESSES);
+    List<Guarantee> guarantees =
+        List.of(
             USEFUL_WORK,
             CAPACITY_FOUND,
             CRITICAL_FIRST,
@@ -111,29 +94,33 @@ public record LimitsScenario(StoreModel store) implements PatternScenario {
             CREDITS_KEPT,
             ScriptedLimits.PERMITS,
             StoreWorld.PROGRESS);
+    Setting sharing = new Setting(store, HEAL_NANOS, END_NANOS, false, LimitsWorkload::new);
+    PatternScenario scenario =
+        PatternScenario.of(
+                "limits",
+                store.label(),
+                description,
+                guarantees,
+                (seed, recording) ->
+                    seed % 2 == 0 ? overload(seed, recording) : sharing.run(seed, recording))
+            .checkingInSomeSeeds(
+                USEFUL_WORK,
+                CAPACITY_FOUND,
+                CRITICAL_FIRST,
+                RATE_KEPT,
+                RATE_REACHED,
+                CREDITS_KEPT,
+                ScriptedLimits.PERMITS);
+    // A store that may lose writes can exceed the rate after a failover.
+    return store == StoreModel.ASYNC ? scenario.notPromising(RATE_KEPT) : scenario;
   }
 
-  @Override
-  public List<Guarantee> unpromised() {
-    return store == StoreModel.ASYNC ? List.of(RATE_KEPT) : List.of();
-  }
-
-  @Override
-  public PatternRun run(long seed, boolean recording) {
-    if (seed % 2 == 0) {
-      return Overload.judged(
-          course(seed),
-          host -> new AdaptiveLimit(host, LimitOptions.USUAL)::admission,
-          recording,
-          LimitsScenario::judge);
-    }
-    Setting setting = new Setting(store, HEAL_NANOS, END_NANOS, false, LimitsWorkload::new);
-    return new StoreWorld(setting, seed, recording).run();
-  }
-
-  @Override
-  public String replay(long seed) {
-    return "./synod prove limits --store %s --seed %d".formatted(store.label(), seed);
+  private static PatternRun overload(long seed, boolean recording) {
+    return Overload.judged(
+        course(seed),
+        host -> new AdaptiveLimit(host, LimitOptions.USUAL)::admission,
+        recording,
+        LimitsScenario::judge);
   }
 
   /**
@@ -163,12 +150,13 @@ public record LimitsScenario(StoreModel store) implements PatternScenario {
             new Phase("more workers", 1.5 * workers, 1, 2 * settling / 3, settling / 3)));
   }
 
-  private static void judge(Violations violations, List<Score> scores) {
+  private static void judge(Trace trace, List<Score> scores) {
+    trace.tries(USEFUL_WORK, CAPACITY_FOUND, CRITICAL_FIRST);
     for (Score score : scores) {
       boolean first = score == scores.getFirst();
       double share = score.usefulShare();
       if (share < (first ? MOST : AGAIN)) {
-        violations.broke(
+        trace.broke(
             first ? USEFUL_WORK : CAPACITY_FOUND,
             "service",
             "%s: only %.0f %% of the capacity did useful work"
@@ -176,7 +164,7 @@ public record LimitsScenario(StoreModel store) implements PatternScenario {
       }
       double critical = score.answered(Criticality.CRITICAL_PLUS);
       if (critical < NEARLY_ALL && score.answered(Criticality.SHEDDABLE) > 1 - NEARLY_ALL) {
-        violations.broke(
+        trace.broke(
             CRITICAL_FIRST,
             "service",
             "%s: %.0f %% of the most critical calls were answered, but %.0f %% of the least"

@@ -10,10 +10,10 @@ import dev.synod.patterns.limit.SharedRateLimit;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.random.Prng;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,6 +51,9 @@ final class LimitsWorkload implements StoreWorld.Workload {
     long kind = new Prng(world.seed()).split("clock").between(0, 2);
     wholeSeconds = kind == 1;
     standstill = kind == 2;
+    world
+        .trace()
+        .tries(LimitsScenario.RATE_KEPT, LimitsScenario.RATE_REACHED, LimitsScenario.CREDITS_KEPT);
   }
 
   @Override
@@ -63,7 +66,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
     }
     new Stream(member).send();
     if (member.number() == 0) {
-      ScriptRun.startOneOf(world, member, ScriptedLimits.ALL);
+      ScriptRun.startOneOf(member, ScriptedLimits.ALL);
     }
   }
 
@@ -82,7 +85,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
           used(member);
         }
       } catch (StoreException | InterruptedException failure) {
-        world.trace().note(member.name(), failure::toString);
+        member.note(failure::toString);
       }
       member.sleep(random.between(0, 40 * MILLI));
       if (isQuiet()) {
@@ -102,16 +105,13 @@ final class LimitsWorkload implements StoreWorld.Workload {
     level = Math.max(0, level - (now - lastUse) * DRIFT / PERMIT_NANOS) + 1;
     lastUse = now;
     usedAfterFaults += now >= afterFaults() ? 1 : 0;
-    world.violations().judged();
+    world.trace().judged();
     world.trace().counted(PatternFindings.DONE);
     if (level > burst() + 0.001) {
-      world
-          .violations()
-          .broke(
-              LimitsScenario.RATE_KEPT,
-              member.name(),
-              "%.1f permits more than the rate allows are in use, but the burst is only %d"
-                  .formatted(level, burst()));
+      member.broke(
+          LimitsScenario.RATE_KEPT,
+          "%.1f permits more than the rate allows are in use, but the burst is only %d"
+              .formatted(level, burst()));
     }
   }
 
@@ -133,7 +133,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
     double possible = LimitsScenario.REST_NANOS / 2 / PERMIT_NANOS;
     if (usedAfterFaults < REACHED * possible) {
       world
-          .violations()
+          .trace()
           .broke(
               LimitsScenario.RATE_REACHED,
               "rate",
@@ -165,7 +165,7 @@ final class LimitsWorkload implements StoreWorld.Workload {
             world.network().tell(this::arrive);
           }
         } catch (InterruptedException interrupted) {
-          world.trace().note(member.name(), interrupted::toString);
+          member.note(interrupted::toString);
         }
       }
     }
@@ -183,12 +183,9 @@ final class LimitsWorkload implements StoreWorld.Workload {
     private void arrive() {
       lastArrival = world.now();
       if (--room < 0) {
-        world
-            .violations()
-            .broke(
-                LimitsScenario.CREDITS_KEPT,
-                member.name(),
-                "got %d messages more than it had granted credits for".formatted(-room));
+        member.broke(
+            LimitsScenario.CREDITS_KEPT,
+            "got %d messages more than it had granted credits for".formatted(-room));
       }
       world.at(world.now() + member.random().between(0, 60 * MILLI), this::dealWith);
     }

@@ -8,7 +8,6 @@ import dev.synod.patterns.limit.Criticality;
 import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.coordination.SimulatedHost;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.Outcome;
 import dev.synod.simulator.threads.RunLimits;
@@ -160,20 +159,12 @@ public final class Overload {
       Course course,
       Function<Host, Gate> gate,
       boolean recording,
-      BiConsumer<Violations, List<Score>> verdict) {
+      BiConsumer<Trace, List<Score>> verdict) {
     Overload overload = new Overload(course, gate, recording);
-    Violations violations = new Violations(overload.scheduler::now, overload.trace);
-    verdict.accept(violations, overload.run());
-    return new PatternRun(
-        course.seed(),
-        overload.scheduler.traceHash(),
-        overload.scheduler.steps(),
-        overload.scores.stream().mapToLong(Score::answers).sum(),
-        Map.of(),
-        overload.trace.faults(),
-        overload.trace.activity(),
-        violations.broken(),
-        overload.trace.lines());
+    List<Score> scores = overload.run();
+    overload.trace.judged(scores.stream().mapToLong(Score::answers).sum());
+    verdict.accept(overload.trace, scores);
+    return overload.trace.result(course.seed(), overload.scheduler, Map.of());
   }
 
   private List<Score> run() {

@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /** Candidates of an election. The leader changes resources that only the leader may change. */
 public final class ElectionScenario {
@@ -55,17 +53,16 @@ public final class ElectionScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new StoreScenario(
-        "election",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, ElectionWorkload::new),
-        ("%d candidates with leases of %d ms and scans every %d ms, for %d s with faults; then"
-                + " leaders crash and must be replaced in time")
-            .formatted(
-                PROCESSES,
-                LEASE_NANOS / 1_000_000,
-                SCAN_NANOS / 1_000_000,
-                HEAL_NANOS / 1_000_000_000),
-        List.of(
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, ElectionWorkload::new)
+        .scenario(
+            "election",
+            ("%d candidates with leases of %d ms and scans every %d ms, for %d s with faults; then"
+                    + " leaders crash and must be replaced in time")
+                .formatted(
+                    PROCESSES,
+                    LEASE_NANOS / 1_000_000,
+                    SCAN_NANOS / 1_000_000,
+                    HEAL_NANOS / 1_000_000_000),
             LockedResources.GUARDED_EXCLUSION,
             EPOCHS_RISE,
             ONE_LEADER,
@@ -75,7 +72,8 @@ public final class ElectionScenario {
             ScriptedLoss.TOLD,
             ScriptedElections.HAND_OVER,
             Leftovers.NONE,
-            StoreWorld.PROGRESS),
-        List.of(LockedResources.UNGUARDED_EXCLUSION));
+            StoreWorld.PROGRESS)
+        .notPromising(LockedResources.UNGUARDED_EXCLUSION)
+        .checkingInSomeSeeds(ScriptedElections.HAND_OVER);
   }
 }

@@ -13,10 +13,10 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.SimulatedNetwork;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.prover.pattern.lock.ExclusionChecker.Holding;
 import java.time.Duration;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
 
   @Override
   public void live(Member member) {
-    Leases leases = world.anyLeases(member);
+    Leases leases = member.anyLeases();
     LeaderElection election = new LeaderElection(leases, NAME, member.name(), OPTIONS);
     Following following =
         started(
@@ -86,11 +86,11 @@ final class ElectionWorkload implements StoreWorld.Workload {
     following.close();
     if (member.number() == 0) {
       LeaderElection own = new LeaderElection(leases, "other", member.name(), OPTIONS);
-      ScriptedLoss loss = new ScriptedLoss(world, member);
+      ScriptedLoss loss = new ScriptedLoss(member);
       member.start(
           "loss",
           () -> loss.run("election/other", onLoss -> own.tryLead(onLoss).map(term -> term::close)));
-      ScriptRun.startOneOf(world, member, ScriptedElections.ALL);
+      ScriptRun.startOneOf(member, ScriptedElections.ALL);
     }
   }
 
@@ -121,11 +121,11 @@ final class ElectionWorkload implements StoreWorld.Workload {
           }
         }
       } catch (StoreException | LockedResources.StaleTokenException | OutOfMemoryError failed) {
-        world.trace().note(member.name(), failed::toString);
+        member.note(failed::toString);
       } catch (InterruptedException unexpected) {
         throw new IllegalStateException(unexpected);
       }
-      member.sleep(member.random().between(0, LEASE_NANOS));
+      member.sleepUpTo(LEASE_NANOS);
     }
   }
 
@@ -133,13 +133,10 @@ final class ElectionWorkload implements StoreWorld.Workload {
   private void known(Member member, Leader leader) {
     String other = candidates.putIfAbsent(leader.epoch(), leader.candidate());
     if (other != null && !other.equals(leader.candidate())) {
-      world
-          .violations()
-          .broke(
-              ElectionScenario.EPOCHS_RISE,
-              member.name(),
-              "epoch %d has two leaders, %s and %s"
-                  .formatted(leader.epoch(), other, leader.candidate()));
+      member.broke(
+          ElectionScenario.EPOCHS_RISE,
+          "epoch %d has two leaders, %s and %s"
+              .formatted(leader.epoch(), other, leader.candidate()));
     }
   }
 
@@ -170,13 +167,10 @@ final class ElectionWorkload implements StoreWorld.Workload {
     }
     Duration left = leadership.get().remainingAt(reading);
     if (!left.isPositive()) {
-      world
-          .violations()
-          .broke(
-              ElectionScenario.VALUE,
-              member.name(),
-              "%s read that it leads epoch %d, %.1f ms after its lease had expired"
-                  .formatted(member.name(), term.epoch(), -left.toNanos() / 1e6));
+      member.broke(
+          ElectionScenario.VALUE,
+          "%s read that it leads epoch %d, %.1f ms after its lease had expired"
+              .formatted(member.name(), term.epoch(), -left.toNanos() / 1e6));
       return Duration.ZERO;
     }
     return left;
@@ -208,7 +202,7 @@ final class ElectionWorkload implements StoreWorld.Workload {
             .isPresent();
     if (!held || holdings.greatest(NAME) <= epochBefore) {
       world
-          .violations()
+          .trace()
           .broke(
               ElectionScenario.TAKE_OVER,
               NAME,

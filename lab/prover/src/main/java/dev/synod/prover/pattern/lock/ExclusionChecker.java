@@ -1,16 +1,14 @@
 package dev.synod.prover.pattern.lock;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
-import dev.synod.prover.coordination.Violations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks mutual exclusion: which process believes that it holds a resource, until when, and with
@@ -21,7 +19,7 @@ final class ExclusionChecker {
   private final Guarantee oneHolder;
   private final Guarantee tokensRise;
   private final Guarantee lostStaysLost;
-  private final Violations violations;
+
   private final StoreWorld world;
   private final Map<String, Long> greatest = new TreeMap<>();
   private final Map<String, String> holderOfToken = new TreeMap<>();
@@ -41,7 +39,6 @@ final class ExclusionChecker {
     this.oneHolder = oneHolder;
     this.tokensRise = tokensRise;
     this.world = world;
-    this.violations = world.violations();
   }
 
   /** A process holds a resource, as far as it knows. */
@@ -65,10 +62,6 @@ final class ExclusionChecker {
       return member.name() + "/" + resource + "/" + token;
     }
 
-    long token() {
-      return token;
-    }
-
     /** The number of its next write. */
     long nextWrite() {
       return ++writes;
@@ -84,9 +77,8 @@ final class ExclusionChecker {
         over = true;
         ended = true;
       } else if (ended) {
-        violations.broke(
+        member.broke(
             lostStaysLost,
-            member.name(),
             "the lease of %s with token %d for %s had expired, and was valid again for %s"
                 .formatted(member.name(), token, resource, remaining));
       } else {
@@ -130,9 +122,9 @@ final class ExclusionChecker {
       Duration remaining) {
     Holding holding = new Holding(member, resource, token);
     holding.seen(beforeNanos, remaining);
-    world.trace().note(member.name(), () -> "holds %s with token %d".formatted(resource, token));
+    member.note(() -> "holds %s with token %d".formatted(resource, token));
     world.trace().counted("held");
-    violations.judged();
+    world.trace().judged();
     judgeToken(holding, greatestBefore);
     if (!holding.over) {
       judgeExclusion(holding);
@@ -145,17 +137,15 @@ final class ExclusionChecker {
     String resource = holding.resource;
     long token = holding.token;
     if (token <= greatestBefore) {
-      violations.broke(
+      holding.member.broke(
           tokensRise,
-          holding.member.name(),
           "%s got token %d for %s, although token %d was granted before its request"
               .formatted(holding.member.name(), token, resource, greatestBefore));
     }
     String other = holderOfToken.put(resource + "/" + token, holding.member.name());
     if (other != null) {
-      violations.broke(
+      holding.member.broke(
           tokensRise,
-          holding.member.name(),
           "token %d for %s was granted to both %s and %s"
               .formatted(token, resource, other, holding.member.name()));
     }
@@ -166,23 +156,20 @@ final class ExclusionChecker {
     long now = world.now();
     current.removeIf(
         other -> other.over || other.member.process().crashed() || other.validUntil <= now);
-    @Nullable Holding beside =
-        current.stream()
-            .filter(other -> other.resource.equals(holding.resource))
-            .findFirst()
-            .orElse(null);
-    if (beside != null) {
-      violations.broke(
-          oneHolder,
-          holding.member.name(),
-          "%s got %s with token %d, but the lease of %s with token %d is valid for %.1f ms more"
-              .formatted(
-                  holding.member.name(),
-                  holding.resource,
-                  holding.token,
-                  beside.member.name(),
-                  beside.token,
-                  (beside.validUntil - now) / 1e6));
+    for (Holding beside : current) {
+      if (beside.resource.equals(holding.resource)) {
+        holding.member.broke(
+            oneHolder,
+            "%s got %s with token %d, but the lease of %s with token %d is valid for %.1f ms more"
+                .formatted(
+                    holding.member.name(),
+                    holding.resource,
+                    holding.token,
+                    beside.member.name(),
+                    beside.token,
+                    (beside.validUntil - now) / 1e6));
+        return;
+      }
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.synod.patterns.lock.LockOwner;
 import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.lock.ReadWriteLock;
 import dev.synod.patterns.lock.Semaphore;
+import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.ScriptedClient;
 import java.time.Duration;
 import java.util.List;
@@ -84,5 +85,12 @@ record LockClient(
       case WRITER -> book.executeWriting(RESOURCE, LEASE, wait, action);
       case READER -> book.executeReading(RESOURCE, LEASE, wait, action);
     };
+  }
+
+  /**
+   * Checks whether this client can get all of the resource, which another may hold as this kind.
+   */
+  void expectFree(ScriptRun run, Kind held, String when, boolean free) throws InterruptedException {
+    run.expect("is the lock free " + when, gets(held.rivals().getFirst()), free);
   }
 }

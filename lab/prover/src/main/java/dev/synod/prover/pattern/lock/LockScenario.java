@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /** Processes that take locks and change the locked resources, one of which checks tokens. */
 public final class LockScenario {
@@ -66,13 +64,12 @@ public final class LockScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new StoreScenario(
-        "lock",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, LockWorkload::new),
-        ("%d processes take locks with leases of %d ms, for %d s with faults, then until each"
-                + " has held every lock")
-            .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
-        List.of(
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, LockWorkload::new)
+        .scenario(
+            "lock",
+            ("%d processes take locks with leases of %d ms, for %d s with faults, then until each"
+                    + " has held every lock")
+                .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
             LockedResources.GUARDED_EXCLUSION,
             TOKENS_RISE,
             ONE_HOLDER,
@@ -82,10 +79,11 @@ public final class LockScenario {
             KEPT,
             ONCE_A_PERIOD,
             ScriptedLoss.TOLD,
-            ScriptedLocks.WAITING,
-            ScriptedLocks.RELEASED,
+            ScriptedWaiters.WAITING,
+            ScriptedHolders.RELEASED,
             Leftovers.NONE,
-            StoreWorld.PROGRESS),
-        List.of(LockedResources.UNGUARDED_EXCLUSION));
+            StoreWorld.PROGRESS)
+        .notPromising(LockedResources.UNGUARDED_EXCLUSION)
+        .checkingInSomeSeeds(ScriptedWaiters.WAITING, ScriptedHolders.RELEASED);
   }
 }

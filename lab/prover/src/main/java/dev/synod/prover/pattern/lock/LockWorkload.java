@@ -10,11 +10,10 @@ import dev.synod.patterns.lock.LockOwner;
 import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
-import dev.synod.prover.coordination.SecondThread;
 import dev.synod.prover.coordination.StoreEngine;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.prover.pattern.lock.ExclusionChecker.Holding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,27 +52,26 @@ final class LockWorkload implements StoreWorld.Workload {
 
   @Override
   public void live(Member member) throws InterruptedException {
-    DistributedLock lock =
-        new DistributedLock(world.anyLeases(member), Purpose.GUARDED_CORRECTNESS);
-    if (SecondThread.mayStart(world, member, () -> attempt(member, lock, 0, false))) {
+    DistributedLock lock = new DistributedLock(member.anyLeases(), Purpose.GUARDED_CORRECTNESS);
+    if (member.mayStartSecondThread(() -> attempt(member, lock, 0, false))) {
       withTwoThreads.add(member.name());
     }
     while (!world.healed()) {
       work(member, lock, (int) member.random().between(0, RESOURCES - 1));
-      member.sleep(member.random().between(0, 400 * MILLI));
+      member.sleepUpTo(400 * MILLI);
     }
     for (int number = 0; number < RESOURCES; number++) {
       while (!work(member, lock, number)) {
-        member.sleep(member.random().between(0, 400 * MILLI));
+        member.sleepUpTo(400 * MILLI);
       }
     }
     workForLong(member, lock);
     member.start("schedule", () -> runOnSchedule(member, lock));
     String own = "kept by " + member.name();
-    ScriptedLoss loss = new ScriptedLoss(world, member);
+    ScriptedLoss loss = new ScriptedLoss(member);
     member.start("loss", () -> loss.run("lock/" + own, onLoss -> kept(member, lock, own, onLoss)));
     if (member.number() == 0) {
-      ScriptRun.startOneOf(world, member, ScriptedLocks.exclusive());
+      ScriptRun.startOneOf(member, ScriptedLocks.exclusive());
     }
   }
 
@@ -90,7 +88,7 @@ final class LockWorkload implements StoreWorld.Workload {
     owner.tryAcquire(resource, LEASE).ifPresent(LockHandle::release);
     if (lock.tryAcquire(resource, LEASE).isPresent()) {
       String found = "another owner got '" + resource + "' when only its inner entry was released";
-      world.violations().broke(LockScenario.KEPT, member.name(), found);
+      member.broke(LockScenario.KEPT, found);
     }
     return Optional.of(outer.get()::release);
   }
@@ -99,7 +97,7 @@ final class LockWorkload implements StoreWorld.Workload {
   private void runOnSchedule(Member member, DistributedLock lock) throws InterruptedException {
     boolean ran = false;
     while (!ran) {
-      member.sleep(member.random().between(0, PERIOD.toNanos()));
+      member.sleepUpTo(PERIOD.toNanos());
       long asked = world.now();
       ran = lock.tryRun("job", PERIOD, () -> judgeStart(member, asked));
     }
@@ -109,13 +107,10 @@ final class LockWorkload implements StoreWorld.Workload {
   private void judgeStart(Member member, long askedNanos) {
     long sinceNanos = world.now() - lastAskedNanos;
     if (sinceNanos < StoreEngine.atLeast(PERIOD.toNanos())) {
-      world
-          .violations()
-          .broke(
-              LockScenario.ONCE_A_PERIOD,
-              member.name(),
-              "a job with a period of %d ms started again after %d ms"
-                  .formatted(PERIOD.toMillis(), sinceNanos / MILLI));
+      member.broke(
+          LockScenario.ONCE_A_PERIOD,
+          "a job with a period of %d ms started again after %d ms"
+              .formatted(PERIOD.toMillis(), sinceNanos / MILLI));
     }
     lastAskedNanos = askedNanos;
   }
@@ -131,7 +126,7 @@ final class LockWorkload implements StoreWorld.Workload {
           handle ->
               member.process().signal().awaitUntil(member.process().reading() + 3 * LEASE_NANOS));
     } catch (LeaseLostException lost) {
-      world.violations().broke(LockScenario.KEPT, member.name(), lost.toString());
+      member.broke(LockScenario.KEPT, lost.toString());
     } catch (InterruptedException unexpected) {
       throw new IllegalStateException(unexpected);
     }
@@ -164,7 +159,7 @@ final class LockWorkload implements StoreWorld.Workload {
         | LockedResources.StaleTokenException failed) {
       return false;
     } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
-      world.trace().note(member.name(), failed::toString);
+      member.note(failed::toString);
       return false;
     }
   }
@@ -193,7 +188,7 @@ final class LockWorkload implements StoreWorld.Workload {
       String found =
           "%s was not told that it had lost %s during its work: %s"
               .formatted(member.name(), name(number), loss.get());
-      world.violations().broke(ScriptedLoss.TOLD, member.name(), found);
+      member.broke(ScriptedLoss.TOLD, found);
     }
     return true;
   }
@@ -213,7 +208,7 @@ final class LockWorkload implements StoreWorld.Workload {
           } catch (InterruptedException unexpected) {
             throw new IllegalStateException(unexpected);
           }
-          member.sleep(member.random().between(0, 200 * MILLI));
+          member.sleepUpTo(200 * MILLI);
           holding.getFirst().over();
         });
   }
@@ -281,13 +276,10 @@ final class LockWorkload implements StoreWorld.Workload {
 
   private void judgeReentry(Member member, int number, long token, long later) {
     if (later != token) {
-      world
-          .violations()
-          .broke(
-              LockScenario.TOKEN_STAYS,
-              member.name(),
-              "%s held %s with token %d, and got token %d when it locked again"
-                  .formatted(member.name(), name(number), token, later));
+      member.broke(
+          LockScenario.TOKEN_STAYS,
+          "%s held %s with token %d, and got token %d when it locked again"
+              .formatted(member.name(), name(number), token, later));
     }
   }
 
@@ -296,13 +288,10 @@ final class LockWorkload implements StoreWorld.Workload {
     if (!world.requestsComeLate()
         && !withTwoThreads.contains(member.name())
         && world.engine().holds("lock/" + name(number), member.name(), begun)) {
-      world
-          .violations()
-          .broke(
-              LockScenario.OWN_CLAIM,
-              member.name(),
-              "%s was refused %s, although it holds the lock itself"
-                  .formatted(member.name(), name(number)));
+      member.broke(
+          LockScenario.OWN_CLAIM,
+          "%s was refused %s, although it holds the lock itself"
+              .formatted(member.name(), name(number)));
     }
   }
 

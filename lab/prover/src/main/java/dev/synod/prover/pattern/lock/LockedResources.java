@@ -1,12 +1,9 @@
 package dev.synod.prover.pattern.lock;
 
-import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
-
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.prover.pattern.lock.ExclusionChecker.Holding;
-import dev.synod.simulator.random.Prng;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -32,7 +29,6 @@ final class LockedResources {
 
   private static final long MILLI = 1_000_000;
 
-  private final StoreWorld world;
   private final RemoteCounter guarded;
   private final RemoteCounter unguarded;
 
@@ -42,13 +38,9 @@ final class LockedResources {
   }
 
   LockedResources(StoreWorld world, String name) {
-    this.world = world;
-    guarded =
-        new RemoteCounter(
-            "guarded-" + name, true, GUARDED_EXCLUSION, world.violations(), world.trace());
-    unguarded =
-        new RemoteCounter(
-            "unguarded-" + name, false, UNGUARDED_EXCLUSION, world.violations(), world.trace());
+
+    guarded = new RemoteCounter("guarded-" + name, true, GUARDED_EXCLUSION, world.trace());
+    unguarded = new RemoteCounter("unguarded-" + name, false, UNGUARDED_EXCLUSION, world.trace());
   }
 
   /**
@@ -63,7 +55,7 @@ final class LockedResources {
       throws InterruptedException {
     long checked = read(member, guarded, holding, token);
     long unchecked = read(member, unguarded, holding, token);
-    think(member);
+    member.think(100 * MILLI, 50_000);
     long reading = member.process().reading();
     holding.seen(reading, remaining.get());
     boolean taken =
@@ -75,32 +67,17 @@ final class LockedResources {
     }
   }
 
-  /** Mostly short, at times longer than a lease. */
-  private static void think(Member member) throws InterruptedException {
-    Prng random = member.random();
-    long most = random.chance(50_000) ? 2 * LEASE_NANOS : 100 * MILLI;
-    long end = member.process().reading() + random.between(0, most);
-    member.process().signal().awaitUntil(end);
-  }
-
   private long read(Member member, RemoteCounter resource, Holding holding, long token) {
     String holder = holding.holder();
-    return world
-        .network()
-        .call(member.process(), "read of " + holder, () -> resource.read(holder, token))
-        .orElse(-1L);
+    return member.call("read of " + holder, () -> resource.read(holder, token)).orElse(-1L);
   }
 
   private boolean write(
       Member member, RemoteCounter resource, Holding holding, long token, long next) {
     String holder = holding.holder();
     long number = holding.nextWrite();
-    return world
-        .network()
-        .call(
-            member.process(),
-            "write of " + holder,
-            () -> resource.write(holder, token, number, next))
+    return member
+        .call("write of " + holder, () -> resource.write(holder, token, number, next))
         .orElse(false);
   }
 }

@@ -2,7 +2,6 @@ package dev.synod.prover.pattern.lock;
 
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +19,7 @@ final class RemoteCounter {
   private final String name;
   private final boolean guarded;
   private final Guarantee exclusion;
-  private final Violations violations;
+
   private final Trace trace;
   private final Set<String> gone = new TreeSet<>();
   private String last = "";
@@ -33,12 +32,11 @@ final class RemoteCounter {
    *
    * @param exclusion violated if two holders use the resource at once
    */
-  RemoteCounter(
-      String name, boolean guarded, Guarantee exclusion, Violations violations, Trace trace) {
+  RemoteCounter(String name, boolean guarded, Guarantee exclusion, Trace trace) {
     this.name = name;
     this.guarded = guarded;
     this.exclusion = exclusion;
-    this.violations = violations;
+
     this.trace = trace;
   }
 
@@ -66,7 +64,7 @@ final class RemoteCounter {
     }
     lastWrite = write;
     if (next != value && next != value + 1) {
-      violations.broke(
+      trace.broke(
           exclusion,
           name,
           "%s with token %d replaced %d with %d, so that an update is lost"
@@ -74,7 +72,7 @@ final class RemoteCounter {
     }
     trace.note(name, () -> "%s with token %d writes %d".formatted(holder, token, next));
     value = next;
-    violations.judged();
+    trace.judged();
     return Optional.of(true);
   }
 
@@ -94,7 +92,7 @@ final class RemoteCounter {
       return;
     }
     if (gone.contains(holder)) {
-      violations.broke(
+      trace.broke(
           exclusion,
           name,
           "%s with token %d continued its work after %s had begun".formatted(holder, token, last));

@@ -6,10 +6,9 @@ import static dev.synod.prover.coordination.ScriptRun.SLACK_NANOS;
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.ScriptedClient;
-import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.function.Supplier;
  * The store loses the entry of a holder after the faults, as in a failover or when an operator
  * deletes it. The holder has to be told.
  */
-record ScriptedLoss(StoreWorld world, Member member) {
+record ScriptedLoss(Member member) {
 
   static final Guarantee TOLD =
       new Guarantee.Liveness(
@@ -60,13 +59,13 @@ record ScriptedLoss(StoreWorld world, Member member) {
     if (release.isEmpty()) {
       return;
     }
-    member.sleep(member.random().between(0, LEASE_NANOS));
-    world.engine().lose(key);
+    member.sleepUpTo(LEASE_NANOS);
+    member.world().engine().lose(key);
     member.sleep(LEASE_NANOS + LEASE_NANOS / 10);
     if (reasons.size() != 1) {
       String found =
           "%s lost %s, and was told %d times".formatted(member.name(), key, reasons.size());
-      world.violations().broke(TOLD, member.name(), found);
+      member.broke(TOLD, found);
     }
     release.get().run();
   }

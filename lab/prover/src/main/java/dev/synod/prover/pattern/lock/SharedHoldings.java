@@ -1,8 +1,8 @@
 package dev.synod.prover.pattern.lock;
 
 import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,16 +70,13 @@ final class SharedHoldings {
     long validUntil = member.process().instantOf(beforeNanos + remaining.toNanos());
     Holding holding = new Holding(member, parts, validUntil);
     current.removeIf(other -> !other.isCurrent());
-    world.violations().judged();
+    world.trace().judged();
     world.trace().counted("held");
     int held = current.stream().mapToInt(other -> other.parts).sum();
     if (holding.isCurrent() && held + parts > most) {
-      world
-          .violations()
-          .broke(
-              guarantee,
-              member.name(),
-              "%s got %d of %d parts beside %s".formatted(member.name(), parts, most, current));
+      member.broke(
+          guarantee,
+          "%s got %d of %d parts beside %s".formatted(member.name(), parts, most, current));
     }
     current.add(holding);
     return holding;

@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /**
  * Processes that share resources: they read and write under a read-write lock, and take the permits
@@ -37,18 +35,6 @@ public final class SharedLockScenario {
               + " is greater than those of all writers.",
           "the documentation of ReadWriteLock");
 
-  private static final List<Guarantee> ALL =
-      List.of(
-          ONE_WRITER,
-          PERMITS,
-          WRITERS_TOKENS,
-          ScriptedLocks.WAITING,
-          ScriptedLocks.RELEASED,
-          LockScenario.KEPT,
-          ScriptedLoss.TOLD,
-          Leftovers.NONE,
-          StoreWorld.PROGRESS);
-
   private static final long HEAL_NANOS = 15 * LEASE_NANOS;
   private static final long END_NANOS = 75 * LEASE_NANOS;
 
@@ -56,15 +42,28 @@ public final class SharedLockScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
+    PatternScenario scenario =
+        new Setting(store, HEAL_NANOS, END_NANOS, true, SharedLockWorkload::new)
+            .scenario(
+                "shared-lock",
+                ("%d processes read, write and take permits with leases of %d ms, for %d s with"
+                        + " faults, then until each has done all three")
+                    .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
+                ONE_WRITER,
+                PERMITS,
+                WRITERS_TOKENS,
+                ScriptedWaiters.WAITING,
+                ScriptedHolders.RELEASED,
+                LockScenario.KEPT,
+                ScriptedLoss.TOLD,
+                Leftovers.NONE,
+                StoreWorld.PROGRESS)
+            .checkingInSomeSeeds(
+                ScriptedWaiters.WAITING,
+                ScriptedHolders.RELEASED,
+                LockScenario.KEPT,
+                ScriptedLoss.TOLD);
     // A failover that loses a writer's key loses the token that readers take from it.
-    List<Guarantee> unpromised = store == StoreModel.ASYNC ? List.of(WRITERS_TOKENS) : List.of();
-    return new StoreScenario(
-        "shared-lock",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, SharedLockWorkload::new),
-        ("%d processes read, write and take permits with leases of %d ms, for %d s with faults,"
-                + " then until each has done all three")
-            .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
-        ALL.stream().filter(guarantee -> !unpromised.contains(guarantee)).toList(),
-        unpromised);
+    return store == StoreModel.ASYNC ? scenario.notPromising(WRITERS_TOKENS) : scenario;
   }
 }

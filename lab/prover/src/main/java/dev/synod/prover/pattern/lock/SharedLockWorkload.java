@@ -9,10 +9,9 @@ import dev.synod.patterns.lock.ReadWriteLock;
 import dev.synod.patterns.lock.Semaphore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
-import dev.synod.prover.coordination.SecondThread;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.prover.pattern.lock.SharedHoldings.Holding;
 import java.time.Duration;
 import java.util.List;
@@ -48,18 +47,18 @@ final class SharedLockWorkload implements StoreWorld.Workload {
   @Override
   public void live(Member member) throws InterruptedException {
     Client client = new Client(member);
-    SecondThread.mayStart(world, member, client::workInAnyWay);
+    member.mayStartSecondThread(client::workInAnyWay);
     while (!world.healed()) {
       client.workInAnyWay();
-      member.sleep(member.random().between(0, 300 * MILLI));
+      member.sleepUpTo(300 * MILLI);
     }
     for (Way way : Way.values()) {
       while (!client.work(way)) {
-        member.sleep(member.random().between(0, 300 * MILLI));
+        member.sleepUpTo(300 * MILLI);
       }
     }
     if (member.number() == 0) {
-      ScriptRun.startOneOf(world, member, ScriptedLocks.shared());
+      ScriptRun.startOneOf(member, ScriptedLocks.shared());
     }
   }
 
@@ -71,7 +70,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
 
     Client(Member member) {
       this.member = member;
-      Leases leases = world.anyLeases(member);
+      Leases leases = member.anyLeases();
       lock = new ReadWriteLock(leases, Purpose.GUARDED_CORRECTNESS, READERS);
       semaphore = new Semaphore(leases, Purpose.GUARDED_CORRECTNESS, PERMITS);
     }
@@ -95,7 +94,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
         handle.ifPresent(held -> hold(way, held, before));
         return handle.isPresent();
       } catch (StoreException | OutOfMemoryError failed) { // it may lack a thread
-        world.trace().note(member.name(), failed::toString);
+        member.note(failed::toString);
         return false;
       }
     }
@@ -103,7 +102,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
     private void hold(Way way, LockHandle handle, long before) {
       long reading = member.process().reading();
       Duration remaining = handle.remaining();
-      world.trace().note(member.name(), () -> "%s: holds %s".formatted(way, handle));
+      member.note(() -> "%s: holds %s".formatted(way, handle));
       Holding holding =
           switch (way) {
             case READ -> book.shared(member, reading, remaining);
@@ -115,7 +114,7 @@ final class SharedLockWorkload implements StoreWorld.Workload {
       }
       world.trace().counted(PatternFindings.DONE);
       boolean isLong = member.random().chance(50_000);
-      member.sleep(member.random().between(0, isLong ? 2 * LEASE.toNanos() : 200 * MILLI));
+      member.sleepUpTo(isLong ? 2 * LEASE.toNanos() : 200 * MILLI);
       holding.over();
       if (member.random().chance(900_000)) { // otherwise the lease has to expire
         handle.release();
@@ -124,13 +123,10 @@ final class SharedLockWorkload implements StoreWorld.Workload {
 
     private void judgeToken(Way way, long token, long before) {
       if (token <= before) {
-        world
-            .violations()
-            .broke(
-                SharedLockScenario.WRITERS_TOKENS,
-                member.name(),
-                "%s: token %d, although token %d was granted before its request"
-                    .formatted(way, token, before));
+        member.broke(
+            SharedLockScenario.WRITERS_TOKENS,
+            "%s: token %d, although token %d was granted before its request"
+                .formatted(way, token, before));
       }
       greatest = Math.max(greatest, token);
       greatestOfWriters = way == Way.WRITE ? Math.max(greatestOfWriters, token) : greatestOfWriters;

@@ -2,7 +2,6 @@ package dev.synod.prover.pattern.saga;
 
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.coordination.Trace;
-import dev.synod.prover.coordination.Violations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ final class SagaParticipants {
   private static final int PIVOT = 3;
   private static final String REFUSED = "";
 
-  private final Violations violations;
   private final Trace trace;
   private final Map<String, String> receipts = new TreeMap<>();
   private final List<Effects> sagas = new ArrayList<>();
@@ -41,8 +39,8 @@ final class SagaParticipants {
     private boolean undone;
   }
 
-  SagaParticipants(Violations violations, Trace trace, int sagas) {
-    this.violations = violations;
+  SagaParticipants(Trace trace, int sagas) {
+
     this.trace = trace;
     for (int number = 0; number < sagas; number++) {
       this.sagas.add(new Effects());
@@ -83,7 +81,7 @@ final class SagaParticipants {
 
   private void judgeAction(int saga, int step, String receipt) {
     Effects done = sagas.get(saga);
-    violations.judged();
+    trace.judged();
     trace.counted("actions");
     trace.note(STEPS.get(step), () -> "%s takes effect: %s".formatted(name(saga), receipt));
     done.standing.put(step, receipt);
@@ -111,7 +109,7 @@ final class SagaParticipants {
 
   private void judgeCompensation(int saga, int step, String receipt) {
     Effects done = sagas.get(saga);
-    violations.judged();
+    trace.judged();
     trace.counted("compensations");
     trace.note(STEPS.get(step), () -> "%s is undone: %s".formatted(name(saga), receipt));
     done.standing.remove(step, receipt);
@@ -134,7 +132,7 @@ final class SagaParticipants {
   }
 
   private void broke(Guarantee guarantee, int saga, int step, String what) {
-    violations.broke(
+    trace.broke(
         guarantee, STEPS.get(step), "%s of %s %s".formatted(STEPS.get(step), name(saga), what));
   }
 

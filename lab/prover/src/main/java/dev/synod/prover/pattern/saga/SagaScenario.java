@@ -7,10 +7,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
-import dev.synod.prover.coordination.StoreScenario;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
-import java.util.List;
 
 /** Processes that execute sagas, and continue those of crashed processes. */
 public final class SagaScenario {
@@ -79,18 +77,17 @@ public final class SagaScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new StoreScenario(
-        "saga",
-        new Setting(store, HEAL_NANOS, END_NANOS, true, SagaWorkload::new),
-        ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with faults, then"
-                + " until all have ended")
-            .formatted(
-                PROCESSES,
-                SAGAS,
-                SagaParticipants.STEPS.size(),
-                LEASE_NANOS / 1_000_000,
-                HEAL_NANOS / 1_000_000_000),
-        List.of(
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, SagaWorkload::new)
+        .scenario(
+            "saga",
+            ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with faults,"
+                    + " then until all have ended")
+                .formatted(
+                    PROCESSES,
+                    SAGAS,
+                    SagaParticipants.STEPS.size(),
+                    LEASE_NANOS / 1_000_000,
+                    HEAL_NANOS / 1_000_000_000),
             ONE_END,
             ONE_EFFECT,
             REVERSE_ORDER,
@@ -102,7 +99,7 @@ public final class SagaScenario {
             ScriptedSteps.AS_DEFINED,
             ScriptedOrphans.RECOVERED,
             Leftovers.NONE,
-            StoreWorld.PROGRESS),
-        List.of());
+            StoreWorld.PROGRESS)
+        .checkingInSomeSeeds(ScriptedSteps.AS_DEFINED, ScriptedOrphans.RECOVERED);
   }
 }

@@ -17,10 +17,10 @@ import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.SimulatedNetwork;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.random.Prng;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   private final StoreWorld world;
   private final SagaParticipants participants;
   private final Absences absences;
-  private final ScriptedHolds holds;
+  private final ScriptedHolds holds = new ScriptedHolds();
   private final SagaWriters writers;
 
   /** Whether some processes have a new definition, and others do not know it. */
@@ -75,7 +75,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   SagaWorkload(StoreWorld world) {
     this.world = world;
     int sagas = SagaScenario.SAGAS + SagaScenario.REPEATED_IDS;
-    participants = new SagaParticipants(world.violations(), world.trace(), sagas);
+    participants = new SagaParticipants(world.trace(), sagas);
     Prng random = world.random("participants");
     absences =
         new Absences(
@@ -87,7 +87,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     renewed = random.chance(500_000);
     patient = random.chance(500_000);
     migrates = random.chance(500_000);
-    holds = new ScriptedHolds(world);
+
     writers = new SagaWriters(world);
     world.engine().judgePuts(writers::judge);
     if (random.chance(250_000)) {
@@ -113,30 +113,30 @@ final class SagaWorkload implements StoreWorld.Workload {
       int number = (int) Math.max(0, last - random.between(0, RECENT));
       patiently(member, () -> run(agency, number));
       patiently(member, () -> operate(agency));
-      member.sleep(random.between(0, 300 * MILLI));
+      member.sleepUpTo(300 * MILLI);
     }
     member.sleep(Math.max(0, CALM_NANOS - world.now()));
     for (int number = 0; number < SagaScenario.SAGAS; number++) {
       int each = number;
       while (!patiently(member, () -> isOver(agency, each))) {
         patiently(member, () -> operate(agency));
-        member.sleep(random.between(0, 300 * MILLI));
+        member.sleepUpTo(300 * MILLI);
       }
     }
     recovery.forEach(SagaRecovery::close);
     if (member.number() == 0) {
       useIdsAgain(agency);
-      new ScriptedGuards(world, member).start();
+      new ScriptedGuards(member).start();
     } else if (member.number() == 1) {
       // In a thread of its own, since this one may still be interrupted.
-      member.start("script", new ScriptedSaga(world, member)::run);
+      member.start("script", new ScriptedSaga(member)::run);
     } else {
       member.start("holds", () -> holds.compete(member));
     }
     if (member.number() == 2) {
       List<ScriptRun.Script> scripts =
           List.of(ScriptedSteps.SCRIPT, ScriptedSteps.SCRIPT, ScriptedOrphans.SCRIPT);
-      ScriptRun.startOneOf(world, member, scripts);
+      ScriptRun.startOneOf(member, scripts);
     }
   }
 
@@ -161,7 +161,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   }
 
   private Agency agency(Member member) {
-    Leases leases = world.anyLeases(member);
+    Leases leases = member.anyLeases();
     SagaOptions options =
         new SagaOptions(
             LEASE,
@@ -215,7 +215,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     try {
       return attempt.make();
     } catch (InterruptedException | StoreException | OutOfMemoryError failed) { // no thread
-      world.trace().note(member.name(), failed::toString);
+      member.note(failed::toString);
       return false;
     }
   }
@@ -231,7 +231,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     }
     SagaOutcome<Trip> before = told.get(number);
     SagaOutcome<Trip> outcome = agency.sagas().run(name, new Trip(number, ""));
-    world.trace().note(member.name(), () -> name + ": " + outcome);
+    member.note(() -> name + ": " + outcome);
     if (judge(member, number, before, outcome)) {
       world.trace().counted(PatternFindings.DONE);
     }
@@ -259,11 +259,10 @@ final class SagaWorkload implements StoreWorld.Workload {
       }
       writers.parked(each.token());
       if (patient) {
-        world
-            .violations()
+        agency
+            .member()
             .broke(
                 SagaScenario.NO_PERSON,
-                agency.member().name(),
                 "%s waits for a person: %s".formatted(each.key(), each.reason()));
       }
       agency.operator().retry(each, agency.member().name());
@@ -322,24 +321,19 @@ final class SagaWorkload implements StoreWorld.Workload {
             member,
             "compensation " + key,
             () -> participants.undo(trip.number(), step, key.toString()));
-    world
-        .trace()
-        .note(member.name(), () -> (undone ? "has undone " : "had nothing to undo of ") + key);
+    member.note(() -> (undone ? "has undone " : "had nothing to undo of ") + key);
   }
 
   private <R> R ask(Member member, String what, Supplier<R> participant) throws IOException {
-    return world
-        .network()
-        .call(member.process(), what, () -> Optional.of(participant.get()))
+    return member
+        .call(what, () -> Optional.of(participant.get()))
         .orElseThrow(() -> new IOException("no answer in time"));
   }
 
   /** Mostly short, at times longer than a lease. It may fail. */
   private void work(Member member) throws IOException, InterruptedException {
-    Prng random = member.random();
-    long most = random.chance(20_000) ? 2 * LEASE_NANOS : 20 * MILLI;
-    member.process().signal().awaitUntil(member.process().reading() + random.between(0, most));
-    if (!world.healed() && random.chance(30_000)) {
+    member.think(20 * MILLI, 20_000);
+    if (!world.healed() && member.random().chance(30_000)) {
       throw new IOException("out of order");
     }
   }
@@ -382,6 +376,6 @@ final class SagaWorkload implements StoreWorld.Workload {
   }
 
   private void broke(Guarantee guarantee, Member member, int number, String what) {
-    world.violations().broke(guarantee, member.name(), SagaParticipants.name(number) + ": " + what);
+    member.broke(guarantee, SagaParticipants.name(number) + ": " + what);
   }
 }

@@ -67,7 +67,7 @@ final class SagaWriters {
     world.trace().counted("take-overs");
     if (last.held()) {
       world
-          .violations()
+          .trace()
           .broke(
               SagaScenario.TAKE_OVER,
               who,

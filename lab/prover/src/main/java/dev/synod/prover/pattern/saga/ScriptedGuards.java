@@ -4,8 +4,8 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import dev.synod.simulator.random.Prng;
 import java.sql.SQLException;
 
@@ -26,15 +26,15 @@ final class ScriptedGuards {
   private final Prng random;
   private final SimulatedDatabase database;
 
-  ScriptedGuards(StoreWorld world, Member member) {
-    this.world = world;
+  ScriptedGuards(Member member) {
+    this.world = member.world();
     this.member = member;
     random = world.random("guards");
     database =
         new SimulatedDatabase(
             member,
             random.split("database"),
-            what -> world.violations().broke(SagaScenario.ONE_EFFECT, "database", what));
+            what -> world.trace().broke(SagaScenario.ONE_EFFECT, "database", what));
   }
 
   /** Starts two actions for each step, and up to two compensations, each in a thread. */
@@ -119,7 +119,7 @@ final class ScriptedGuards {
 
     private void require(boolean holds, Guarantee guarantee, String otherwise) {
       if (!holds) {
-        world.violations().broke(guarantee, "database", key + " " + otherwise);
+        world.trace().broke(guarantee, "database", key + " " + otherwise);
       }
     }
   }

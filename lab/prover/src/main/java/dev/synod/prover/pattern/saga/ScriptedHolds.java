@@ -10,8 +10,7 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.SemanticLocks;
 import dev.synod.patterns.saga.StepRefusedException;
-import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.coordination.Member;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,21 +19,15 @@ final class ScriptedHolds {
 
   private static final int MOST_TRIES = 20;
 
-  private final StoreWorld world;
-
   /** The saga that is between its lock and its end; empty if there is none. */
   private String inside = "";
 
   /** The data of a saga. */
   record Order(String id) {}
 
-  ScriptedHolds(StoreWorld world) {
-    this.world = world;
-  }
-
   /** Begins sagas until one has got the lock. Half of those that get it are then refused. */
   void compete(Member member) throws InterruptedException {
-    Leases leases = world.leases(member);
+    Leases leases = member.leases();
     SemanticLocks locks = new SemanticLocks(leases);
     Saga<Order> saga =
         Saga.of("order", Order.class)
@@ -48,7 +41,8 @@ final class ScriptedHolds {
       }
       member.sleep(member.random().between(LEASE_NANOS / 2, LEASE_NANOS));
     }
-    broke(member, "%d sagas in turn were refused a resource".formatted(MOST_TRIES));
+    member.broke(
+        SagaScenario.ONE_HOLDER, "%d sagas in turn were refused a resource".formatted(MOST_TRIES));
   }
 
   private static SagaOptions options() {
@@ -59,18 +53,16 @@ final class ScriptedHolds {
 
   private Order work(Member member, Order order) throws StepRefusedException {
     if (!inside.isEmpty()) {
-      broke(member, "the sagas %s and %s hold the same resource".formatted(inside, order.id()));
+      member.broke(
+          SagaScenario.ONE_HOLDER,
+          "the sagas %s and %s hold the same resource".formatted(inside, order.id()));
     }
     inside = order.id();
-    member.sleep(member.random().between(0, 2 * LEASE_NANOS));
+    member.sleepUpTo(2 * LEASE_NANOS);
     inside = "";
     if (order.id().endsWith("-0") && member.random().chance(500_000)) {
       throw new StepRefusedException("as planned");
     }
     return order;
-  }
-
-  private void broke(Member member, String what) {
-    world.violations().broke(SagaScenario.ONE_HOLDER, member.name(), what);
   }
 }

@@ -10,8 +10,7 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.SagaRecovery;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepRefusedException;
-import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.coordination.Member;
 import dev.synod.simulator.random.Prng;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +28,6 @@ final class ScriptedSaga {
   private static final int ATTEMPTS = 4;
   private static final Duration LEASE = Duration.ofNanos(LEASE_NANOS);
 
-  private final StoreWorld world;
   private final Member member;
   private final Prng random;
 
@@ -41,10 +39,10 @@ final class ScriptedSaga {
   /** The data of the saga. */
   record Nothing() {}
 
-  ScriptedSaga(StoreWorld world, Member member) {
-    this.world = world;
+  ScriptedSaga(Member member) {
+
     this.member = member;
-    random = world.random("script");
+    random = member.world().random("script");
   }
 
   /** Runs the saga while a rival looks for sagas to take over, and checks its calls. */
@@ -61,13 +59,10 @@ final class ScriptedSaga {
               ? outcome instanceof SagaOutcome.Compensated
               : outcome instanceof SagaOutcome.Completed;
       if (!ended || !calls.equals(needed)) {
-        world
-            .violations()
-            .broke(
-                SagaScenario.NO_WASTE,
-                member.name(),
-                "with %d attempts for each step, a saga needed the calls %s, made %s, and was %s"
-                    .formatted(ATTEMPTS, needed, calls, outcome));
+        member.broke(
+            SagaScenario.NO_WASTE,
+            "with %d attempts for each step, a saga needed the calls %s, made %s, and was %s"
+                .formatted(ATTEMPTS, needed, calls, outcome));
       }
     }
   }
@@ -107,7 +102,7 @@ final class ScriptedSaga {
   }
 
   private Sagas<Nothing> sagas(Saga<Nothing> saga) {
-    Leases leases = world.leases(member);
+    Leases leases = member.leases();
     Backoff backoff = new Backoff(Duration.ofMillis(20), LEASE.dividedBy(2));
     SagaOptions options =
         new SagaOptions(

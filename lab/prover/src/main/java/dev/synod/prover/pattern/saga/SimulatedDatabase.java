@@ -1,6 +1,6 @@
 package dev.synod.prover.pattern.saga;
 
-import dev.synod.prover.coordination.StoreWorld.Member;
+import dev.synod.prover.coordination.Member;
 import dev.synod.simulator.random.Prng;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

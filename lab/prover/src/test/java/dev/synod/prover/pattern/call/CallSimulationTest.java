@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.pattern.Campaigns;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class CallSimulationTest {
 
   @Test
   void everyPromiseHoldsWhateverTheServiceSuffersFrom() {
-    CallScenario scenario = new CallScenario();
+    PatternScenario scenario = CallScenario.withoutStore();
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);

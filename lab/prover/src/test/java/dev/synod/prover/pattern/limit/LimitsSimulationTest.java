@@ -6,6 +6,7 @@ import dev.synod.patterns.limit.AdaptiveLimit;
 import dev.synod.patterns.limit.LimitOptions;
 import dev.synod.patterns.limit.LimitOptions.Algorithm;
 import dev.synod.prover.campaign.PatternRun;
+import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
@@ -22,7 +23,7 @@ class LimitsSimulationTest {
   @ParameterizedTest
   @EnumSource(StoreModel.class)
   void everyPromiseHoldsUnderOverloadAndUnderFaults(StoreModel store) {
-    LimitsScenario scenario = new LimitsScenario(store);
+    PatternScenario scenario = LimitsScenario.on(store);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
@@ -33,7 +34,7 @@ class LimitsSimulationTest {
   /** In this seed, a clock of whole seconds is set back three times by parts of one. */
   @Test
   void processesThatDisagreeOnTheTimeFreeNoPermitsForEachOther() {
-    PatternRun run = new LimitsScenario(StoreModel.LINEARIZABLE).run(99, false);
+    PatternRun run = LimitsScenario.on(StoreModel.LINEARIZABLE).run(99, false);
 
     assertThat(run.broken()).isEmpty();
   }

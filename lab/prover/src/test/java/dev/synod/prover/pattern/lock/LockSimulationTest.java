@@ -89,8 +89,7 @@ class LockSimulationTest {
   void howManyWorkersThereAreChangesNothing() {
     PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
 
-    assertThat(PatternCampaign.run(scenario, 5, 20, 4, soFar -> {}, totals -> true, () -> false))
-        .isEqualTo(
-            PatternCampaign.run(scenario, 5, 20, 1, soFar -> {}, totals -> true, () -> false));
+    assertThat(PatternCampaign.run(scenario, 5, 20, 4, totals -> true, () -> false))
+        .isEqualTo(PatternCampaign.run(scenario, 5, 20, 1, totals -> true, () -> false));
   }
 }

@@ -10,9 +10,9 @@ import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ class ForcedTurnTest {
         new StoreWorld.Setting(
             StoreModel.SINGLE, HEAL_NANOS, 60 * LEASE_NANOS, false, world -> this::runSaga);
 
-    assertThat(new StoreWorld(setting, 0, false).run().broken()).isEmpty();
+    assertThat(setting.run(0, false).broken()).isEmpty();
     assertThat(log)
         .containsExactly("forced", "unforced", "forced", "undo b", "unforced", "undo a", "forced");
   }

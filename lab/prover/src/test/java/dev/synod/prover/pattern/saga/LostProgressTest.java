@@ -56,10 +56,10 @@ class LostProgressTest {
                   if (member.number() == 0) {
                     Script script =
                         new Script("lost", SagaScenario.ONE_END, run -> run(world, run, steps));
-                    ScriptRun.startOneOf(world, member, List.of(script));
+                    ScriptRun.startOneOf(member, List.of(script));
                   }
                 });
-    assertThat(new StoreWorld(setting, 0, false).run().broken()).isEmpty();
+    assertThat(setting.run(0, false).broken()).isEmpty();
   }
 
   private void run(StoreWorld world, ScriptRun run, List<String> steps) throws Exception {

@@ -7,9 +7,9 @@ import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
-import dev.synod.prover.coordination.StoreWorld.Member;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class StepTimeoutTest {
             false,
             world -> member -> runSagas(world, member));
 
-    assertThat(new StoreWorld(setting, 0, false).run().broken()).isEmpty();
+    assertThat(setting.run(0, false).broken()).isEmpty();
   }
 
   private static void runSagas(StoreWorld world, Member member) throws InterruptedException {
@@ -43,7 +43,7 @@ class StepTimeoutTest {
                   member.sleep(TIMEOUT_NANOS + member.random().between(0, 100_000));
                   return data;
                 });
-    Sagas<String> sagas = new Sagas<>(world.leases(member), SagaOptions.USUAL, saga, List.of());
+    Sagas<String> sagas = new Sagas<>(member.leases(), SagaOptions.USUAL, saga, List.of());
     for (int count = 0; count < 20; count++) {
       sagas.run(member.name() + "-" + count, "");
     }

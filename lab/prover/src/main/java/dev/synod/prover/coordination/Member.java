@@ -1,0 +1,127 @@
+package dev.synod.prover.coordination;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.lease.LeaseOptions;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.SimulatedProcess;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One run of a process, from its start to its crash.
+ *
+ * @param number of the process, from 0
+ * @param incarnation how often it was started before
+ * @param random for the workload; the pattern uses that of its host
+ */
+public record Member(
+    StoreWorld world,
+    int number,
+    int incarnation,
+    SimulatedProcess process,
+    SimulatedHost host,
+    CoordinationStore store,
+    Prng random) {
+
+  private static final LeaseOptions IMPATIENT =
+      new LeaseOptions(
+          Backoff.USUAL, Duration.ofNanos(SimulatedNetwork.TIMEOUT_NANOS / 2), 1_000, 3);
+
+  /** The work of a thread. */
+  public interface Work {
+    void run() throws InterruptedException;
+  }
+
+  public String name() {
+    return process.name();
+  }
+
+  /** Leases with the usual options, whose events are in the trace. */
+  public Leases leases() {
+    return new Leases(store, host, new TracingObserver(this, event -> {}), LeaseOptions.USUAL);
+  }
+
+  /** The same, but half of them do not retry, so that the outcome of a write is often unknown. */
+  public Leases anyLeases() {
+    return random.chance(500_000) ? leases() : leases().withOptions(IMPATIENT);
+  }
+
+  /** Calls a server as {@link Link#call} does, with the faults of the network. */
+  public <R> Optional<R> call(String what, Supplier<Optional<R>> server) {
+    return world.network().call(process, what, server);
+  }
+
+  /** Does work that nobody interrupts, in a thread of its own. */
+  public void start(String name, Work work) {
+    Runnable uninterrupted =
+        () -> {
+          try {
+            work.run();
+          } catch (InterruptedException unexpected) {
+            throw new IllegalStateException(unexpected);
+          }
+        };
+    process.start(name, host.leftovers().during(Leftovers.WORK, name, uninterrupted));
+  }
+
+  /**
+   * Draws whether the process has a second thread, which competes with the first and is often
+   * interrupted. It repeats some work until the faults end.
+   *
+   * @return whether it was started
+   */
+  public boolean mayStartSecondThread(Work work) {
+    if (!random.chance(300_000)) {
+      return false;
+    }
+    start(
+        "second",
+        () -> {
+          while (!world.healed()) {
+            if (random.chance(500_000)) {
+              long most = random.chance(500_000) ? 10 * ScriptRun.MILLI : LEASE_NANOS;
+              world.at(world.now() + random.between(0, most), process.current()::interrupt);
+            }
+            try {
+              work.run();
+            } catch (InterruptedException interrupted) {
+              note(() -> "its second thread was interrupted");
+            }
+            sleepUpTo(LEASE_NANOS);
+          }
+        });
+    return true;
+  }
+
+  /** Sleeps without being interrupted. */
+  public void sleep(long nanos) {
+    process.signal().awaitUninterruptiblyUntil(process.reading() + nanos);
+  }
+
+  /** The same for a random time. */
+  public void sleepUpTo(long mostNanos) {
+    sleep(random.between(0, mostNanos));
+  }
+
+  /** Takes a random time: mostly up to the usual one, at times up to two leases. */
+  public void think(long usualNanos, int longPerMillion) throws InterruptedException {
+    long most = random.chance(longPerMillion) ? 2 * LEASE_NANOS : usualNanos;
+    process.signal().awaitUntil(process.reading() + random.between(0, most));
+  }
+
+  /** Records an event of this process. */
+  public void note(Supplier<String> what) {
+    world.trace().note(name(), what);
+  }
+
+  /** This process has found a violation. */
+  public void broke(Guarantee guarantee, String explanation) {
+    world.trace().broke(guarantee, name(), explanation);
+  }
+}

@@ -22,8 +22,7 @@ record CheckableTransactions(TransactionHistory transactions) implements Checkab
 
   @Override
   public boolean anySucceeded() {
-    return IntStream.range(0, size())
-        .anyMatch(i -> transactions.status(i) == TransactionHistory.Status.COMMITTED);
+    return IntStream.range(0, size()).anyMatch(transactions::isCommitted);
   }
 
   @Override

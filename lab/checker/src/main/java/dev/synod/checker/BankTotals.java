@@ -9,6 +9,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,15 +87,9 @@ final class BankTotals {
 
   /** The total that most reads have; the first of several. */
   private long usualTotal() {
-    long usual = 0;
-    int most = 0;
-    for (Map.Entry<Long, Integer> each : readsByTotal.entrySet()) {
-      if (each.getValue() > most) {
-        usual = each.getKey();
-        most = each.getValue();
-      }
-    }
-    return usual;
+    return readsByTotal.isEmpty()
+        ? 0
+        : Collections.max(readsByTotal.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 
   private Witness.OfCalls alone(Call read, String problem) {

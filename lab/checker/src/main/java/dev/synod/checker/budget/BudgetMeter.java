@@ -2,6 +2,9 @@ package dev.synod.checker.budget;
 
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
+import dev.synod.core.history.Call;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,13 +107,20 @@ public final class BudgetMeter {
    * @param witness null if it found none: then the guarantee holds, unless a limit was reached
    */
   public Judgement judgement(@Nullable Witness witness) {
-    Verdict verdict =
-        witness != null
-            ? new Verdict.Violated(witness)
-            : exhausted == null
-                ? new Verdict.Holds(effort())
-                : new Verdict.Unknown(exhausted, effort());
-    return new Judgement(verdict, effort());
+    if (witness != null) {
+      return new Judgement(new Verdict.Violated(witness), effort());
+    }
+    return exhausted == null ? holds(null) : unknown(exhausted);
+  }
+
+  /** The judgement that the guarantee holds, as {@link Judgement#order} shows if there is one. */
+  public Judgement holds(@Nullable Supplier<List<Call>> order) {
+    return new Judgement(new Verdict.Holds(effort()), effort(), order);
+  }
+
+  /** The judgement of a check that has no answer. */
+  public Judgement unknown(String reason) {
+    return new Judgement(new Verdict.Unknown(reason, effort()), effort());
   }
 
   /** The cost so far. */

@@ -1,5 +1,7 @@
 package dev.synod.checker.columns;
 
+import java.util.Arrays;
+
 /**
  * The numbers 0, 1, 2 and so on, sorted into groups by counting. Within a group they ascend.
  *
@@ -59,5 +61,10 @@ public record Groups(int[] starts, int[] items) {
   /** The item at an index. */
   public int item(int index) {
     return items[index];
+  }
+
+  /** The items of a group, in an array of their own. */
+  public int[] copy(int group) {
+    return Arrays.copyOfRange(items, first(group), end(group));
   }
 }

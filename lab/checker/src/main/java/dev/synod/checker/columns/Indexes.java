@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntToLongFunction;
 
-/** Sorts indexes by keys. */
+/** Makes arrays of indexes. */
 public final class Indexes {
 
   private Indexes() {}
@@ -54,5 +54,12 @@ public final class Indexes {
       order[i] = (int) (keys[i] & ((1L << bits) - 1));
     }
     return order;
+  }
+
+  /** An array with one number everywhere, such as the one that stands for no index. */
+  public static int[] filled(int length, int number) {
+    int[] array = new int[length];
+    Arrays.fill(array, number);
+    return array;
   }
 }

@@ -86,8 +86,8 @@ public record BoundedStaleness(long age, Value initial) {
   /** The writes of a key, by invocation. */
   private static List<Replacement> replacements(RegisterHistory history, int key) {
     List<Replacement> writes = new ArrayList<>();
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1); at++) {
-      int write = history.firstOf(history.chain(at));
+    for (int chain : history.chainsOf(key)) {
+      int write = history.firstOf(chain);
       for (; write != RegisterHistory.NONE; write = history.nextOf(write)) {
         Call call = history.call(write);
         writes.add(new Replacement(call.invoked(), write, call.completed()));

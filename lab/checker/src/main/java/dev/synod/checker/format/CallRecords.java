@@ -1,13 +1,13 @@
 package dev.synod.checker.format;
 
 import dev.synod.checker.format.RecordedCalls.Moment;
+import dev.synod.checker.format.RecordedCalls.Span;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -30,22 +30,9 @@ final class CallRecords {
   private static final List<String> HISTORIES =
       List.of("ops", "operations", "history", "calls", "records", "events", "data");
 
-  private static final Map<String, String> FUNCTIONS =
-      Map.ofEntries(
-          Map.entry("get", "read"),
-          Map.entry("r", "read"),
-          Map.entry("put", "write"),
-          Map.entry("set", "write"),
-          Map.entry("w", "write"),
-          Map.entry("del", "delete"),
-          Map.entry("remove", "delete"),
-          Map.entry("compareandset", "cas"),
-          Map.entry("compareandswap", "cas"));
-
   /** The numbers of Porcupine's examples and of courses that use them. */
   private static final List<String> NUMBERED = List.of("read", "write", "append");
 
-  private final String file;
   private final Sink sink;
   private final Remarks remarks;
   private final ValueReader values;
@@ -56,12 +43,12 @@ final class CallRecords {
   private final EtcdRequests etcd;
 
   CallRecords(String file, Sink sink, Remarks remarks) {
-    this.file = file;
+
     this.sink = sink;
     this.remarks = remarks;
     this.values = new ValueReader(file);
     this.calls = new RecordedCalls(values);
-    this.outcomes = new RecordedOutcomes(file, values, fields);
+    this.outcomes = new RecordedOutcomes(values, fields);
     this.etcd = new EtcdRequests(values, calls);
   }
 
@@ -103,7 +90,7 @@ final class CallRecords {
     int client = name == null ? 0 : clients.of(name, values);
     Form called = fields.instant(map, RecordFields.CALL);
     if (called == null || called instanceof Form.Nil) {
-      throw new HistoryFormatException(file, map.at(), "an object without a call", "its instant");
+      throw values.error(map.at(), "an object without a call", "its instant");
     }
     Moment invoked = calls.moment(called);
     Form returned = fields.instant(map, RecordFields.RETURN);
@@ -112,8 +99,9 @@ final class CallRecords {
     Form answer = fields.get(map, RecordFields.OUTPUT);
     // A "response" is the instant of the return or the output.
     Form output = answer == null || answer.equals(returned) ? null : answer;
+    Span span = new Span(client, invoked, completed, map.at());
     if (input instanceof Form.Mapping request && EtcdRequests.isOne(request)) {
-      etcd.add(client, request, output, invoked, completed, map.at());
+      etcd.add(span, request, output);
       return;
     }
     Form.Mapping asked = input instanceof Form.Mapping request ? request : map;
@@ -122,7 +110,7 @@ final class CallRecords {
         completed.equals(Moment.NEVER)
             ? outcomes.neverReturned()
             : outcomes.of(operation, map, output);
-    calls.add(client, operation, outcome, invoked, completed, map.at());
+    calls.add(span, operation, outcome);
   }
 
   private Operation operation(Form.Mapping call, Form.Mapping asked) {
@@ -144,15 +132,13 @@ final class CallRecords {
       case "cas" -> compareAndSet(key, asked);
       default -> {
         if (form == null || !ValueReader.isFunction(function)) {
-          throw new HistoryFormatException(
-              file,
+          throw values.error(
               form == null ? call.at() : form.at(),
               form == null ? "a call without an operation" : Form.show(form),
               "op: get, put, append, cas, delete, or the name of another function");
         }
-        Form argument = fields.get(asked, RecordFields.VALUE);
         yield new Operation.Apply(
-            key, function, argument == null ? Value.NIL : values.of(argument));
+            key, function, values.orNil(fields.get(asked, RecordFields.VALUE)));
       }
     };
   }
@@ -161,7 +147,13 @@ final class CallRecords {
     return switch (form) {
       case Form.Text(var at, String text) -> {
         String plain = text.toLowerCase(Locale.ROOT).replace('_', '-');
-        yield FUNCTIONS.getOrDefault(plain.replace("-", ""), plain);
+        yield switch (plain.replace("-", "")) {
+          case "get", "r" -> "read";
+          case "put", "set", "w" -> "write";
+          case "del", "remove" -> "delete";
+          case "compareandset", "compareandswap" -> "cas";
+          default -> plain;
+        };
       }
       case Form.Int(var at, long number) when number >= 0 && number < NUMBERED.size() -> {
         remarks.add("the operations 0, 1 and 2 are taken for get, put and append");
@@ -186,8 +178,7 @@ final class CallRecords {
   private Value argument(Form.Mapping asked, List<String> names) {
     Form form = fields.get(asked, names);
     if (form == null) {
-      throw new HistoryFormatException(
-          file, asked.at(), "an operation without " + names.getFirst(), names.getFirst());
+      throw values.error(asked.at(), "an operation without " + names.getFirst(), names.getFirst());
     }
     return values.of(form);
   }

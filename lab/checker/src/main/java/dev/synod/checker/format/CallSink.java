@@ -5,6 +5,7 @@ import dev.synod.core.history.CallTable;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
+import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +76,13 @@ final class CallSink implements Sink {
   }
 
   @Override
-  public void transaction(
-      int session, Operation.Transaction transaction, Outcome outcome, List<Position> at) {
+  public void transaction(int session, boolean committed, List<Access> accesses) {
+    Operation transaction =
+        new Operation.Transaction(accesses.stream().map(Access::operation).toList());
+    Outcome outcome =
+        committed
+            ? new Outcome.Ok(new Value.Sequence(accesses.stream().map(Access::result).toList()))
+            : new Outcome.Failed("aborted");
     calls.complete(calls.invoke(session, transaction, SOME_TIME), outcome, SOME_TIME);
   }
 

@@ -3,6 +3,8 @@ package dev.synod.checker.format;
 import dev.synod.core.history.Value;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * dbcop's binary histories, as Rust's bincode writes them: integers of eight bytes, the lowest
@@ -53,7 +55,7 @@ final class DbcopBinary {
       throw error(
           position, "more than " + Limits.OPERATIONS + " transactions", "no more than that");
     }
-    UntimedTransaction transaction = new UntimedTransaction();
+    List<Access> accesses = new ArrayList<>();
     long events = length("events", Limits.VALUES_IN_EVENT);
     for (long i = 0; i < events; i++) {
       Position at = at(position);
@@ -61,18 +63,13 @@ final class DbcopBinary {
       String key = Long.toString(integer());
       long number = integer();
       Value value = number == 0 ? Value.NIL : Value.of(number);
-      if (!truth()) {
-        continue;
-      }
-      if (write) {
-        transaction.write(key, value, at);
-      } else {
-        transaction.read(key, value, at);
+      if (truth()) {
+        accesses.add(new Access(write, key, value, at));
       }
     }
     boolean committed = truth();
     try {
-      transaction.end(session, committed, sink);
+      sink.transaction(session, committed, accesses);
     } catch (IllegalArgumentException unfit) {
       throw error(position, "a transaction with another value", "" + unfit.getMessage());
     }

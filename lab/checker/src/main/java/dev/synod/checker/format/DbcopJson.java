@@ -68,7 +68,7 @@ final class DbcopJson {
   }
 
   /** An event in the current form of dbcop, or in the older one. */
-  private DbcopTransactions.Event event(Form form) {
+  private Access event(Form form) {
     Form kind = null;
     Form variable = null;
     Form version = null;
@@ -93,6 +93,6 @@ final class DbcopJson {
           default -> throw values.error(kind, EVENT);
         };
     String name = ValueReader.keyName(values.of(variable));
-    return new DbcopTransactions.Event(write, name, values.of(version), form.at());
+    return new Access(write, name, values.of(version), form.at());
   }
 }

@@ -49,7 +49,7 @@ final class DbcopText {
     int index = 0;
     while (index < line.length()) {
       Position at = lines.position(index);
-      List<DbcopTransactions.Event> events = new ArrayList<>();
+      List<Access> events = new ArrayList<>();
       index = match(BEGIN, index, EXPECTED).end();
       while (index == line.length() || line.charAt(index) != ']') {
         Matcher event = match(EVENT, index, "x:=1, x==1, x==? or ']'");
@@ -73,13 +73,13 @@ final class DbcopText {
     return matcher;
   }
 
-  private DbcopTransactions.Event event(Matcher event, int index) {
+  private Access event(Matcher event, int index) {
     String version = event.group(3);
     boolean write = event.group(2).equals(":=");
     if (write && version.equals("?")) {
       throw lines.error(index, event.group().strip(), "a version to write");
     }
     Value value = version.equals("?") ? Value.NIL : Value.of(lines.integer(version, index));
-    return new DbcopTransactions.Event(write, event.group(1), value, lines.position(index));
+    return new Access(write, event.group(1), value, lines.position(index));
   }
 }

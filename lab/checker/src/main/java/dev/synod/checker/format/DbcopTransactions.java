@@ -24,19 +24,16 @@ final class DbcopTransactions {
     this.sink = sink;
   }
 
-  /** A read or write of a version of a variable. */
-  record Event(boolean write, String variable, Value version, Position at) {}
+  private record Transaction(int session, boolean committed, List<Access> events) {}
 
-  private record Transaction(int session, boolean committed, List<Event> events) {}
-
-  void add(int session, boolean committed, List<Event> events, Position at) {
+  void add(int session, boolean committed, List<Access> events, Position at) {
     if (transactions.size() == Limits.OPERATIONS) {
       throw new HistoryFormatException(
           file, at, "more than " + Limits.OPERATIONS + " transactions", "no more than that");
     }
-    for (Event event : events) {
-      if (event.write && event.version.equals(ZERO)) {
-        zeros.add(event.variable);
+    for (Access event : events) {
+      if (event.write() && event.value().equals(ZERO)) {
+        zeros.add(event.key());
       }
     }
     if (!events.isEmpty()) {
@@ -47,16 +44,13 @@ final class DbcopTransactions {
   /** Passes the transactions on, once all are known. */
   void end() {
     for (Transaction read : transactions) {
-      UntimedTransaction transaction = new UntimedTransaction();
-      for (Event event : read.events) {
-        if (event.write) {
-          transaction.write(event.variable, event.version, event.at);
-        } else {
-          boolean nothing = event.version.equals(ZERO) && !zeros.contains(event.variable);
-          transaction.read(event.variable, nothing ? Value.NIL : event.version, event.at);
-        }
-      }
-      transaction.end(read.session, read.committed, sink);
+      sink.transaction(
+          read.session, read.committed, read.events.stream().map(this::resolved).toList());
     }
+  }
+
+  private Access resolved(Access event) {
+    boolean nothing = event.value().equals(ZERO) && !zeros.contains(event.key());
+    return nothing ? new Access(false, event.key(), Value.NIL, event.at()) : event;
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.checker.format;
 
 import dev.synod.checker.format.RecordedCalls.Moment;
+import dev.synod.checker.format.RecordedCalls.Span;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
@@ -38,13 +39,7 @@ final class EtcdRequests {
     this.calls = calls;
   }
 
-  private record Request(
-      int client,
-      Form.Mapping input,
-      Form.@Nullable Mapping output,
-      Moment invoked,
-      Moment completed,
-      Position at) {}
+  private record Request(Span span, Form.Mapping input, Form.@Nullable Mapping output) {}
 
   /** Whether an input is a request of etcd's tests. */
   static boolean isOne(Form.Mapping input) {
@@ -52,15 +47,9 @@ final class EtcdRequests {
         && (input.get("Range") != null || input.get("Txn") != null);
   }
 
-  void add(
-      int client,
-      Form.Mapping input,
-      @Nullable Form output,
-      Moment invoked,
-      Moment completed,
-      Position at) {
+  void add(Span span, Form.Mapping input, @Nullable Form output) {
     Form.Mapping answer = output instanceof Form.Mapping map ? map : null;
-    Request request = new Request(client, input, answer, invoked, completed, at);
+    Request request = new Request(span, input, answer);
     requests.add(request);
     revoked |= "leaseRevoke".equals(text(input, "Type"));
     if (input.get("Txn") instanceof Form.Mapping transaction) {
@@ -102,7 +91,7 @@ final class EtcdRequests {
   /** Whether the outcome of a request is unknown. */
   private static boolean isLost(Request request) {
     return request.output == null
-        || request.completed.equals(Moment.NEVER)
+        || request.span.completed().equals(Moment.NEVER)
         || !text(request.output, "Error").isEmpty()
         || !text(request.output, "ClientError").isEmpty()
         || is(request.output, "Persisted", true)
@@ -112,7 +101,8 @@ final class EtcdRequests {
 
   /** Makes calls of the requests. */
   void end(Remarks remarks) {
-    oneClient = requests.stream().mapToInt(Request::client).distinct().count() == 1;
+    oneClient =
+        requests.stream().mapToInt(request -> request.span.client()).distinct().count() == 1;
     requests.forEach(this::pass);
     if (skipped) {
       remarks.add(
@@ -150,9 +140,9 @@ final class EtcdRequests {
     if (oneClient && !found.equals(Value.NIL) && !written.contains(Map.entry(key, found))) {
       throw values.error(
           new Form.Other(
-              request.at,
+              request.span.at(),
               "the calls of client %d alone, which read %s of another"
-                  .formatted(request.client, found)),
+                  .formatted(request.span.client(), found)),
           "the files of all clients: the folder with client-1 and the others");
     }
     call(request, new Operation.Read(key), new Outcome.Ok(found));
@@ -205,7 +195,7 @@ final class EtcdRequests {
 
   private void call(Request request, Operation operation, Outcome outcome) {
     if (!revoked || !leased.contains(operation.key())) {
-      calls.add(request.client, operation, outcome, request.invoked, request.completed, request.at);
+      calls.add(request.span, operation, outcome);
     }
   }
 

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Turns Jepsen's events into operations and outcomes. */
 final class JepsenDialect implements Dialect {
 
-  private final String file;
   private final ReadOptions options;
   private final ValueReader values;
   private final JepsenTransactions transactions;
@@ -22,7 +21,7 @@ final class JepsenDialect implements Dialect {
   private boolean readsAreCounts;
 
   JepsenDialect(String file, ReadOptions options) {
-    this.file = file;
+
     this.options = options;
     this.values = new ValueReader(file);
     this.transactions = new JepsenTransactions(values, this::keyName);
@@ -101,26 +100,19 @@ final class JepsenDialect implements Dialect {
       case "read" -> new Operation.Read(key);
       case "write" -> new Operation.Write(key, values.of(required(event)));
       case "append" -> new Operation.Append(key, values.of(required(event)));
-      case "cas" -> {
-        List<Form> pair = values.pair(event);
-        yield new Operation.CompareAndSet(key, values.of(pair.get(0)), values.of(pair.get(1)));
-      }
+      case "cas" -> values.compareAndSet(key, event);
       case "transfer" ->
           new Operation.Apply(
               key, name, event.value() == null ? Value.NIL : bank.transfer(event.value()));
-      default -> new Operation.Apply(key, name, orNil(event));
+      default -> new Operation.Apply(key, name, values.orNil(event.value()));
     };
   }
 
   private Form required(Event event) {
     if (event.value() == null) {
-      throw new HistoryFormatException(file, event.at(), "an op without :value", ":value");
+      throw values.error(event.at(), "an op without :value", ":value");
     }
     return event.value();
-  }
-
-  private Value orNil(Event event) {
-    return event.value() == null ? Value.NIL : values.of(event.value());
   }
 
   /** The event with the key of its tuple moved to where it belongs. */

@@ -14,7 +14,6 @@ final class JepsenReader {
 
   private static final long VALUES_LOOKED_AT = 1 << 18;
 
-  private final String file;
   private final ValueReader values;
   private final ClientNumbers clients = new ClientNumbers();
   private final JepsenDialect dialect;
@@ -30,7 +29,7 @@ final class JepsenReader {
   private boolean open;
 
   JepsenReader(String file, JepsenDialect dialect, EventPairing pairing) {
-    this.file = file;
+
     this.values = new ValueReader(file);
     this.dialect = dialect;
     this.pairing = pairing;
@@ -105,8 +104,7 @@ final class JepsenReader {
       named = process != null;
     }
     if (named != (process != null)) {
-      throw new HistoryFormatException(
-          file,
+      throw values.error(
           map.at(),
           "an op map " + (named ? "without" : "with") + " :process",
           ":process in all op maps or in none");
@@ -116,8 +114,7 @@ final class JepsenReader {
 
   private void requireAlone(Form.Mapping map, Event.Type type) {
     if (open && type == Event.Type.INVOKE) {
-      throw new HistoryFormatException(
-          file,
+      throw values.error(
           map.at(),
           "two open invocations in a history without :process",
           ":process in each op map, which tells to which invocation a completion belongs");
@@ -128,7 +125,7 @@ final class JepsenReader {
   private Form required(Form.Mapping map, String name) {
     Form form = map.get(name);
     if (form == null) {
-      throw new HistoryFormatException(file, map.at(), "an op map without :" + name, ":" + name);
+      throw values.error(map.at(), "an op map without :" + name, ":" + name);
     }
     return form;
   }

@@ -11,21 +11,13 @@ import org.jspecify.annotations.Nullable;
  * Jepsen's transactions: vectors of micro-operations {@code [:r key value]}, {@code [:w key value]}
  * and {@code [:append key value]}.
  */
-final class JepsenTransactions {
+record JepsenTransactions(ValueReader values, Function<Form, String> keys) {
 
   private static final String EXPECTED = "[:r key value], [:w key value] or [:append key value]";
 
   private static final List<String> MICROS = List.of("r", "w", "append", "read", "write");
 
   private static final Value EMPTY = new Value.Sequence(List.of());
-
-  private final ValueReader values;
-  private final Function<Form, String> keys;
-
-  JepsenTransactions(ValueReader values, Function<Form, String> keys) {
-    this.values = values;
-    this.keys = keys;
-  }
 
   /** Whether a value is a transaction, whatever the name of its function. */
   static boolean isOne(@Nullable Form value) {

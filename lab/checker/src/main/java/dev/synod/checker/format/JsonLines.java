@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads JSON lines, the format of this project. */
 final class JsonLines implements Dialect {
 
-  private final String file;
   private final ValueReader values;
   private final ClientNumbers clients = new ClientNumbers();
   private final FieldNames fields = new FieldNames();
   private final Remarks remarks;
 
   JsonLines(String file, Remarks remarks) {
-    this.file = file;
+
     this.values = new ValueReader(file);
     this.remarks = remarks;
   }
@@ -67,8 +66,7 @@ final class JsonLines implements Dialect {
   private Form required(Form.Mapping object, String name) {
     Form form = object.get(name);
     if (form == null) {
-      throw new HistoryFormatException(
-          file, object.at(), "an event without \"" + name + "\"", "\"" + name + "\"");
+      throw values.error(object.at(), "an event without \"" + name + "\"", "\"" + name + "\"");
     }
     return form;
   }
@@ -113,21 +111,16 @@ final class JsonLines implements Dialect {
       case "write" -> new Operation.Write(key, values.of(value(invocation)));
       case "append" -> new Operation.Append(key, values.of(value(invocation)));
       case "txn" -> transaction(value(invocation));
-      case "cas" -> {
-        List<Form> pair = values.pair(invocation);
-        yield new Operation.CompareAndSet(key, values.of(pair.get(0)), values.of(pair.get(1)));
-      }
+      case "cas" -> values.compareAndSet(key, invocation);
       default -> {
         if (!ValueReader.isFunction(name)) {
-          throw new HistoryFormatException(
-              file,
+          throw values.error(
               function == null ? invocation.at() : function.at(),
               function == null ? "an invocation without \"f\"" : Form.show(function),
               "\"f\", the name of a function: lower case letters, digits and hyphens, at most"
                   + " 64");
         }
-        Value argument = invocation.value() == null ? Value.NIL : values.of(invocation.value());
-        yield new Operation.Apply(key, name, argument);
+        yield new Operation.Apply(key, name, values.orNil(invocation.value()));
       }
     };
   }
@@ -160,7 +153,7 @@ final class JsonLines implements Dialect {
 
   private Form value(Event event) {
     if (event.value() == null) {
-      throw new HistoryFormatException(file, event.at(), "an event without \"value\"", "\"value\"");
+      throw values.error(event.at(), "an event without \"value\"", "\"value\"");
     }
     return event.value();
   }
@@ -198,34 +191,26 @@ final class JsonLines implements Dialect {
   private Value result(Operation operation, Event completion) {
     Form form = value(completion);
     Value result = values.of(form);
-    boolean fits =
+    String expected =
         switch (operation) {
-          case Operation.Read read -> true;
-          case Operation.Write write -> result.equals(Value.TRUE);
-          case Operation.CompareAndSet cas -> result instanceof Value.Bool;
+          case Operation.Read read -> null;
+          case Operation.Apply apply -> null;
+          case Operation.Write write -> result.equals(Value.TRUE) ? null : "true";
+          case Operation.CompareAndSet cas -> result instanceof Value.Bool ? null : "true or false";
           case Operation.Append append ->
-              result instanceof Value.Bool || result instanceof Value.Int;
+              result instanceof Value.Bool || result instanceof Value.Int
+                  ? null
+                  : "true or false, or the offset in a log";
           case Operation.Transaction(List<Operation> operations) ->
               result instanceof Value.Sequence(List<Value> results)
-                  && results.size() == operations.size();
-          case Operation.Apply apply -> true;
+                      && results.size() == operations.size()
+                  ? null
+                  : "the " + operations.size() + " results of the transaction, in an array";
         };
-    if (!fits) {
-      throw values.error(form, expectedResult(operation));
+    if (expected != null) {
+      throw values.error(form, expected);
     }
     return result;
-  }
-
-  private static String expectedResult(Operation operation) {
-    return switch (operation) {
-      case Operation.Write write -> "true";
-      case Operation.Transaction(List<Operation> operations) ->
-          "the " + operations.size() + " results of the transaction, in an array";
-      case Operation.Read read -> "a value";
-      case Operation.Apply apply -> "a value";
-      case Operation.CompareAndSet cas -> "true or false";
-      case Operation.Append append -> "true or false, or the offset in a log";
-    };
   }
 
   /** The name of an operation in files. */

@@ -43,17 +43,14 @@ final class RecordedCalls {
     }
   }
 
-  private record Recorded(
-      int client,
-      Operation operation,
-      Outcome outcome,
-      Moment invoked,
-      Moment completed,
-      Position at) {
+  /** Who made a call and when, and where it stands in the file. */
+  record Span(int client, Moment invoked, Moment completed, Position at) {}
+
+  private record Recorded(Span span, Operation operation, Outcome outcome) {
 
     Recorded emptyingInsteadOfDeleting() {
       return operation instanceof Operation.Write(String key, Value.Nil nil)
-          ? new Recorded(client, new Operation.Write(key, EMPTY), outcome, invoked, completed, at)
+          ? new Recorded(span, new Operation.Write(key, EMPTY), outcome)
           : this;
     }
 
@@ -66,14 +63,8 @@ final class RecordedCalls {
     return calls.size();
   }
 
-  void add(
-      int client,
-      Operation operation,
-      Outcome outcome,
-      Moment invoked,
-      Moment completed,
-      Position at) {
-    calls.add(new Recorded(client, operation, outcome, invoked, completed, at));
+  void add(Span span, Operation operation, Outcome outcome) {
+    calls.add(new Recorded(span, operation, outcome));
   }
 
   /** The point of time in a field; {@link Moment#NEVER} if it has none. */
@@ -131,19 +122,19 @@ final class RecordedCalls {
 
   /** Passes the calls on in the order of their invocations. */
   void end(Sink sink) {
-    calls.sort(Comparator.comparingLong(call -> instant(call.invoked, call.at)));
+    calls.sort(Comparator.comparingLong(call -> instant(call.span.invoked, call.span.at)));
     if (readsEmptyForNothing()) {
       calls.replaceAll(Recorded::emptyingInsteadOfDeleting);
     }
     Map<Integer, Client> clients = new HashMap<>();
-    int processes = calls.stream().mapToInt(Recorded::client).max().orElse(0);
+    int processes = calls.stream().mapToInt(call -> call.span.client).max().orElse(0);
     for (Recorded call : calls) {
-      long invoked = instant(call.invoked, call.at);
-      long completed = instant(call.completed, call.at);
+      long invoked = instant(call.span.invoked, call.span.at);
+      long completed = instant(call.span.completed, call.span.at);
       if (completed < invoked) {
-        throw values.error(new Form.Int(call.at, completed), "a return after the call");
+        throw values.error(new Form.Int(call.span.at, completed), "a return after the call");
       }
-      Client client = clients.computeIfAbsent(call.client, Client::new);
+      Client client = clients.computeIfAbsent(call.span.client, Client::new);
       if (client.free > invoked) {
         // Calls that overlap, or come after one without an answer, are like those of two clients.
         client.process = ++processes;
@@ -151,7 +142,9 @@ final class RecordedCalls {
       boolean open = call.outcome instanceof Outcome.Unknown;
       client.free = open ? Call.NEVER : completed;
       pass(
-          call, new Sink.Exchange(client.process, call.operation, invoked, call.at, call.at), sink);
+          call,
+          new Sink.Exchange(client.process, call.operation, invoked, call.span.at, call.span.at),
+          sink);
     }
   }
 
@@ -164,10 +157,11 @@ final class RecordedCalls {
   private void pass(Recorded call, Sink.Exchange exchange, Sink sink) {
     try {
       int number = sink.invoke(exchange);
-      sink.complete(number, exchange, call.outcome, instant(call.completed, call.at));
+      sink.complete(number, exchange, call.outcome, instant(call.span.completed, call.span.at));
     } catch (IllegalArgumentException unfit) {
       throw values.error(
-          new Form.Other(call.at, call.operation.toString()), String.valueOf(unfit.getMessage()));
+          new Form.Other(call.span.at, call.operation.toString()),
+          String.valueOf(unfit.getMessage()));
     }
   }
 

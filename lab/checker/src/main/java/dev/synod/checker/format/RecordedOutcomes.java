@@ -31,7 +31,6 @@ final class RecordedOutcomes {
   private static final Outcome UNTOLD = new Outcome.Failed("the file does not tell what was read");
   private static final Outcome DONE = new Outcome.Ok(Value.TRUE);
 
-  private final String file;
   private final ValueReader values;
   private final RecordFields fields;
   private int unknown;
@@ -40,8 +39,8 @@ final class RecordedOutcomes {
   private @Nullable Position firstUntold;
   private boolean anyTold;
 
-  RecordedOutcomes(String file, ValueReader values, RecordFields fields) {
-    this.file = file;
+  RecordedOutcomes(ValueReader values, RecordFields fields) {
+
     this.values = values;
     this.fields = fields;
   }
@@ -160,8 +159,7 @@ final class RecordedOutcomes {
       done = fields.get(call, RecordFields.DONE);
     }
     if (!(done instanceof Form.Bool(var at, boolean swapped))) {
-      throw new HistoryFormatException(
-          file, call.at(), "a compare-and-set without success", "success: true or false");
+      throw values.error(call.at(), "a compare-and-set without success", "success: true or false");
     }
     return Value.of(swapped);
   }
@@ -192,8 +190,8 @@ final class RecordedOutcomes {
    */
   void end(Remarks remarks) {
     if (firstUntold != null && !anyTold) {
-      throw new HistoryFormatException(
-          file, firstUntold, "reads without a result", "output or value: what a read returned");
+      throw values.error(
+          firstUntold, "reads without a result", "output or value: what a read returned");
     }
     if (firstUntold != null) {
       remarks.add(

@@ -102,11 +102,15 @@ final class ResultTypes implements Sink {
   }
 
   @Override
-  public void transaction(
-      int session, Operation.Transaction transaction, Outcome outcome, List<Position> at) {
-    write(transaction);
-    observe(transaction, outcome);
-    sink.transaction(session, transaction, outcome, at);
+  public void transaction(int session, boolean committed, List<Access> accesses) {
+    for (Access access : accesses) {
+      if (access.write()) {
+        write(access.value());
+      } else if (committed) {
+        observe(access.value());
+      }
+    }
+    sink.transaction(session, committed, accesses);
   }
 
   private void write(Operation operation) {

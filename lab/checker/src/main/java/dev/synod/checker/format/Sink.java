@@ -21,13 +21,8 @@ interface Sink {
   /** A call has an outcome. Not called for a call that the file leaves open. */
   void complete(int call, Exchange exchange, Outcome outcome, long instant);
 
-  /**
-   * A transaction of a file that knows no instants, only the order within a session.
-   *
-   * @param at where each of its operations stands
-   */
-  void transaction(
-      int session, Operation.Transaction transaction, Outcome outcome, List<Position> at);
+  /** A transaction of a file that knows no instants, only the order within a session. */
+  void transaction(int session, boolean committed, List<Access> accesses);
 
   /**
    * An invocation in a file.

@@ -99,17 +99,14 @@ final class TransactionSink implements Sink {
   }
 
   @Override
-  public void transaction(
-      int session, Operation.Transaction transaction, Outcome outcome, List<Position> at) {
+  public void transaction(int session, boolean committed, List<Access> accesses) {
     calls++;
     builder.begin(session);
-    List<Value> results =
-        outcome instanceof Outcome.Ok(Value.Sequence(List<Value> found)) ? found : List.of();
-    for (int i = 0; i < at.size(); i++) {
-      builder.add(transaction.operations().get(i), results.isEmpty() ? null : results.get(i));
-      places.add(at.get(i), builder.operations());
+    for (Access access : accesses) {
+      builder.add(access.operation(), committed ? access.result() : null);
+      places.add(access.at(), builder.operations());
     }
-    if (outcome instanceof Outcome.Ok) {
+    if (committed) {
       builder.commit();
     } else {
       builder.abort();

@@ -2,6 +2,8 @@ package dev.synod.checker.format;
 
 import dev.synod.core.history.Value;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -33,9 +35,9 @@ final class TransactionText {
   }
 
   /** A transaction that may go on. */
-  private record Open(long id, UntimedTransaction transaction) {
+  private record Open(long id, List<Access> accesses) {
     Open(long id) {
-      this(id, new UntimedTransaction());
+      this(id, new ArrayList<>());
     }
   }
 
@@ -134,28 +136,23 @@ final class TransactionText {
   }
 
   private void add(Open open, String line, long keyNumber, Value value) {
-    if (open.transaction.size() == Limits.VALUES_IN_EVENT) {
+    if (open.accesses.size() == Limits.VALUES_IN_EVENT) {
       throw lines.error(
           0,
           "a transaction of more than " + Limits.VALUES_IN_EVENT + " operations",
           "smaller transactions");
     }
-    Position at = lines.position(0);
-    String key = Long.toString(keyNumber);
-    if (line.charAt(0) == 'w') {
-      open.transaction.write(key, value, at);
-    } else {
-      open.transaction.read(key, value, at);
-    }
+    open.accesses.add(
+        new Access(line.charAt(0) == 'w', Long.toString(keyNumber), value, lines.position(0)));
   }
 
   private void finish(int session, Open open) {
-    if (open.transaction.size() == 0) {
+    if (open.accesses.isEmpty()) {
       return;
     }
     if (sink.size() == Limits.OPERATIONS) {
       throw lines.error(0, "more than " + Limits.OPERATIONS + " transactions", "no more than that");
     }
-    open.transaction.end(session, open.id != ABORTED, sink);
+    sink.transaction(session, open.id != ABORTED, open.accesses);
   }
 }

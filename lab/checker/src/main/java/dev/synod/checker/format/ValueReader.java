@@ -1,23 +1,19 @@
 package dev.synod.checker.format;
 
+import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the values in files. */
-final class ValueReader {
+/** Reads the values in a file, and makes its errors. */
+record ValueReader(String file) {
 
   /** Lower case letters, digits and hyphens; each hyphen stands between two others. */
   private static final Pattern FUNCTION = Pattern.compile("[a-z][a-z0-9]*(?:-[a-z0-9]+)*");
 
   private static final int LONGEST_FUNCTION = 64;
-
-  private final String file;
-
-  ValueReader(String file) {
-    this.file = file;
-  }
 
   /** Whether a function may have this name. */
   static boolean isFunction(String name) {
@@ -56,14 +52,18 @@ final class ValueReader {
     return error(form, "nil, true, false, a 64-bit integer, a string or a sequence of these");
   }
 
-  /** The two values of a compare-and-set. */
-  List<Form> pair(Event event) {
+  /** The same; nil if there is no form. */
+  Value orNil(@Nullable Form form) {
+    return form == null ? Value.NIL : of(form);
+  }
+
+  /** The compare-and-set of an event whose value is a pair. */
+  Operation compareAndSet(String key, Event event) {
     if (event.value() instanceof Form.Sequence(var at, List<Form> elements)
         && elements.size() == 2) {
-      return elements;
+      return new Operation.CompareAndSet(key, of(elements.get(0)), of(elements.get(1)));
     }
-    throw new HistoryFormatException(
-        file,
+    throw error(
         event.valueAt(),
         event.value() == null ? "no value" : Form.show(event.value()),
         "a pair of values: what is expected and what is set");
@@ -71,6 +71,10 @@ final class ValueReader {
 
   /** An error at a form. */
   HistoryFormatException error(Form form, String expected) {
-    return new HistoryFormatException(file, form.at(), Form.show(form), expected);
+    return error(form.at(), Form.show(form), expected);
+  }
+
+  HistoryFormatException error(Position at, String found, String expected) {
+    return new HistoryFormatException(file, at, found, expected);
   }
 }

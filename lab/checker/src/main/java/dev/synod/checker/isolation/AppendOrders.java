@@ -1,8 +1,11 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The order of appends: for each list key, the chain of transactions that appended to its longest
@@ -11,19 +14,13 @@ import java.util.Arrays;
  */
 final class AppendOrders {
 
-  private static final int NEVER = Integer.MAX_VALUE;
-
   private final TransactionHistory history;
   private final int[] listStarts;
   private final int[] entriesWithin;
   private final int[] chainStarts;
   private final IntList entries = new IntList();
   private final int[] positions;
-  private final int[] firstAborted;
-  private final int[] firstGarbage;
-  private final int[] firstDuplicate;
-  private final int[] firstDirtyUpdate;
-  private final int[] firstMisplaced;
+  private final Map<Integer, Map<Anomaly, Integer>> flaws = new HashMap<>();
 
   /** The result is unusable if the meter is exhausted afterwards. */
   AppendOrders(TransactionHistory history, int[] owners, BudgetMeter meter) {
@@ -36,13 +33,8 @@ final class AppendOrders {
     }
     entriesWithin = new int[listStarts[keys]];
     chainStarts = new int[keys + 1];
-    positions = new int[history.operations()];
-    Arrays.fill(positions, -1);
-    firstAborted = never(keys);
-    firstGarbage = never(keys);
-    firstDuplicate = never(keys);
-    firstDirtyUpdate = never(keys);
-    firstMisplaced = never(keys);
+    positions = Indexes.filled(history.operations(), -1);
+
     for (int key = 0; key < keys; key++) {
       LongList longest = history.longestLists[key];
       if (longest != null) {
@@ -52,31 +44,27 @@ final class AppendOrders {
     }
   }
 
-  private static int[] never(int keys) {
-    int[] indexes = new int[keys];
-    Arrays.fill(indexes, NEVER);
-    return indexes;
-  }
-
   private void follow(int key, LongList longest, int[] owners, BudgetMeter meter) {
     int start = listStarts[key];
+    boolean aborted = false;
     for (int i = 0; i < longest.size() && meter.proceed(8); i++) {
       int operation = history.writes.writer(key, longest.get(i));
       if (operation < 0) {
-        firstGarbage[key] = Math.min(firstGarbage[key], i);
+        flaw(key, Anomaly.GARBAGE_READ, i);
       } else if (positions[operation] >= 0) {
-        firstDuplicate[key] = Math.min(firstDuplicate[key], i);
+        flaw(key, Anomaly.DUPLICATE_ELEMENTS, i);
       } else {
         positions[operation] = i;
         if (!followsOwn(operation, owners[operation])) {
-          firstMisplaced[key] = Math.min(firstMisplaced[key], i);
+          flaw(key, Anomaly.INCOMPATIBLE_ORDER, i);
         }
         int owner = owners[operation];
         if (history.isAborted(owner)) {
-          firstAborted[key] = Math.min(firstAborted[key], i);
+          aborted = true;
+          flaw(key, Anomaly.G1A, i);
         } else {
-          if (firstAborted[key] < i) {
-            firstDirtyUpdate[key] = Math.min(firstDirtyUpdate[key], i);
+          if (aborted) {
+            flaw(key, Anomaly.DIRTY_UPDATE, i);
           }
           if (entries.size() == chainStarts[key] || entries.get(entries.size() - 1) != owner) {
             entries.add(owner);
@@ -87,6 +75,15 @@ final class AppendOrders {
     }
   }
 
+  private void flaw(int key, Anomaly anomaly, int element) {
+    flaws.computeIfAbsent(key, none -> new EnumMap<>(Anomaly.class)).putIfAbsent(anomaly, element);
+  }
+
+  /** The anomalies that a key's longest list shows, each with the index of its first element. */
+  Map<Anomaly, Integer> flaws(int key) {
+    return flaws.isEmpty() ? Map.of() : flaws.getOrDefault(key, Map.of());
+  }
+
   /** Whether the transaction's previous append to the key comes before this one in the list. */
   private boolean followsOwn(int operation, int owner) {
     for (int i = operation - 1; i >= history.firstOperations[owner]; i--) {
@@ -95,11 +92,6 @@ final class AppendOrders {
       }
     }
     return true;
-  }
-
-  /** Whether the list lacks elements of a transaction, or has them in another order. */
-  boolean hasMisplaced(int key, int elements) {
-    return firstMisplaced[key] < elements;
   }
 
   /** The number of entries of a key's chain. */
@@ -120,29 +112,5 @@ final class AppendOrders {
   /** The index of an append's element in the longest list; -1 if it is absent. */
   int position(int operation) {
     return positions[operation];
-  }
-
-  boolean hasAborted(int key, int elements) {
-    return firstAborted[key] < elements;
-  }
-
-  boolean hasGarbage(int key, int elements) {
-    return firstGarbage[key] < elements;
-  }
-
-  boolean hasDuplicate(int key, int elements) {
-    return firstDuplicate[key] < elements;
-  }
-
-  boolean hasDirtyUpdate(int key, int elements) {
-    return firstDirtyUpdate[key] < elements;
-  }
-
-  int firstAborted(int key) {
-    return firstAborted[key];
-  }
-
-  int firstDirtyUpdate(int key) {
-    return firstDirtyUpdate[key];
   }
 }

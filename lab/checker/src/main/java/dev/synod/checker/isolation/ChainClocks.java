@@ -1,7 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 
 /**
  * Vector clocks of the nodes of an acyclic graph. For each node and each chain, a clock has the
@@ -17,8 +17,7 @@ final class ChainClocks {
 
   private ChainClocks(int nodes, int chainCount) {
     this.chainCount = chainCount;
-    this.latest = new int[nodes * chainCount];
-    Arrays.fill(latest, NONE);
+    this.latest = Indexes.filled(nodes * chainCount, NONE);
   }
 
   /** The size of the clocks; more than an array can hold if there are too many chains. */

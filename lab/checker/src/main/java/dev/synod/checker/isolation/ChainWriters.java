@@ -74,16 +74,7 @@ final class ChainWriters {
   }
 
   private int lowerBound(int from, int end, long value) {
-    int low = from;
-    int high = end;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (writers[middle] < value) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    int found = Arrays.binarySearch(writers, from, end, value);
+    return found < 0 ? -1 - found : found;
   }
 }

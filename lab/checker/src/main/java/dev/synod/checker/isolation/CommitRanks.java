@@ -18,12 +18,7 @@ final class CommitRanks {
   /** The rank of each transaction's commit. */
   static int[] ranks(EventModel model, Graph graph, Observations found) {
     double[] guesses = guesses(found);
-    int[] waiting = new int[graph.nodes()];
-    for (int node = 0; node < graph.nodes(); node++) {
-      for (int edge = graph.first(node); edge < graph.end(node); edge++) {
-        waiting[graph.target(edge)]++;
-      }
-    }
+    int[] waiting = graph.predecessorCounts();
     PriorityQueue<Integer> ready =
         new PriorityQueue<>(
             Comparator.comparingDouble((Integer node) ->

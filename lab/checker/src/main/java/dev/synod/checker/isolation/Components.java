@@ -1,8 +1,8 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +34,10 @@ final class Components {
     this.graph = graph;
     this.mask = mask;
     int nodes = graph.nodes();
-    component = new int[nodes];
-    index = new int[nodes];
+    component = Indexes.filled(nodes, UNSEEN);
+    index = Indexes.filled(nodes, UNSEEN);
     low = new int[nodes];
     position = new int[nodes];
-    Arrays.fill(component, UNSEEN);
-    Arrays.fill(index, UNSEEN);
   }
 
   /**

@@ -1,19 +1,14 @@
 package dev.synod.checker.isolation;
 
-/** A cycle of dependencies. */
-final class Cycle {
-
-  private final int[] transactions;
-  private final int[] kinds;
-
-  /**
-   * @param transactions in the order of the cycle
-   * @param kinds of the dependency of each transaction on the next, and of the last on the first
-   */
-  Cycle(int[] transactions, int[] kinds) {
-    this.transactions = transactions;
-    this.kinds = kinds;
-  }
+/**
+ * A cycle of dependencies.
+ *
+ * @param transactions in the order of the cycle
+ * @param kinds of the dependency of each transaction on the next, and of the last on the first
+ */
+// Arrays for speed; they are neither compared nor changed.
+@SuppressWarnings("ArrayRecordComponent")
+record Cycle(int[] transactions, int[] kinds) {
 
   int transaction(int index) {
     return transactions[index];

@@ -2,8 +2,8 @@ package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +35,8 @@ final class Cycles {
   Cycles(Graph graph, int[] set) {
     this.graph = graph;
     this.set = set;
-    this.parents = new int[2 * graph.nodes()];
+    this.parents = Indexes.filled(2 * graph.nodes(), UNSEEN);
     this.kinds = new int[2 * graph.nodes()];
-    Arrays.fill(parents, UNSEEN);
   }
 
   /**

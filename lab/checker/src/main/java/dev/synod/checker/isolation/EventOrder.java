@@ -1,7 +1,6 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
-import dev.synod.checker.columns.IntList;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,34 +59,14 @@ final class EventOrder {
 
   /** The order of the events of visible transactions, from the order of these transactions. */
   private Schedule schedule(int[] order) {
-    IntList events = new IntList(2 * order.length);
-    for (int event : order) {
-      int transaction = model.transaction(event);
-      if (found.isVisible(transaction)) {
-        if (model == EventModel.SERIAL) {
-          events.add(2 * transaction);
-          events.add(2 * transaction + 1);
-        } else {
-          events.add(event);
-        }
-      }
-    }
-    return new Schedule(events.toArray());
+    int[] events =
+        Arrays.stream(order).filter(event -> found.isVisible(model.transaction(event))).toArray();
+    return model == EventModel.SERIAL ? Schedule.serial(events) : new Schedule(events);
   }
 
   /** Whether reads leave the order of some versions open. */
   boolean isOpen() {
     return UnorderedKeys.any(found, model);
-  }
-
-  /** The versions whose order reads leave open, and the chains of all transactions. */
-  private record Versions(Chains chains, ChainWriters writers, UnorderedKeys keys) {}
-
-  private Versions versions(boolean inSessions) {
-    Chains chains =
-        inSessions ? Chains.of(new Sessions(found)) : Chains.single(found.transactions());
-    ChainWriters writers = new ChainWriters(found, chains.chains());
-    return new Versions(chains, writers, UnorderedKeys.of(found, writers, chains.chains(), model));
   }
 
   /**
@@ -97,23 +76,23 @@ final class EventOrder {
    * @return null if there is none, if the search found a {@link #cycle}, or if the budget ran out
    */
   @Nullable Schedule search(boolean inSessions) {
-    Versions versions = versions(inSessions);
+    UnorderedKeys keys = new UnorderedKeys(found, model, inSessions);
     if (components.isCyclic() || meter.exhausted() != null) {
       // Dependencies may be missing, and an order without them would prove nothing.
       return null;
     }
-    Schedule schedule = quickSearch(versions.keys);
+    Schedule schedule = quickSearch(keys);
     if (schedule == null) {
-      saturate(versions);
+      saturate(keys);
       if (meter.exhausted() != null || components.isCyclic()) {
         return null;
       }
-      schedule = quickSearch(versions.keys);
+      schedule = quickSearch(keys);
     }
     if (schedule == null) {
-      schedule = correct(versions);
+      schedule = correct(keys);
     }
-    return schedule == null && meter.exhausted() == null ? search(versions.keys, meter) : schedule;
+    return schedule == null && meter.exhausted() == null ? search(keys, meter) : schedule;
   }
 
   /** The likely order often explains all reads. */
@@ -125,18 +104,13 @@ final class EventOrder {
     return schedule;
   }
 
-  /** As {@link #search(boolean)}, but may find nothing although there is an order. */
-  @Nullable Schedule correct(boolean inSessions) {
-    return correct(versions(inSessions));
-  }
-
   /**
    * Takes any order of events that agrees with the dependencies. As long as it does not explain all
    * reads, chooses an order of the writers that are to blame, adds what follows from these choices,
-   * and takes another order of events.
+   * and takes another order of events. It may find nothing although there is an order.
    */
-  private @Nullable Schedule correct(Versions versions) {
-    VersionChoices choices = new VersionChoices(model, versions.writers, versions.keys, meter);
+  @Nullable Schedule correct(UnorderedKeys keys) {
+    VersionChoices choices = new VersionChoices(model, keys.writers, keys, meter);
     EventOrder current = this;
     while (current != null && !current.components.isCyclic() && meter.exhausted() == null) {
       int[] order = current.components.topologicalOrder();
@@ -144,7 +118,7 @@ final class EventOrder {
       if (wrong.length == 0) {
         return schedule(order);
       }
-      EventOrder next = current.with(choices, wrong, versions);
+      EventOrder next = current.with(choices, wrong, keys);
       if (current != this) {
         current.edges.release();
       }
@@ -154,24 +128,24 @@ final class EventOrder {
   }
 
   /** This order with as many of these choices as are possible together; null if none is. */
-  private @Nullable EventOrder with(VersionChoices choices, int[] pairs, Versions versions) {
+  private @Nullable EventOrder with(VersionChoices choices, int[] pairs, UnorderedKeys keys) {
     for (int count = pairs.length; count > 1; count = count / 4 * 2) {
-      EventOrder next = withAll(choices, Arrays.copyOf(pairs, count), versions);
+      EventOrder next = withAll(choices, Arrays.copyOf(pairs, count), keys);
       if (next != null) {
         return next;
       }
     }
-    return withAll(choices, new int[] {pairs[1], pairs[0]}, versions);
+    return withAll(choices, new int[] {pairs[1], pairs[0]}, keys);
   }
 
-  private @Nullable EventOrder withAll(VersionChoices choices, int[] pairs, Versions versions) {
+  private @Nullable EventOrder withAll(VersionChoices choices, int[] pairs, UnorderedKeys keys) {
     DependencyList more = new DependencyList(meter);
     more.addAll(edges, DependencyKind.ALL);
     for (int i = 0; i < pairs.length; i += 2) {
       choices.choose(pairs[i], pairs[i + 1], more);
     }
     EventOrder next = new EventOrder(model, found, more, meter);
-    next.saturate(versions);
+    next.saturate(keys);
     if (next.components.isCyclic()) {
       more.release();
       return null;
@@ -189,15 +163,15 @@ final class EventOrder {
   }
 
   /** Adds the orders of versions that have no alternative, if the clocks fit into the budget. */
-  private void saturate(Versions versions) {
-    Chains chains = versions.chains;
-    long bytes = ChainClocks.bytes(graph.nodes(), chains.count());
+  private void saturate(UnorderedKeys keys) {
+
+    long bytes = ChainClocks.bytes(graph.nodes(), keys.chainCount);
     if (components.isCyclic() || bytes > meter.rest(1).bytes() / 2 || !meter.take(bytes)) {
       return;
     }
-    int[] eventChains = chains.ofEvents(model);
-    ForcedOrders saturation =
-        new ForcedOrders(model, versions.writers, versions.keys, chains.chains(), edges, meter);
+    int[] eventChains = new int[graph.nodes()];
+    Arrays.setAll(eventChains, event -> keys.chains[model.transaction(event)]);
+    ForcedOrders saturation = new ForcedOrders(model, keys, edges, meter);
     for (int round = 0; round < ROUNDS && meter.exhausted() == null; round++) {
       ChainClocks clocks =
           ChainClocks.of(
@@ -205,7 +179,7 @@ final class EventOrder {
               DependencyKind.ALL,
               components.topologicalOrder(),
               eventChains,
-              chains.count(),
+              keys.chainCount,
               meter);
       if (!saturation.round(clocks)) {
         break;

@@ -45,20 +45,13 @@ final class Explanations {
     for (int i = 0; i < cycle.length(); i++) {
       int from = cycle.transaction(i);
       Reason reason = reason(from, cycle.target(i), cycle.kind(i));
+      Witness.Dependency dependency = DependencyKind.dependency(cycle.kind(i));
+      String key = reason.key < 0 ? "" : history.keyText(reason.key);
+      String text =
+          "%s, so %s → %s (%s)"
+              .formatted(reason.text, name(from), name(cycle.target(i)), dependency.label());
       steps.add(
-          new Witness.Step(
-              calls.get(i),
-              DependencyKind.dependency(cycle.kind(i)),
-              reason.key < 0 ? "" : history.keyText(reason.key),
-              calls.get((i + 1) % calls.size()),
-              reason.text
-                  + ", so "
-                  + name(from)
-                  + " → "
-                  + name(cycle.target(i))
-                  + " ("
-                  + DependencyKind.dependency(cycle.kind(i)).label()
-                  + ")"));
+          new Witness.Step(calls.get(i), dependency, key, calls.get((i + 1) % calls.size()), text));
     }
     String explanation =
         cycle.anomaly()
@@ -87,14 +80,8 @@ final class Explanations {
       case DependencyKind.REAL_TIME ->
           new Reason(
               -1,
-              name(from)
-                  + " had completed ("
-                  + history.completed[from]
-                  + ") before "
-                  + name(to)
-                  + " was invoked ("
-                  + history.invoked[to]
-                  + ")");
+              "%s had completed (%s) before %s was invoked (%s)"
+                  .formatted(name(from), history.completed[from], name(to), history.invoked[to]));
       default -> forced(from, to);
     };
   }
@@ -119,11 +106,8 @@ final class Explanations {
   }
 
   private String read(int operation) {
-    return name(found.owners[operation])
-        + " read key "
-        + history.keyText(history.keys[operation])
-        + " = "
-        + shown(operation);
+    String key = history.keyText(history.keys[operation]);
+    return "%s read key %s = %s".formatted(name(found.owners[operation]), key, shown(operation));
   }
 
   private String wrote(int operation) {
@@ -195,12 +179,8 @@ final class Explanations {
           && operations(reader).anyMatch(other -> found.readFrom[other] == from)) {
         return new Reason(
             key,
-            read(read)
-                + " of "
-                + name(to)
-                + ", and had read from "
-                + name(from)
-                + ", which wrote that key too");
+            "%s of %s, and had read from %s, which wrote that key too"
+                .formatted(read(read), name(to), name(from)));
       }
     }
     return null;
@@ -219,12 +199,8 @@ final class Explanations {
       if (found.finalWriteOf(from, key) >= 0) {
         return new Reason(
             key,
-            "both wrote key "
-                + history.keyText(key)
-                + ", and the reads of the key allow no other order of "
-                + name(from)
-                + " and "
-                + name(to));
+            "both wrote key %s, and the reads of the key allow no other order of %s and %s"
+                .formatted(history.keyText(key), name(from), name(to)));
       }
       for (int read : operations(from).filter(found::isObservedRead).toArray()) {
         if (history.keys[read] == key) {
@@ -248,10 +224,8 @@ final class Explanations {
     String words =
         against < 0
             ? words(anomaly, place)
-            : read(against)
-                + ", and "
-                + read(place.operation())
-                + ": neither list continues the other";
+            : "%s, and %s: neither list continues the other"
+                .formatted(read(against), read(place.operation()));
     return new Witness.OfCalls(
         guarantee, anomaly.id() + ": " + words + ".", calls, calls.getLast());
   }
@@ -284,14 +258,13 @@ final class Explanations {
           case INCOMPATIBLE_ORDER ->
               ", which lacks an element that its transaction had appended before, or has it later";
           case DIRTY_UPDATE ->
-              ", in which " + other + " appended to an aborted transaction's" + " element";
+              ", in which " + other + " appended to an aborted transaction's element";
           case FUTURE_READ -> ", but wrote that only later";
           case GARBAGE_READ -> ", which no transaction wrote";
           case INTERNAL ->
               ", although the transaction itself had written or read another value before";
           case LOST_UPDATE ->
               " and then wrote the key, but " + other + " also read that value and wrote the key";
-          default -> "";
         };
   }
 }

@@ -1,7 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 
 /**
  * Finds orders of versions that have no alternative, until there are no more. If two transactions
@@ -22,17 +22,11 @@ final class ForcedOrders {
   /**
    * @param edges the known dependencies of transactions; the found ones are added
    */
-  ForcedOrders(
-      EventModel model,
-      ChainWriters writers,
-      UnorderedKeys keys,
-      int[] chains,
-      DependencyList edges,
-      BudgetMeter meter) {
+  ForcedOrders(EventModel model, UnorderedKeys keys, DependencyList edges, BudgetMeter meter) {
     this.model = model;
-    this.writers = writers;
+    this.writers = keys.writers;
     this.keys = keys;
-    this.chains = chains;
+    this.chains = keys.chains;
     this.edges = edges;
     this.meter = meter;
     this.forcedStarts = new int[keys.places() + 1];
@@ -44,8 +38,7 @@ final class ForcedOrders {
       }
     }
     boolean fits = meter.take(4L * forcedStarts[keys.places()]);
-    this.forced = new int[fits ? forcedStarts[keys.places()] : 0];
-    Arrays.fill(forced, -1);
+    this.forced = Indexes.filled(fits ? forcedStarts[keys.places()] : 0, -1);
   }
 
   /** Returns the memory to the budget. */

@@ -7,18 +7,12 @@ import java.util.Arrays;
  * A directed graph with kinds of edges, in two arrays. The edges of a node are adjacent. An edge is
  * one int, with its kind in the upper bits and its target in the lower ones.
  */
-final class Graph {
+// Arrays for speed; they are neither compared nor changed.
+@SuppressWarnings("ArrayRecordComponent")
+record Graph(int[] offsets, int[] edges) {
 
   /** Nodes are below this. */
   static final int NODES = 1 << 28;
-
-  private final int[] offsets;
-  private final int[] edges;
-
-  private Graph(int[] offsets, int[] edges) {
-    this.offsets = offsets;
-    this.edges = edges;
-  }
 
   static Graph of(int nodes, IntList from, IntList edges) {
     int[] offsets = new int[nodes + 2];
@@ -37,6 +31,15 @@ final class Graph {
 
   int nodes() {
     return offsets.length - 1;
+  }
+
+  /** The number of edges that lead to each node. */
+  int[] predecessorCounts() {
+    int[] counts = new int[nodes()];
+    for (int edge = 0; edge < edges.length; edge++) {
+      counts[target(edge)]++;
+    }
+    return counts;
   }
 
   /** The position of a node's first edge. */

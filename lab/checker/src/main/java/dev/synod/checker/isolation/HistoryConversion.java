@@ -5,6 +5,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -167,13 +168,14 @@ final class HistoryConversion {
     long completed = history.completed[transaction];
     long ended = completed != Long.MAX_VALUE ? completed : timed ? invoked : invoked + 1;
     int session = history.sessions[transaction];
-    return switch (history.status(transaction)) {
-      case COMMITTED ->
-          new Call(session, whole, new Outcome.Ok(new Value.Sequence(results)), invoked, ended);
-      case ABORTED -> new Call(session, whole, new Outcome.Failed("aborted"), invoked, ended);
-      case INDETERMINATE ->
-          new Call(session, whole, new Outcome.Unknown("indeterminate"), invoked, Call.NEVER);
-    };
+    if (history.isIndeterminate(transaction)) {
+      return new Call(session, whole, new Outcome.Unknown("indeterminate"), invoked, Call.NEVER);
+    }
+    Outcome outcome =
+        history.isAborted(transaction)
+            ? new Outcome.Failed("aborted")
+            : new Outcome.Ok(new Value.Sequence(results));
+    return new Call(session, whole, outcome, invoked, ended);
   }
 
   static Operation operation(TransactionHistory history, int index) {
@@ -190,13 +192,8 @@ final class HistoryConversion {
   static Value result(TransactionHistory history, int index) {
     return switch (history.kinds[index]) {
       case TransactionHistory.READ -> history.value(history.values[index]);
-      case TransactionHistory.READ_LIST -> {
-        List<Value> elements = new ArrayList<>();
-        for (long element : history.list(index)) {
-          elements.add(history.value(element));
-        }
-        yield new Value.Sequence(elements);
-      }
+      case TransactionHistory.READ_LIST ->
+          new Value.Sequence(Arrays.stream(history.list(index)).mapToObj(history::value).toList());
       default -> Value.TRUE;
     };
   }

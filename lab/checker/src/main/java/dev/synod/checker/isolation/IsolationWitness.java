@@ -7,7 +7,6 @@ import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -41,15 +40,12 @@ final class IsolationWitness {
             ? new Reduction<>(BitSet::cardinality, this::without)
                 .smallest(all, new BudgetMeter(Budget.STANDARD))
             : all;
-    List<Call> calls = new ArrayList<>();
-    kept.stream().forEach(transaction -> calls.add(history.call(transaction)));
-    return new Witness.OfCalls(
-        level,
+    List<Call> calls = kept.stream().mapToObj(history::call).toList();
+    String explanation =
         "no order of these "
             + calls.size()
-            + " transactions explains what they read: all were tried.",
-        calls,
-        calls.get(calls.size() - 1));
+            + " transactions explains what they read: all were tried.";
+    return new Witness.OfCalls(level, explanation, calls, calls.getLast());
   }
 
   private @Nullable BitSet without(BitSet kept, int from, int to) {

@@ -3,10 +3,9 @@ package dev.synod.checker.isolation;
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.budget.Judgement;
-import dev.synod.checker.columns.IntList;
 import dev.synod.core.guarantee.Isolation;
-import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,14 +31,9 @@ final class LevelCheck {
    */
   record Result(Judgement judgement, @Nullable Schedule schedule) {}
 
-  private LevelCheck(
-      TransactionHistory history,
-      Isolation level,
-      Observations found,
-      BudgetMeter meter,
-      boolean small) {
+  private LevelCheck(Isolation level, Observations found, BudgetMeter meter, boolean small) {
     this.small = small;
-    this.history = history;
+    this.history = found.history;
     this.level = level;
     this.meter = meter;
     this.found = found;
@@ -58,7 +52,7 @@ final class LevelCheck {
     }
     Observations found = new Observations(history, meter);
     return meter.exhausted() == null
-        ? new LevelCheck(history, level, found, meter, small).run()
+        ? new LevelCheck(level, found, meter, small).run()
         : unknown(meter);
   }
 
@@ -103,10 +97,7 @@ final class LevelCheck {
   private Result holds(Schedule schedule) {
     return meter.exhausted() != null
         ? unknown(meter)
-        : new Result(
-            new Judgement(
-                new Verdict.Holds(meter.effort()), meter.effort(), () -> schedule.calls(history)),
-            schedule);
+        : new Result(meter.holds(() -> schedule.calls(history)), schedule);
   }
 
   private Result violated(Cycle cycle) {
@@ -123,23 +114,15 @@ final class LevelCheck {
     if (components.isCyclic()) {
       return violated(shortest(graph, components, mask));
     }
-    return holds(Schedule.serial(visible(components.topologicalOrder())));
+    return holds(
+        Schedule.serial(
+            Arrays.stream(components.topologicalOrder()).filter(found::isVisible).toArray()));
   }
 
   private Cycle shortest(Graph graph, Components components, int mask) {
     int[] members = components.cycles().get(0);
     Cycles cycles = new Cycles(graph, components.numbers());
     return Objects.requireNonNull(cycles.shortest(members, mask));
-  }
-
-  private int[] visible(int[] order) {
-    IntList visible = new IntList(order.length);
-    for (int transaction : order) {
-      if (found.isVisible(transaction)) {
-        visible.add(transaction);
-      }
-    }
-    return visible.toArray();
   }
 
   private Result visibility() {

@@ -139,24 +139,15 @@ final class ListReads {
   }
 
   private void inspect(int transaction, int operation, int key, int elements) {
-    ReadAnomalies anomalies = found.anomalies;
-    if (chains.hasAborted(key, elements)) {
-      anomalies.add(
-          Anomaly.G1A, transaction, operation, owner(key, chains.firstAborted(key), transaction));
-    }
-    if (chains.hasDirtyUpdate(key, elements)) {
-      int updater = owner(key, chains.firstDirtyUpdate(key), transaction);
-      anomalies.add(Anomaly.DIRTY_UPDATE, transaction, operation, updater);
-    }
-    if (chains.hasMisplaced(key, elements)) {
-      anomalies.add(Anomaly.INCOMPATIBLE_ORDER, transaction, operation, transaction);
-    }
-    if (chains.hasDuplicate(key, elements)) {
-      anomalies.add(Anomaly.DUPLICATE_ELEMENTS, transaction, operation, transaction);
-    }
-    if (chains.hasGarbage(key, elements)) {
-      anomalies.add(Anomaly.GARBAGE_READ, transaction, operation, transaction);
-    }
+    chains
+        .flaws(key)
+        .forEach((anomaly, element) -> {
+          if (element < elements) {
+            boolean ofWriter = anomaly == Anomaly.G1A || anomaly == Anomaly.DIRTY_UPDATE;
+            int other = ofWriter ? owner(key, element, transaction) : transaction;
+            found.anomalies.add(anomaly, transaction, operation, other);
+          }
+        });
   }
 
   private int owner(int key, int element, int otherwise) {

@@ -3,6 +3,7 @@ package dev.synod.checker.isolation;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the longest list that was read of each key, even if lists contradict each other. */
@@ -67,11 +68,7 @@ final class LongestLists {
         : builder.otherLists.get(ListEncoding.otherList(code));
   }
 
-  private interface Visit {
-    void accept(int operation);
-  }
-
-  private void forEachCommittedListRead(Visit visit) {
+  private void forEachCommittedListRead(IntConsumer visit) {
     for (int transaction = 0; transaction < statuses.length; transaction++) {
       if (statuses[transaction] == TransactionHistory.COMMITTED) {
         for (int i = firstOperations[transaction]; i < firstOperations[transaction + 1]; i++) {

@@ -2,6 +2,7 @@ package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -45,9 +46,8 @@ final class Observations {
     this.meter = meter;
     owners = owners(history);
     chains = new AppendOrders(history, owners, meter);
-    readFrom = new int[history.operations()];
+    readFrom = Indexes.filled(history.operations(), NOTHING);
     versions = new int[history.operations()];
-    Arrays.fill(readFrom, NOTHING);
     findVisible();
     findFinalWrites();
     writers = writersByKey();
@@ -108,8 +108,7 @@ final class Observations {
   }
 
   private void findFinalWrites() {
-    int[] last = new int[history.keyNames.size()];
-    Arrays.fill(last, -1);
+    int[] last = Indexes.filled(history.keyNames.size(), -1);
     for (int operation = owners.length - 1; operation >= 0 && meter.proceed(2); operation--) {
       int key = history.keys[operation];
       if (history.isWrite(operation) && last[key] != owners[operation]) {

@@ -1,7 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 
 /** Finds which transaction each read of a transaction read from. */
 final class Reads {
@@ -19,18 +19,12 @@ final class Reads {
     this.found = found;
     this.history = found.history;
     int keys = history.keyNames.size();
-    touched = filled(keys);
-    lastRead = filled(keys);
-    lastWrite = filled(keys);
-    firstUpdates = filled(history.operations());
-    firstInitialUpdates = filled(keys);
+    touched = Indexes.filled(keys, -1);
+    lastRead = Indexes.filled(keys, -1);
+    lastWrite = Indexes.filled(keys, -1);
+    firstUpdates = Indexes.filled(history.operations(), -1);
+    firstInitialUpdates = Indexes.filled(keys, -1);
     lists = new ListReads(found, lastRead, lastWrite);
-  }
-
-  private static int[] filled(int length) {
-    int[] array = new int[length];
-    Arrays.fill(array, -1);
-    return array;
   }
 
   void follow(BudgetMeter meter) {

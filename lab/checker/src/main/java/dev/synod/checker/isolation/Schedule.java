@@ -10,13 +10,9 @@ import java.util.List;
  * commit. If the level runs transactions one after the other, or only orders commits, the two
  * events are adjacent. Transactions without effect are left out.
  */
-final class Schedule {
-
-  private final int[] events;
-
-  Schedule(int[] events) {
-    this.events = events;
-  }
+// Arrays for speed; they are neither compared nor changed.
+@SuppressWarnings("ArrayRecordComponent")
+record Schedule(int[] events) {
 
   static Schedule serial(int[] transactions) {
     int[] events = new int[2 * transactions.length];
@@ -25,16 +21,6 @@ final class Schedule {
       events[2 * i + 1] = 2 * transactions[i] + 1;
     }
     return new Schedule(events);
-  }
-
-  /** The number of events. */
-  int size() {
-    return events.length;
-  }
-
-  /** The event at a place. */
-  int event(int index) {
-    return events[index];
   }
 
   /** The transactions in the order in which they commit. */

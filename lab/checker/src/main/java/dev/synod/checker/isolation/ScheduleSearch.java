@@ -1,6 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -46,19 +47,14 @@ final class ScheduleSearch {
     this.keys = keys;
     this.meter = meter;
     this.failed = new FingerprintSet(meter);
-    waiting = new int[graph.nodes()];
-    for (int node = 0; node < graph.nodes(); node++) {
-      for (int edge = graph.first(node); edge < graph.end(node); edge++) {
-        waiting[graph.target(edge)]++;
-      }
-    }
-    current = filled(found.keys());
-    holders = filled(found.keys());
+    waiting = graph.predecessorCounts();
+    current = Indexes.filled(found.keys(), NOTHING);
+    holders = Indexes.filled(found.keys(), NOTHING);
     pending = new int[keys.places()];
     for (int place = 0; place < pending.length; place++) {
       pending[place] = keys.endReader(place) - keys.firstReader(place);
     }
-    readyAt = filled(graph.nodes());
+    readyAt = Indexes.filled(graph.nodes(), NOTHING);
     int events = 0;
     for (int node = 0; node < graph.nodes(); node++) {
       if (found.isVisible(model.transaction(node))) {
@@ -78,18 +74,11 @@ final class ScheduleSearch {
   }
 
   private int[] byRank(Observations found) {
-    int[] all = new int[ranks.length];
-    Arrays.fill(all, NOTHING);
+    int[] all = Indexes.filled(ranks.length, NOTHING);
     for (int transaction = 0; transaction < ranks.length; transaction++) {
       all[ranks[transaction]] = transaction;
     }
     return Arrays.stream(all).filter(found::isVisible).toArray();
-  }
-
-  private static int[] filled(int length) {
-    int[] array = new int[length];
-    Arrays.fill(array, NOTHING);
-    return array;
   }
 
   static long bytes(int nodes, int places) {

@@ -1,6 +1,6 @@
 package dev.synod.checker.isolation;
 
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -62,8 +62,7 @@ final class Sessions {
 
   /** Adds the order of each session. */
   void addTo(DependencyList edges) {
-    int[] last = new int[sessionCount];
-    Arrays.fill(last, -1);
+    int[] last = Indexes.filled(sessionCount, -1);
     for (int transaction = 0; transaction < sessions.length; transaction++) {
       if (found.isVisible(transaction)) {
         int session = sessions[transaction];

@@ -26,21 +26,12 @@ public final class TransactionHistory {
   /** The instant of an event whose time is not known. */
   public static final long UNTIMED = Long.MIN_VALUE;
 
-  /** What became of a transaction. */
-  public enum Status {
-    /** It took effect. */
-    COMMITTED,
-    /** It certainly took no effect. */
-    ABORTED,
-    /** It may have taken effect, or may still do so. Its reads are unknown. */
-    INDETERMINATE
-  }
-
   static final byte READ = 0;
   static final byte WRITE = 1;
   static final byte READ_LIST = 2;
   static final byte APPEND = 3;
 
+  // An indeterminate transaction may have taken effect, or may still do so. Its reads are unknown.
   static final byte COMMITTED = 0;
   static final byte ABORTED = 1;
   static final byte INDETERMINATE = 2;
@@ -137,15 +128,6 @@ public final class TransactionHistory {
     return kinds.length;
   }
 
-  /** What became of a transaction. */
-  public Status status(int transaction) {
-    return switch (statuses[transaction]) {
-      case COMMITTED -> Status.COMMITTED;
-      case ABORTED -> Status.ABORTED;
-      default -> Status.INDETERMINATE;
-    };
-  }
-
   /** The approximate size in memory. */
   public long bytes() {
     long listElements = 0;
@@ -164,7 +146,8 @@ public final class TransactionHistory {
     return HistoryConversion.call(this, transaction);
   }
 
-  boolean isCommitted(int transaction) {
+  /** Whether a transaction is known to have taken effect. */
+  public boolean isCommitted(int transaction) {
     return statuses[transaction] == COMMITTED;
   }
 

@@ -1,8 +1,9 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
-import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The keys whose order of versions the reads do not show: registers with several writers and, for
@@ -11,6 +12,14 @@ import java.util.Arrays;
  */
 final class UnorderedKeys {
 
+  /**
+   * The chain of each transaction. In a chain each precedes the next, in the order of their
+   * numbers.
+   */
+  final int[] chains;
+
+  final int chainCount;
+  final ChainWriters writers;
   private final boolean[] open;
 
   /** By transaction, the places of its writes of open keys. */
@@ -26,9 +35,19 @@ final class UnorderedKeys {
   /** The transaction of each read. */
   private final IntList readers = new IntList();
 
-  private UnorderedKeys(Observations found, ChainWriters writers, int[] chains, boolean[] open) {
-    this.open = open;
+  /**
+   * The open keys of a history.
+   *
+   * @param inSessions whether sessions are chains; otherwise each transaction is one, which suits
+   *     only few of them
+   */
+  UnorderedKeys(Observations found, EventModel model, boolean inSessions) {
     int transactions = found.transactions();
+    Sessions sessions = inSessions ? new Sessions(found) : null;
+    chains = sessions == null ? IntStream.range(0, transactions).toArray() : sessions.all();
+    chainCount = sessions == null ? transactions : sessions.chains();
+    writers = new ChainWriters(found, chains);
+    open = openKeys(found, model);
     placeKeys = new int[found.keys() == 0 ? 0 : writers.end(found.keys() - 1)];
     int[] writerOf = new int[placeKeys.length];
     for (int key = 0; key < found.keys(); key++) {
@@ -39,14 +58,8 @@ final class UnorderedKeys {
     }
     writes = Groups.of(writerOf, transactions);
     readStarts = new int[transactions + 1];
-    readPlaces = reads(found, writers, chains);
+    readPlaces = reads(found);
     readsByPlace = Groups.of(readPlaces, placeKeys.length);
-  }
-
-  /** The open keys of a history. */
-  static UnorderedKeys of(
-      Observations found, ChainWriters writers, int[] chains, EventModel model) {
-    return new UnorderedKeys(found, writers, chains, openKeys(found, model));
   }
 
   /** Whether there are any. */
@@ -77,10 +90,9 @@ final class UnorderedKeys {
     return open[key] && (!found.isList(key) || found.isInTail(found.finalWriteOf(writer, key)));
   }
 
-  private int[] reads(Observations found, ChainWriters writers, int[] chains) {
+  private int[] reads(Observations found) {
     IntList places = new IntList();
-    int[] seen = new int[placeKeys.length];
-    Arrays.fill(seen, -1);
+    int[] seen = Indexes.filled(placeKeys.length, -1);
     for (int reader = 0; reader < found.transactions(); reader++) {
       for (int i = found.history.firstOperations[reader];
           i < found.history.firstOperations[reader + 1];

@@ -9,19 +9,8 @@ import java.util.Arrays;
  * order of its versions, also where reads leave that open. This finds the versions for which it
  * contradicts the reads, and adds an order of them to the dependencies.
  */
-final class VersionChoices {
-
-  private final EventModel model;
-  private final ChainWriters writers;
-  private final UnorderedKeys keys;
-  private final BudgetMeter meter;
-
-  VersionChoices(EventModel model, ChainWriters writers, UnorderedKeys keys, BudgetMeter meter) {
-    this.model = model;
-    this.writers = writers;
-    this.keys = keys;
-    this.meter = meter;
-  }
+record VersionChoices(
+    EventModel model, ChainWriters writers, UnorderedKeys keys, BudgetMeter meter) {
 
   /**
    * Pairs of places: successive writers of a key, of which the second commits before all have read

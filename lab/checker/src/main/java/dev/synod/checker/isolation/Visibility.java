@@ -1,7 +1,7 @@
 package dev.synod.checker.isolation;
 
 import dev.synod.checker.budget.BudgetMeter;
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,7 @@ final class Visibility {
     this.history = found.history;
     this.edges = edges;
     this.meter = meter;
-    this.seenBy = new int[history.size()];
-    Arrays.fill(seenBy, -1);
+    this.seenBy = Indexes.filled(history.size(), -1);
   }
 
   /** A contradiction that was found, null if there is none. */
@@ -82,8 +81,7 @@ final class Visibility {
     Later(int keys) {
       nearest = new int[keys];
       second = new int[keys];
-      stamp = new int[keys];
-      Arrays.fill(stamp, -1);
+      stamp = Indexes.filled(keys, -1);
     }
 
     void add(int reader, int key, int from) {
@@ -157,8 +155,7 @@ final class Visibility {
    */
   void addAtomic() {
     int[] from = new int[found.keys()];
-    int[] stamp = new int[found.keys()];
-    Arrays.fill(stamp, -1);
+    int[] stamp = Indexes.filled(found.keys(), -1);
     for (int reader = 0; reader < history.size(); reader++) {
       meter.step();
       if (!history.isCommitted(reader)) {

@@ -1,6 +1,6 @@
 package dev.synod.checker.isolation;
 
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 
 /**
  * A hash table from values to the operations that wrote them. It refuses a second write of the same
@@ -20,9 +20,8 @@ final class WriteIndex {
     }
     int capacity = Integer.highestOneBit(Math.max(8, writes)) << 1;
     capacity = capacity < writes + (writes >> 1) ? capacity << 1 : capacity;
-    table = new int[capacity];
+    table = Indexes.filled(capacity, -1);
     mask = capacity - 1;
-    Arrays.fill(table, -1);
     for (int operation = 0; operation < history.kinds.length; operation++) {
       if (history.isWrite(operation)) {
         add(operation);

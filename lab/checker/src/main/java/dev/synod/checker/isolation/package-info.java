@@ -2,8 +2,9 @@
  * Isolation of transactions: which levels a history of transactions satisfies.
  *
  * <pre>{@code
- * TransactionHistory history = TransactionHistory.of(calls); // or by its builder()
- * switch (new IsolationChecker(Isolation.SNAPSHOT_ISOLATION).check(history, Budget.STANDARD)) {
+ * TransactionHistory history = TransactionHistory.of(calls, Value.NIL); // or by its builder()
+ * var checker = new IsolationChecker(Isolation.SNAPSHOT_ISOLATION);
+ * switch (checker.judge(history, Budget.STANDARD).verdict()) {
  *   case Verdict.Holds holds -> ...
  *   case Verdict.Violated(Witness witness) -> System.out.println(witness.explanation());
  *   case Verdict.Unknown(String reason, Verdict.Effort effort) -> ... // proves nothing

@@ -1,6 +1,7 @@
 package dev.synod.checker.linearizability;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import java.util.Arrays;
 import java.util.TreeSet;
 
@@ -107,8 +108,7 @@ final class FreestConfigurations implements Configurations {
     bytes = bytes(capacity);
     entries = Arrays.copyOf(entries, capacity * width);
     nextEntry = new int[capacity];
-    chains = new int[capacity];
-    Arrays.fill(chains, NONE);
+    chains = Indexes.filled(capacity, NONE);
     for (int entry = 0; entry < size; entry++) {
       int chain = chain(entries[entry * width]);
       nextEntry[entry] = chains[chain];

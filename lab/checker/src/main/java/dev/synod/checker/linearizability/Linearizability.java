@@ -3,7 +3,6 @@ package dev.synod.checker.linearizability;
 import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.budget.Judgement;
-import dev.synod.checker.specification.KeyedObjects;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.history.History;
@@ -46,36 +45,13 @@ public record Linearizability<S>(Specification<S> specification) {
     return judge(history, budget, false).verdict();
   }
 
-  private Judgement judge(History history, Budget budget, boolean small) {
+  Judgement judge(History history, Budget budget, boolean small) {
     BudgetMeter meter = new BudgetMeter(budget);
     try {
-      return judge(new PartwiseCheck<>(specification, history, budget, meter), small);
+      return new PartwiseCheck<>(specification, history, meter).judge(small);
     } catch (OutOfMemoryError full) {
       // The heap was smaller than the budget. The memory of the search is garbage now.
-      String reason = "the heap was full before the limit of " + budget.bytes() + " bytes";
-      return new Judgement(new Verdict.Unknown(reason, meter.effort()), meter.effort());
+      return meter.unknown("the heap was full before the limit of " + budget.bytes() + " bytes");
     }
-  }
-
-  private static <S> Judgement judge(PartwiseCheck<S> check, boolean small) {
-    return switch (check.run()) {
-      case LINEARIZABLE ->
-          check.isContradictory()
-              ? undivided(check, small)
-              : new Judgement(new Verdict.Holds(check.effort()), check.effort(), check::order);
-      case IMPOSSIBLE -> new Judgement(new Verdict.Violated(check.witness(small)), check.effort());
-      case RUNNING ->
-          new Judgement(new Verdict.Unknown(check.whyStopped(), check.effort()), check.effort());
-    };
-  }
-
-  /** The judgement where the history cannot be divided by key. */
-  private static <S> Judgement undivided(PartwiseCheck<S> divided, boolean small) {
-    Specification<S> type = divided.specification();
-    return type.hasIndependentKeys()
-        ? new Linearizability<>(new KeyedObjects<>(type))
-            .judge(divided.history(), divided.rest(), small)
-        : new Linearizability<>(new UndividedType<>(type))
-            .judge(divided.history(), divided.rest(), small);
   }
 }

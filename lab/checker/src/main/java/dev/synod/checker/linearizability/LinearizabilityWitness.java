@@ -1,6 +1,5 @@
 package dev.synod.checker.linearizability;
 
-import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.specification.Bank;
 import dev.synod.checker.specification.Growing;
@@ -12,7 +11,6 @@ import dev.synod.core.history.Call;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +49,10 @@ final class LinearizabilityWitness<S> {
    *
    * @param spent the meter of the check
    */
-  LinearizabilityWitness(Specification<S> specification, Budget budget, BudgetMeter spent) {
+  LinearizabilityWitness(Specification<S> specification, BudgetMeter spent) {
     this.specification = specification;
     long steps = Math.clamp(STEPS_FACTOR * spent.effort().steps(), LEAST_STEPS, MOST_STEPS);
-    this.meter = new BudgetMeter(spent.rest(Math.min(steps, budget.steps())));
+    this.meter = new BudgetMeter(spent.rest(steps));
     this.stepsOfAttempt =
         Math.clamp(4 * spent.effort().steps(), LEAST_STEPS_OF_ATTEMPT, MOST_STEPS_OF_ATTEMPT);
   }
@@ -112,13 +110,7 @@ final class LinearizabilityWitness<S> {
    * afterwards.
    */
   private Impossible<S> cut(List<Call> calls, Window window, Search<S> search) {
-    long earliest = search.impossible().completed();
-    long[] cuts =
-        calls.stream()
-            .mapToLong(Call::completed)
-            .filter(completed -> completed >= earliest && completed != Call.NEVER)
-            .sorted()
-            .toArray();
+    long[] cuts = completions(calls, search.impossible().completed());
     Impossible<S> shortest = null;
     int low = 0;
     int high = cuts.length - 1;
@@ -133,6 +125,15 @@ final class LinearizabilityWitness<S> {
     }
     // If the budget ran out before a prefix was found, all calls are the witness.
     return shortest != null ? shortest : whole(calls, window, search);
+  }
+
+  /** The instants from this one on at which calls complete, in order. */
+  private static long[] completions(List<Call> calls, long earliest) {
+    return calls.stream()
+        .mapToLong(Call::completed)
+        .filter(completed -> completed >= earliest && completed != Call.NEVER)
+        .sorted()
+        .toArray();
   }
 
   private Impossible<S> whole(List<Call> calls, Window window, Search<S> search) {
@@ -161,12 +162,7 @@ final class LinearizabilityWitness<S> {
 
   /** Only the last calls, if they are impossible from every earlier state. */
   private Impossible<S> late(Impossible<S> found) {
-    long[] instants =
-        found.calls.stream()
-            .mapToLong(Call::completed)
-            .filter(completed -> completed != Call.NEVER)
-            .sorted()
-            .toArray();
+    long[] instants = completions(found.calls, Long.MIN_VALUE);
     // Nearly always a few calls are enough: the lengths that are tried double.
     for (int length = 1; length < instants.length; length *= 2) {
       Impossible<S> late = ifLate(found, instants, length);
@@ -221,14 +217,12 @@ final class LinearizabilityWitness<S> {
 
   /** The completed pure calls, each a group. */
   private List<List<Call>> pureCalls(List<Call> calls) {
-    List<List<Call>> pure = new ArrayList<>();
-    for (Call call : calls) {
-      if (call.outcome() instanceof Outcome.Ok(var result)
-          && specification.isPure(call.operation(), result)) {
-        pure.add(List.of(call));
-      }
-    }
-    return pure;
+    return calls.stream()
+        .filter(call ->
+            call.outcome() instanceof Outcome.Ok(var result)
+                && specification.isPure(call.operation(), result))
+        .map(List::of)
+        .toList();
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,6 @@ final class Overwriting {
   private final Timeline timeline;
   private final boolean[] overwrites;
   private final int[] kinds;
-  private final boolean any;
 
   private record Kind(Operation operation, @Nullable Value result) {}
 
@@ -33,7 +33,7 @@ final class Overwriting {
     overwrites = new boolean[count];
     kinds = new int[count];
     Map<Kind, Integer> known = new HashMap<>();
-    boolean found = false;
+
     for (int call = 0; call < count; call++) {
       Operation operation = timeline.calls[call].operation();
       Value result = timeline.results[call];
@@ -48,10 +48,6 @@ final class Overwriting {
         bind(timeline.after[call]);
       }
     }
-    for (boolean each : overwrites) {
-      found |= each;
-    }
-    any = found;
   }
 
   /** Calls of one process that touch keep their order, so they are neither free nor exchanged. */
@@ -62,7 +58,7 @@ final class Overwriting {
 
   /** Whether there is any. */
   boolean any() {
-    return any;
+    return IntStream.range(0, overwrites.length).anyMatch(this::is);
   }
 
   /** Whether a call replaces the state, returns, and may be moved. */

@@ -65,7 +65,7 @@ final class PartCheck<S> {
         return status;
       }
     }
-    Search<S> whole = search == null ? search(calls, meter) : search;
+    Search<S> whole = search == null ? Window.WHOLE.search(calls, specification, meter) : search;
     search = whole;
     if (whole == null) {
       return Search.Status.RUNNING;
@@ -116,10 +116,6 @@ final class PartCheck<S> {
     return Search.Status.RUNNING;
   }
 
-  private @Nullable Search<S> search(List<Call> searched, BudgetMeter meter) {
-    return Window.WHOLE.search(searched, specification, meter);
-  }
-
   /** Asks a polynomial algorithm; running if it gives no answer that can be verified. */
   private Search.Status ask(BudgetMeter meter) {
     return switch (Polynomial.decide(specification, calls, meter)) {
@@ -146,7 +142,7 @@ final class PartCheck<S> {
                 new ValueGroups(specification, true)::of,
                 rest -> claimed(rest, meter),
                 meter);
-    Search<S> verifying = search(core, meter);
+    Search<S> verifying = Window.WHOLE.search(core, specification, meter);
     if (verifying == null) {
       return Search.Status.RUNNING;
     }

@@ -15,18 +15,10 @@ import org.jspecify.annotations.Nullable;
  * history is linearizable exactly if its part for each object is. Objects are keys where these are
  * independent; and within an object, sets of its parts that no operation ties together.
  */
-final class Partition<S> {
+record Partition<S>(Specification<S> specification, BudgetMeter meter) {
 
   /** The memory of a call, which a history creates on each access, and of its entry in a list. */
   private static final long BYTES_PER_CALL = 48;
-
-  private final Specification<S> specification;
-  private final BudgetMeter meter;
-
-  Partition(Specification<S> specification, BudgetMeter meter) {
-    this.specification = specification;
-    this.meter = meter;
-  }
 
   /**
    * The parts, without calls that failed and crashed calls that are pure.

@@ -2,11 +2,11 @@ package dev.synod.checker.linearizability;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.synod.checker.budget.Budget;
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.budget.Judgement;
 import dev.synod.checker.specification.Counter;
+import dev.synod.checker.specification.KeyedObjects;
 import dev.synod.checker.specification.Specification;
-import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
@@ -25,18 +25,14 @@ final class PartwiseCheck<S> {
 
   private final Specification<S> specification;
   private final History history;
-  private final Budget budget;
+
   private final BudgetMeter meter;
   private List<PartCheck<S>> parts = List.of();
-  private @Nullable PartCheck<S> impossible;
 
-  /** A violation that needs no search. */
-  private Witness.@Nullable OfCalls evident;
-
-  PartwiseCheck(Specification<S> specification, History history, Budget budget, BudgetMeter meter) {
+  PartwiseCheck(Specification<S> specification, History history, BudgetMeter meter) {
     this.history = history;
     this.specification = specification;
-    this.budget = budget;
+
     this.meter = meter;
   }
 
@@ -55,17 +51,17 @@ final class PartwiseCheck<S> {
    * Searches the parts in turn, the smallest first, in rounds of growing length: a part that takes
    * for ever does not keep another from showing a violation.
    *
-   * @return running if the budget ran out
+   * @param small whether to reduce a witness
    */
-  Search.Status run() {
+  Judgement judge(boolean small) {
     parts = split();
     if (meter.exhausted() != null) {
-      return Search.Status.RUNNING;
+      return meter.judgement(null);
     }
     for (int i = 0; i < parts.size() && specification instanceof Counter; i++) {
-      evident = CountedTwice.in(parts.get(i).calls());
+      Witness evident = CountedTwice.in(parts.get(i).calls());
       if (evident != null) {
-        return Search.Status.IMPOSSIBLE;
+        return meter.judgement(evident);
       }
     }
     Queue<PartCheck<S>> running = new ArrayDeque<>(parts);
@@ -75,66 +71,37 @@ final class PartwiseCheck<S> {
         switch (part.run(slice, meter)) {
           case LINEARIZABLE -> {}
           case IMPOSSIBLE -> {
-            impossible = part;
-            return Search.Status.IMPOSSIBLE;
+            return meter.judgement(witness(part, small));
           }
           case RUNNING -> running.add(part);
         }
         if (meter.exhausted() != null && !running.isEmpty()) {
-          return Search.Status.RUNNING;
+          return meter.judgement(null);
         }
       }
     }
-    return Search.Status.LINEARIZABLE;
+    // The orders of the parts can contradict each other only where calls touch.
+    boolean contradictory = parts.size() > 1 && OrderMerge.mayFail(history) && order() == null;
+    return contradictory ? undivided(small) : meter.holds(() -> requireNonNull(order()));
   }
 
-  Specification<S> specification() {
-    return specification;
-  }
-
-  History history() {
-    return history;
-  }
-
-  Verdict.Effort effort() {
-    return meter.effort();
-  }
-
-  /** If the search is still running: why it does not go on. */
-  String whyStopped() {
-    return requireNonNull(meter.exhausted());
-  }
-
-  /** The witness of a violation. */
-  Witness.OfCalls witness(boolean small) {
-    if (evident != null) {
-      return evident;
-    }
-    PartCheck<S> part = requireNonNull(impossible);
-    return new LinearizabilityWitness<>(specification, budget, meter)
+  private Witness witness(PartCheck<S> part, boolean small) {
+    return new LinearizabilityWitness<>(specification, meter)
         .of(part.calls(), part.window(), requireNonNull(part.search()), small);
   }
 
-  /**
-   * If linearizable: whether the orders of the parts contradict each other. They cannot where
-   * precedence is an order of intervals, which calls that touch may prevent.
-   */
-  boolean isContradictory() {
-    return parts.size() > 1 && OrderMerge.mayFail(history) && merge().order() == null;
-  }
-
-  /** The rest of the budget, for a check that replaces this one. */
-  Budget rest() {
+  /** Checks the history again as one part, with the rest of the budget. */
+  private Judgement undivided(boolean small) {
     parts = List.of();
-    return meter.rest(Long.MAX_VALUE);
+    Specification<?> whole =
+        specification.hasIndependentKeys()
+            ? new KeyedObjects<>(specification)
+            : new UndividedType<>(specification);
+    return new Linearizability<>(whole).judge(history, meter.rest(Long.MAX_VALUE), small);
   }
 
-  /** If linearizable: an order of all calls. */
-  List<Call> order() {
-    return requireNonNull(merge().order());
-  }
-
-  private OrderMerge merge() {
-    return new OrderMerge(history, parts.stream().map(PartCheck::order).toList());
+  /** An order of all calls; null if the orders of the parts contradict each other. */
+  private @Nullable List<Call> order() {
+    return new OrderMerge(history, parts.stream().map(PartCheck::order).toList()).order();
   }
 }

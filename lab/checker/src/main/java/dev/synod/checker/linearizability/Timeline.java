@@ -136,8 +136,7 @@ final class Timeline {
         IntStream.range(0, count).filter(call -> calls[call].completed() != Call.NEVER).toArray();
     this.returning = Indexes.sortedBy(completed, call -> calls[call].completed());
     this.returns = returning.length;
-    this.rank = new int[count];
-    Arrays.fill(rank, returns);
+    this.rank = Indexes.filled(count, returns);
     for (int i = 0; i < returns; i++) {
       rank[returning[i]] = i;
     }

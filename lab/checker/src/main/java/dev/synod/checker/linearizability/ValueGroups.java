@@ -30,24 +30,13 @@ import org.jspecify.annotations.Nullable;
  *       it. Failed compare-and-sets are removed too, since they might succeed with the value
  *       before. The initial value cannot be removed, if the calls start with it.
  * </ul>
+ *
+ * @param fromStart whether the calls begin with the initial state, not with any state
  */
-final class ValueGroups {
+record ValueGroups(Specification<?> specification, boolean fromStart) {
 
   /** No value of a register. */
   private static final Value NONE = Value.of("\0no value");
-
-  private final Specification<?> specification;
-  private final boolean fromStart;
-
-  /**
-   * The groups of calls on this type.
-   *
-   * @param fromStart whether the calls begin with the initial state, not with any state
-   */
-  ValueGroups(Specification<?> specification, boolean fromStart) {
-    this.specification = specification;
-    this.fromStart = fromStart;
-  }
 
   /** The groups of these calls, which are on one key. */
   List<List<Call>> of(List<Call> calls) {

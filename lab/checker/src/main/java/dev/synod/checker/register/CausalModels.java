@@ -7,41 +7,31 @@ import org.jspecify.annotations.Nullable;
  * Finds violations of PRAM and the causal models: the bad patterns of Bouajjani et al. (POPL 2017),
  * by their names. Every read must have returned the initial value or a written one.
  */
-final class CausalModels {
+record CausalModels(RegisterHistory history, BudgetMeter meter) {
 
-  private final RegisterHistory history;
-  private final BudgetMeter meter;
-
-  private CausalModels(RegisterHistory history, BudgetMeter meter) {
-    this.history = history;
-    this.meter = meter;
+  @Nullable ViolationPattern pram() {
+    return unexplained(
+        Saturation.pram(history, meter), "No order of the writes that keeps each session's");
   }
 
-  static @Nullable ViolationPattern pram(RegisterHistory history, BudgetMeter meter) {
-    return new CausalModels(history, meter)
-        .unexplained(
-            Saturation.pram(history, meter), "No order of the writes that keeps each session's");
+  @Nullable ViolationPattern causal() {
+    return overwritten(CausalOrder.of(history, meter));
   }
 
-  static @Nullable ViolationPattern causal(RegisterHistory history, BudgetMeter meter) {
-    return new CausalModels(history, meter).overwritten(CausalOrder.of(history, meter));
-  }
-
-  static @Nullable ViolationPattern convergence(RegisterHistory history, BudgetMeter meter) {
+  @Nullable ViolationPattern convergence() {
     CausalOrder causal = CausalOrder.of(history, meter);
-    ViolationPattern found = new CausalModels(history, meter).overwritten(causal);
+    ViolationPattern found = overwritten(causal);
     return found != null || causal == null || meter.exhausted() != null
         ? found
         : new ConflictOrder(history, causal, meter).cycle();
   }
 
-  static @Nullable ViolationPattern memory(RegisterHistory history, BudgetMeter meter) {
-    CausalModels models = new CausalModels(history, meter);
+  @Nullable ViolationPattern memory() {
     CausalOrder causal = CausalOrder.of(history, meter);
-    ViolationPattern found = models.overwritten(causal);
+    ViolationPattern found = overwritten(causal);
     return found != null || causal == null || meter.exhausted() != null
         ? found
-        : models.unexplained(
+        : unexplained(
             Saturation.causalMemory(history, causal, meter),
             "CyclicHB: no order of the writes that respects causality");
   }
@@ -61,9 +51,8 @@ final class CausalModels {
         continue;
       }
       int writer = history.writer(read);
-      int key = history.key(read);
-      for (int at = history.firstChain(key); at < history.firstChain(key + 1); at++) {
-        int seen = clocks.lastBefore(history.chain(at), read);
+      for (int chain : history.chainsOf(history.key(read))) {
+        int seen = clocks.lastBefore(chain, read);
         if (seen == RegisterHistory.NONE || seen == writer) {
           continue;
         }

@@ -1,8 +1,8 @@
 package dev.synod.checker.register;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +52,7 @@ public final class CausalOrder {
 
   private void run(BudgetMeter meter) {
     BitSet awaited = new BitSet();
-    int[] waitsFor = new int[history.sessions()];
-    Arrays.fill(waitsFor, RegisterHistory.NONE);
+    int[] waitsFor = Indexes.filled(history.sessions(), RegisterHistory.NONE);
     BitSet ready = new BitSet();
     ready.set(0, history.sessions());
     while (!ready.isEmpty() && meter.exhausted() == null) {

@@ -4,8 +4,8 @@ import dev.synod.checker.budget.BudgetMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,13 +99,12 @@ final class ConflictOrder {
   /** How many places {@link #predecessor} has for an operation. */
   private long predecessors(int operation) {
     return history.isWrite(operation)
-        ? 1 + (long) history.readers(operation) * chains(operation)
+        ? 1 + (long) history.readers(operation) * chains(operation).length
         : 2;
   }
 
-  private int chains(int operation) {
-    int key = history.key(operation);
-    return history.firstChain(key + 1) - history.firstChain(key);
+  private int[] chains(int operation) {
+    return history.chainsOf(history.key(operation));
   }
 
   /** The operation in a place before another, or none. */
@@ -116,16 +115,14 @@ final class ConflictOrder {
     if (!history.isWrite(operation)) {
       return Math.max(history.writer(operation), NONE);
     }
-    int chains = chains(operation);
-    int place = (int) ((cursor - 1) / chains);
+    int[] chains = chains(operation);
+    int place = (int) ((cursor - 1) / chains.length);
     int read = history.reader(operation, place);
     if (place + 1 < history.readers(operation)
         && history.session(history.reader(operation, place + 1)) == history.session(read)) {
       return NONE;
     }
-    int chain =
-        history.chain(history.firstChain(history.key(operation)) + (int) ((cursor - 1) % chains));
-    int seen = clocks.lastBefore(chain, read);
+    int seen = clocks.lastBefore(chains[(int) ((cursor - 1) % chains.length)], read);
     return seen == operation ? NONE : seen;
   }
 
@@ -147,27 +144,21 @@ final class ConflictOrder {
       int before = i + 1 < depth ? path[i + 1] : goal;
       long cursor = tried[i] - 1;
       if (cursor > 0 && history.isWrite(path[i])) {
-        int read = history.reader(path[i], (int) ((cursor - 1) / chains(path[i])));
+        int read = history.reader(path[i], (int) ((cursor - 1) / chains(path[i]).length));
         conflicts.add(new Conflict(before, path[i], read));
       }
     }
     // Walked backwards, so each pair comes after the next.
     List<Conflict> cycle = shortened(conflicts.reversed());
-    Set<Integer> operations = new TreeSet<>();
+    IntStream.Builder operations = IntStream.builder();
     for (int i = 0; i < cycle.size(); i++) {
       Conflict conflict = cycle.get(i);
       int next = cycle.get((i + 1) % cycle.size()).earlier;
-      add(operations, causal.way(meter, conflict.earlier, conflict.read));
-      add(operations, causal.way(meter, conflict.later, next));
+      Arrays.stream(causal.way(meter, conflict.earlier, conflict.read)).forEach(operations);
+      Arrays.stream(causal.way(meter, conflict.later, next)).forEach(operations);
     }
     return new ViolationPattern(
-        explain(cycle),
-        operations.stream().mapToInt(Integer::intValue).toArray(),
-        cycle.get(0).read);
-  }
-
-  private static void add(Set<Integer> operations, int[] more) {
-    Arrays.stream(more).forEach(operations::add);
+        explain(cycle), operations.build().sorted().distinct().toArray(), cycle.get(0).read);
   }
 
   /** The fewest successive pairs of a cycle that make a cycle by themselves. */
@@ -184,18 +175,18 @@ final class ConflictOrder {
   }
 
   private String explain(List<Conflict> cycle) {
-    StringBuilder text =
-        new StringBuilder("CyclicCF: no order of the writes suits all processes: ");
-    for (int i = 0; i < Math.min(cycle.size(), 6); i++) {
-      Conflict conflict = cycle.get(i);
-      text.append(i == 0 ? "" : "; ")
-          .append(history.call(conflict.earlier))
-          .append(" would come before ")
-          .append(history.call(conflict.later))
-          .append(", because ")
-          .append(history.call(conflict.read))
-          .append(" knew both");
-    }
-    return text.append(cycle.size() > 6 ? "; …" : "").append('.').toString();
+    return cycle.stream()
+        .limit(6)
+        .map(conflict ->
+            "%s would come before %s, because %s knew both"
+                .formatted(
+                    history.call(conflict.earlier),
+                    history.call(conflict.later),
+                    history.call(conflict.read)))
+        .collect(
+            Collectors.joining(
+                "; ",
+                "CyclicCF: no order of the writes suits all processes: ",
+                cycle.size() > 6 ? "; …." : "."));
   }
 }

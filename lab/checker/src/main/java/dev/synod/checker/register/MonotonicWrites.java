@@ -67,9 +67,7 @@ final class MonotonicWrites {
   }
 
   private @Nullable ViolationPattern initial(int read) {
-    int key = history.key(read);
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1); at++) {
-      int chain = history.chain(at);
+    for (int chain : history.chainsOf(history.key(read))) {
       int missed = lastBeforeSeen(chain);
       if (missed != RegisterHistory.NONE) {
         return outOfOrder(missed, newest[history.session(missed)], read);

@@ -39,13 +39,7 @@ final class OrderProof {
     while (!toJustify.isEmpty()) {
       justify(toJustify.remove());
     }
-    Set<Integer> closed = new TreeSet<>(operations);
-    for (int operation : operations) {
-      if (!history.isWrite(operation) && history.writer(operation) >= 0) {
-        closed.add(history.writer(operation));
-      }
-    }
-    return closed.stream().mapToInt(Integer::intValue).toArray();
+    return history.withWriters(operations.stream().mapToInt(Integer::intValue));
   }
 
   /** Adds two operations that follow each other, by session, read or edge. */
@@ -134,7 +128,7 @@ final class OrderProof {
   private List<Integer> predecessors(int operation, int limit) {
     List<Integer> predecessors = new ArrayList<>();
     boolean counts = reader == RegisterHistory.NONE || history.session(operation) == reader;
-    if (!history.isWrite(operation) && history.writer(operation) >= 0 && counts) {
+    if (history.hasWriter(operation) && counts) {
       predecessors.add(history.writer(operation));
     }
     for (int edge = edges.firstTo(operation);

@@ -1,6 +1,7 @@
 package dev.synod.checker.register;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import java.util.Arrays;
 
 /** Pairs of operations that were found to be ordered, numbered as they were found, with reasons. */
@@ -23,10 +24,8 @@ final class OrderedPairs {
     this.meter = meter;
     long wanted = 8L * operations + 64 * BYTES_PER_EDGE;
     boolean fits = meter.take(wanted);
-    this.firstFrom = new int[fits ? operations : 0];
-    this.firstTo = new int[fits ? operations : 0];
-    Arrays.fill(firstFrom, NONE);
-    Arrays.fill(firstTo, NONE);
+    this.firstFrom = Indexes.filled(fits ? operations : 0, NONE);
+    this.firstTo = Indexes.filled(fits ? operations : 0, NONE);
   }
 
   /** Adds a pair; false if the budget lacks the memory. */

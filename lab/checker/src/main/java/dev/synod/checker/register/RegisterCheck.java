@@ -53,10 +53,10 @@ public record RegisterCheck(Consistency model, Value initial) {
             SequentialOrder order = SequentialOrder.of(history, meter);
             yield order == null ? null : order.pattern();
           }
-          case CAUSAL_CONVERGENCE -> CausalModels.convergence(history, meter);
-          case CAUSAL_MEMORY -> CausalModels.memory(history, meter);
-          case CAUSAL -> CausalModels.causal(history, meter);
-          case PRAM -> CausalModels.pram(history, meter);
+          case CAUSAL_CONVERGENCE -> new CausalModels(history, meter).convergence();
+          case CAUSAL_MEMORY -> new CausalModels(history, meter).memory();
+          case CAUSAL -> new CausalModels(history, meter).causal();
+          case PRAM -> new CausalModels(history, meter).pram();
           case READ_YOUR_WRITES -> ReadYourWrites.find(history, meter);
           case MONOTONIC_READS -> MonotonicReads.find(history, meter);
           case MONOTONIC_WRITES -> MonotonicWrites.find(history, meter);
@@ -101,8 +101,8 @@ public record RegisterCheck(Consistency model, Value initial) {
     Set<Call> gone = new HashSet<>(calls.subList(from, to));
     List<Call> rest = new ArrayList<>();
     for (int operation = 0; operation < history.size(); operation++) {
-      boolean read = !history.isWrite(operation) && history.writer(operation) >= 0;
-      boolean orphan = read && gone.contains(history.call(history.writer(operation)));
+      boolean orphan =
+          history.hasWriter(operation) && gone.contains(history.call(history.writer(operation)));
       if (!orphan && !gone.contains(history.call(operation))) {
         rest.add(history.call(operation));
       }

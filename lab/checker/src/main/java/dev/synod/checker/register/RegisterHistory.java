@@ -3,6 +3,7 @@ package dev.synod.checker.register;
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.Groups;
 import dev.synod.checker.columns.Indexes;
+import dev.synod.checker.columns.IntList;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,18 +38,62 @@ public final class RegisterHistory {
   /** The writer of a value that was never written. */
   public static final int NOBODY = -2;
 
+  /** In place of a writer: the operation is a write itself. */
+  static final int WRITE = -3;
+
   private static final int LONGEST_LIST = 12;
 
   private final History history;
-  private final RegisterIndex index;
-  private final int sessions;
-  private final int size;
 
-  RegisterHistory(History history, RegisterIndex index) {
+  /** By session, the positions of the calls in the history; an index is an operation. */
+  private final Groups calls;
+
+  // By operation.
+  private final int[] session;
+  private final int[] key;
+  private final int[] writer;
+  private final int[] chainOf;
+  private final int[] placeInChain;
+
+  private final Groups readersByWrite;
+  private final Groups writesByChain;
+  private final int[][] chainsByKey;
+
+  RegisterHistory(History history, Groups calls, int[] session, int[] key, int[] writer, int keys) {
     this.history = history;
-    this.index = index;
-    this.sessions = index.calls().count();
-    this.size = index.session().length;
+    this.calls = calls;
+    this.session = session;
+    this.key = key;
+    this.writer = writer;
+    chainOf = Indexes.filled(session.length, NONE);
+    int[] keyOfChain = numberChains(keys);
+    writesByChain = Groups.of(chainOf, keyOfChain.length);
+    placeInChain = new int[session.length];
+    for (int place = 0; place < writesByChain.items().length; place++) {
+      placeInChain[writesByChain.item(place)] = place;
+    }
+    readersByWrite = Groups.of(writer, session.length);
+    chainsByKey = new int[keys][];
+    Arrays.setAll(chainsByKey, Groups.of(keyOfChain, keys)::copy);
+  }
+
+  /** Gives each pair of a session and a key that it writes a number; returns their keys. */
+  private int[] numberChains(int keys) {
+    IntList keyOfChain = new IntList();
+    int[] latest = Indexes.filled(keys, NONE);
+    for (int each = 0; each < sessions(); each++) {
+      int before = keyOfChain.size();
+      for (int operation = first(each); operation < first(each + 1); operation++) {
+        if (isWrite(operation)) {
+          if (latest[key[operation]] < before) {
+            latest[key[operation]] = keyOfChain.size();
+            keyOfChain.add(key[operation]);
+          }
+          chainOf[operation] = latest[key[operation]];
+        }
+      }
+    }
+    return keyOfChain.toArray();
   }
 
   /**
@@ -59,8 +105,7 @@ public final class RegisterHistory {
    *     twice to one key, or if the initial value is written
    */
   public static @Nullable RegisterHistory of(History history, Value initial, BudgetMeter meter) {
-    RegisterIndex index = new RegisterIndexing(history, initial, meter).index();
-    return index == null ? null : new RegisterHistory(history, index);
+    return new RegisterIndexing(history, initial, meter).index();
   }
 
   /**
@@ -85,22 +130,22 @@ public final class RegisterHistory {
 
   /** How many sessions there are. */
   public int sessions() {
-    return sessions;
+    return calls.count();
   }
 
   /** How many operations there are. */
   public int size() {
-    return size;
+    return session.length;
   }
 
   /** The first operation of a session; for the number of sessions, the number of operations. */
   public int first(int session) {
-    return index.calls().first(session);
+    return calls.first(session);
   }
 
   /** The session of an operation. */
   public int session(int operation) {
-    return index.session()[operation];
+    return session[operation];
   }
 
   /** The place of an operation in its session, from 0. */
@@ -110,74 +155,83 @@ public final class RegisterHistory {
 
   /** Whether an operation is the last of its session. */
   public boolean isLast(int operation) {
-    return operation + 1 == index.calls().end(session(operation));
+    return operation + 1 == calls.end(session(operation));
   }
 
   /** The number of the key of an operation. */
   public int key(int operation) {
-    return index.key()[operation];
+    return key[operation];
   }
 
   /** How many keys there are. */
   public int keys() {
-    return index.chains().count();
+    return chainsByKey.length;
   }
 
   /** Whether an operation is a write; it is a read if not. */
   public boolean isWrite(int operation) {
-    return index.writer()[operation] == RegisterIndex.WRITE;
+    return writer[operation] == WRITE;
   }
 
   /** The write that a read returned; {@link #INITIAL} or {@link #NOBODY} if there is none. */
   public int writer(int read) {
-    return index.writer()[read];
+    return writer[read];
+  }
+
+  /** Whether an operation is a read that returned a write of the history. */
+  boolean hasWriter(int operation) {
+    return writer[operation] >= 0;
+  }
+
+  /** These operations and the writers of the reads among them, in order, each once. */
+  int[] withWriters(IntStream operations) {
+    return operations
+        .flatMap(each -> hasWriter(each) ? IntStream.of(each, writer(each)) : IntStream.of(each))
+        .sorted()
+        .distinct()
+        .toArray();
   }
 
   /** How many reads returned a write. */
   public int readers(int write) {
-    return index.readers().size(write);
+    return readersByWrite.size(write);
   }
 
   /** A read that returned a write, by its place among them; they ascend. */
   public int reader(int write, int place) {
-    return index.readers().item(index.readers().first(write) + place);
+    return readersByWrite.item(readersByWrite.first(write) + place);
   }
 
-  /** The place in {@link #chain} of the first chain of a key; for the number of keys, the end. */
-  public int firstChain(int key) {
-    return index.chains().first(key);
-  }
-
-  /** A chain by its place. */
-  public int chain(int place) {
-    return index.chains().item(place);
+  /** The chains of a key. The caller must not change the array. */
+  public int[] chainsOf(int key) {
+    return chainsByKey[key];
   }
 
   /** How many chains there are. */
   public int chains() {
-    return index.writes().count();
+    return writesByChain.count();
   }
 
   /** The chain of a write. */
   public int chainOf(int write) {
-    return index.chainOf()[write];
+    return chainOf[write];
   }
 
   /** The first write of a chain. */
   public int firstOf(int chain) {
-    return index.writes().item(index.writes().first(chain));
+    return writesByChain.item(writesByChain.first(chain));
   }
 
   /** The write that follows in the chain, or {@link #NONE}. */
   public int nextOf(int write) {
-    int at = index.placeInChain()[write] + 1;
-    return at < index.writes().end(chainOf(write)) ? index.writes().item(at) : NONE;
+    int at = placeInChain[write] + 1;
+    return at < writesByChain.end(chainOf(write)) ? writesByChain.item(at) : NONE;
   }
 
   /** The write that comes before in the chain, or {@link #NONE}. */
   public int previousOf(int write) {
-    int at = index.placeInChain()[write] - 1;
-    return at >= index.writes().first(chainOf(write)) ? index.writes().item(at) : NONE;
+    int at = placeInChain[write] - 1;
+    return at >= writesByChain.first(chainOf(write)) ? writesByChain.item(at) : NONE;
   }
 
   /**
@@ -187,30 +241,22 @@ public final class RegisterHistory {
    * @return {@link #NONE} if none of them is in the chain
    */
   public int lastOf(int chain, int count) {
-    Groups writes = index.writes();
-    int from = writes.first(chain);
-    int to = writes.end(chain);
-    int limit = first(session(writes.item(from))) + count;
-    while (from < to) {
-      int middle = (from + to) >>> 1;
-      if (writes.item(middle) < limit) {
-        from = middle + 1;
-      } else {
-        to = middle;
-      }
-    }
-    return from == writes.first(chain) ? NONE : writes.item(from - 1);
+    int from = writesByChain.first(chain);
+    int limit = first(session(writesByChain.item(from))) + count;
+    int found = Arrays.binarySearch(writesByChain.items(), from, writesByChain.end(chain), limit);
+    int end = found < 0 ? -1 - found : found;
+    return end == from ? NONE : writesByChain.item(end - 1);
   }
 
   /** The call of an operation. */
   public Call call(int operation) {
-    return history.calls().get(index.calls().item(operation));
+    return history.calls().get(calls.item(operation));
   }
 
   /** The calls of operations, in the order of the history, each once. */
   public List<Call> calls(int[] operations) {
     return Arrays.stream(operations)
-        .map(index.calls()::item)
+        .map(calls::item)
         .sorted()
         .distinct()
         .mapToObj(history.calls()::get)
@@ -227,6 +273,6 @@ public final class RegisterHistory {
 
   /** The operations as the order of their calls has them. */
   public int[] byInvocation() {
-    return Indexes.sortedBy(size, index.calls()::item);
+    return Indexes.sortedBy(size(), calls::item);
   }
 }

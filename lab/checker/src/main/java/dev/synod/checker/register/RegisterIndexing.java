@@ -42,7 +42,7 @@ final class RegisterIndexing {
   }
 
   /** Null if the meter is exhausted. */
-  @Nullable RegisterIndex index() {
+  @Nullable RegisterHistory index() {
     if (!meter.take(BYTES_PER_CALL * calls)) {
       return null;
     }
@@ -125,7 +125,7 @@ final class RegisterIndexing {
               + "; expected that no value is written twice to one key");
     }
     // A write of unknown outcome counts only if its value was read.
-    writerOf[at] = call.outcome() instanceof Outcome.Ok ? RegisterIndex.WRITE : LEFT_OUT;
+    writerOf[at] = call.outcome() instanceof Outcome.Ok ? RegisterHistory.WRITE : LEFT_OUT;
   }
 
   private void findWriters() {
@@ -140,7 +140,7 @@ final class RegisterIndexing {
           Integer writer = written.get(keyOf[at]).get(result);
           writerOf[at] = writer == null ? RegisterHistory.NOBODY : writer;
           if (writer != null) {
-            writerOf[writer] = RegisterIndex.WRITE;
+            writerOf[writer] = RegisterHistory.WRITE;
           }
         }
       }
@@ -151,7 +151,7 @@ final class RegisterIndexing {
   /**
    * Numbers the operations session by session, and the sessions in the order of their processes.
    */
-  private RegisterIndex number() {
+  private RegisterHistory number() {
     int[] processes =
         IntStream.range(0, calls)
             .filter(at -> writerOf[at] != LEFT_OUT)
@@ -178,44 +178,6 @@ final class RegisterIndexing {
       key[operation] = keyOf[at];
       writer[operation] = writerOf[at] >= 0 ? operationOf[writerOf[at]] : writerOf[at];
     }
-    return link(sessions, session, key, writer);
-  }
-
-  private RegisterIndex link(Groups sessions, int[] session, int[] key, int[] writer) {
-    int size = session.length;
-    int[] chainOf = new int[size];
-    int[] keyOfChain = new int[size];
-    int chains = nameChains(sessions.starts(), key, writer, chainOf, keyOfChain);
-    Groups writes = Groups.of(chainOf, chains);
-    int[] placeInChain = new int[size];
-    for (int place = 0; place < writes.items().length; place++) {
-      placeInChain[writes.item(place)] = place;
-    }
-    Groups readers = Groups.of(writer, size);
-    Groups chainsOfKey = Groups.of(Arrays.copyOf(keyOfChain, chains), keys.size());
-    return new RegisterIndex(
-        sessions, session, key, writer, readers, chainOf, placeInChain, writes, chainsOfKey);
-  }
-
-  /** Gives each pair of a session and a key that it writes a number; -1 for reads. */
-  private int nameChains(int[] first, int[] key, int[] writer, int[] chainOf, int[] keyOfChain) {
-    int[] latest = new int[keys.size()];
-    Arrays.fill(latest, -1);
-    int chains = 0;
-    for (int session = 0; session + 1 < first.length; session++) {
-      int before = chains;
-      for (int operation = first[session]; operation < first[session + 1]; operation++) {
-        if (writer[operation] != RegisterIndex.WRITE) {
-          chainOf[operation] = -1;
-          continue;
-        }
-        if (latest[key[operation]] < before) {
-          latest[key[operation]] = chains;
-          keyOfChain[chains++] = key[operation];
-        }
-        chainOf[operation] = latest[key[operation]];
-      }
-    }
-    return chains;
+    return new RegisterHistory(history, sessions, session, key, writer, keys.size());
   }
 }

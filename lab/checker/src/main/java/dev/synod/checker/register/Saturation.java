@@ -181,9 +181,8 @@ public final class Saturation {
   }
 
   private void orderBeforeAllWrites(int read) {
-    int key = history.key(read);
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1); at++) {
-      orderBefore(read, history.firstOf(history.chain(at)), NONE);
+    for (int chain : history.chainsOf(history.key(read))) {
+      orderBefore(read, history.firstOf(chain), NONE);
     }
   }
 
@@ -226,9 +225,9 @@ public final class Saturation {
   /** The first rule. */
   private void orderWritesSeen(int read) {
     int writer = history.writer(read);
-    int key = history.key(read);
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1) && from == NONE; at++) {
-      int seen = clocks.lastBefore(history.chain(at), read);
+    int[] chains = history.chainsOf(history.key(read));
+    for (int at = 0; at < chains.length && from == NONE; at++) {
+      int seen = clocks.lastBefore(chains[at], read);
       if (seen == NONE || seen == writer) {
         continue;
       }
@@ -243,9 +242,9 @@ public final class Saturation {
 
   /** The second rule. */
   private void orderReadsOverwritten(int write) {
-    int key = history.key(write);
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1) && from == NONE; at++) {
-      int chain = history.chain(at);
+    int[] chains = history.chainsOf(history.key(write));
+    for (int at = 0; at < chains.length && from == NONE; at++) {
+      int chain = chains[at];
       int older =
           chain == history.chainOf(write)
               ? history.previousOf(write)

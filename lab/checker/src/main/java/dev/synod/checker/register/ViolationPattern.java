@@ -1,6 +1,6 @@
 package dev.synod.checker.register;
 
-import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ public record ViolationPattern(String explanation, int[] operations, int impossi
    */
   public static @Nullable ViolationPattern ofNobody(RegisterHistory history) {
     for (int read = 0; read < history.size(); read++) {
-      if (!history.isWrite(read) && history.writer(read) == RegisterHistory.NOBODY) {
+      if (history.writer(read) == RegisterHistory.NOBODY) {
         return new ViolationPattern(
             "ThinAirRead: " + history.call(read) + " returned a value that was never written.",
             new int[] {read},
@@ -32,14 +32,7 @@ public record ViolationPattern(String explanation, int[] operations, int impossi
   /** The pattern of operations and the writers of those that read. */
   static ViolationPattern withWriters(
       String explanation, RegisterHistory history, int impossible, int... operations) {
-    TreeSet<Integer> closed = new TreeSet<>();
-    for (int operation : operations) {
-      closed.add(operation);
-      if (!history.isWrite(operation) && history.writer(operation) >= 0) {
-        closed.add(history.writer(operation));
-      }
-    }
     return new ViolationPattern(
-        explanation, closed.stream().mapToInt(Integer::intValue).toArray(), impossible);
+        explanation, history.withWriters(IntStream.of(operations)), impossible);
   }
 }

@@ -55,9 +55,8 @@ final class WritesFollowReads {
   }
 
   private boolean isOverwritten(int read) {
-    int key = history.key(read);
-    for (int at = history.firstChain(key); at < history.firstChain(key + 1); at++) {
-      int seen = clocks.lastBefore(history.chain(at), read);
+    for (int chain : history.chainsOf(history.key(read))) {
+      int seen = clocks.lastBefore(chain, read);
       if (seen != NONE && isOlder(history.writer(read), seen)) {
         return true;
       }
@@ -93,7 +92,7 @@ final class WritesFollowReads {
     Queue<Seen> queue = new ArrayDeque<>();
     for (int earlier = history.first(history.session(read)); earlier < read; earlier++) {
       boolean counts = !replaced || history.key(earlier) == history.key(read);
-      if (!history.isWrite(earlier) && history.writer(earlier) >= 0 && counts) {
+      if (history.hasWriter(earlier) && counts) {
         queue.add(new Seen(history.writer(earlier), earlier, null));
       }
     }
@@ -104,7 +103,7 @@ final class WritesFollowReads {
       for (; known[session] < history.index(seen.write); known[session]++) {
         meter.step();
         int before = history.first(session) + known[session];
-        if (history.isWrite(before) || history.writer(before) < 0) {
+        if (!history.hasWriter(before)) {
           continue;
         }
         Seen followed = new Seen(history.writer(before), before, seen);

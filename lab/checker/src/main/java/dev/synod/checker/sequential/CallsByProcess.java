@@ -67,8 +67,7 @@ final class CallsByProcess {
         results[number] = call.outcome() instanceof Outcome.Ok(Value value) ? value : null;
         pure[number] = specification.isPure(call.operation(), results[number]);
         if (specification.hasIndependentKeys()) {
-          Integer known = numbers.putIfAbsent(call.operation().key(), numbers.size());
-          key[number] = known == null ? numbers.size() - 1 : known;
+          key[number] = numbers.computeIfAbsent(call.operation().key(), name -> numbers.size());
         }
         required[process] += results[number] == null ? 0 : 1;
         number++;

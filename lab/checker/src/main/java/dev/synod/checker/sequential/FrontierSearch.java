@@ -215,10 +215,7 @@ final class FrontierSearch<S> {
 
   private int process(int call) {
     int process = Arrays.binarySearch(byProcess.first, call);
-    if (process < 0) {
-      return -process - 2;
-    }
-    return process;
+    return process < 0 ? -process - 2 : process;
   }
 
   private int number(S state) {
@@ -307,11 +304,7 @@ final class FrontierSearch<S> {
 
   /** If explained: the calls in an order that explains them. */
   List<Call> order() {
-    List<Call> order = new ArrayList<>(taken);
-    for (int i = 0; i < taken; i++) {
-      order.add(byProcess.calls[effects[i]]);
-    }
-    return order;
+    return Arrays.stream(effects, 0, taken).mapToObj(call -> byProcess.calls[call]).toList();
   }
 
   /** If impossible: the first invoked of the calls that wait where most calls took effect. */

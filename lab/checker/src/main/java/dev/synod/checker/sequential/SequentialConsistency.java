@@ -10,7 +10,6 @@ import dev.synod.checker.register.ViolationPattern;
 import dev.synod.checker.specification.RegisterType;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.guarantee.Consistency;
-import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Value;
@@ -66,8 +65,7 @@ public record SequentialConsistency<S>(Specification<S> specification) {
     FrontierSearch<S> search =
         new FrontierSearch<>(new CallsByProcess(calls, specification), specification, known, meter);
     return switch (search.run()) {
-      case EXPLAINED ->
-          new Judgement(new Verdict.Holds(meter.effort()), meter.effort(), search::order);
+      case EXPLAINED -> meter.holds(search::order);
       case STOPPED -> meter.judgement(null);
       case IMPOSSIBLE -> {
         search.forget();

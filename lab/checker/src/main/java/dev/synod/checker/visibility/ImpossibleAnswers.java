@@ -8,8 +8,8 @@ final class ImpossibleAnswers {
 
   private ImpossibleAnswers() {}
 
-  static @Nullable Contradiction find(
-      SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
+  static @Nullable Contradiction find(SeenElements seenElements, BudgetMeter meter) {
+    SessionSteps index = seenElements.index();
     for (int step = 0; step < index.steps() && meter.exhausted() == null; step++) {
       meter.step();
       String complaint = complaint(index, seenElements, step);

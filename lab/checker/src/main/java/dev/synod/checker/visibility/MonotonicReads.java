@@ -21,8 +21,8 @@ final class MonotonicReads {
     this.removed = new int[index.elements()];
   }
 
-  static @Nullable Contradiction find(
-      SessionSteps index, SeenElements seenElements, BudgetMeter meter) {
+  static @Nullable Contradiction find(SeenElements seenElements, BudgetMeter meter) {
+    SessionSteps index = seenElements.index();
     if (!meter.take(4L * index.elements())) {
       return null;
     }

@@ -30,6 +30,13 @@ final class RequiredUpdates {
     Claim(String reason) {
       this.reason = reason;
     }
+
+    /** An answer without such an update; null if there is none, or if the meter is exhausted. */
+    @Nullable Contradiction find(SeenElements seenElements, BudgetMeter meter) {
+      SessionSteps index = seenElements.index();
+      long bytes = 20L * index.elements() + 32L * index.objects() + 4L * index.sessions();
+      return meter.take(bytes) ? new RequiredUpdates(index, seenElements, this).run(meter) : null;
+    }
   }
 
   private final SessionSteps index;
@@ -63,16 +70,10 @@ final class RequiredUpdates {
     this.removalRequiredOf = new int[index.elements()];
     this.shown = new int[index.elements()];
     this.required = new int[index.objects()][];
+    Arrays.fill(required, Step.NOTHING);
     this.requiredCount = new int[index.objects()];
     this.lastReader = new int[index.objects()];
     this.followed = new int[index.sessions()];
-    Arrays.fill(required, Step.NOTHING);
-  }
-
-  static @Nullable Contradiction find(
-      SessionSteps index, SeenElements seenElements, Claim claim, BudgetMeter meter) {
-    long bytes = 20L * index.elements() + 32L * index.objects() + 4L * index.sessions();
-    return meter.take(bytes) ? new RequiredUpdates(index, seenElements, claim).run(meter) : null;
   }
 
   private @Nullable Contradiction run(BudgetMeter meter) {

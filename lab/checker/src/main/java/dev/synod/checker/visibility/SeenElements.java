@@ -45,8 +45,8 @@ final class SeenElements {
     this.lookedAt = new int[index.objects()];
     this.initially = new int[index.objects()][];
     this.candidates = new int[index.objects()][];
-    this.candidateCounts = new int[index.objects()];
     Arrays.fill(candidates, Step.NOTHING);
+    this.candidateCounts = new int[index.objects()];
     for (int element = 0; element < index.elements(); element++) {
       if (index.addition(element) == SessionSteps.INITIAL) {
         add(index.element(element).object(), element);
@@ -86,6 +86,10 @@ final class SeenElements {
       }
     }
     return seenElements;
+  }
+
+  SessionSteps index() {
+    return index;
   }
 
   /** The elements that a step showed to its session for the first time. */

@@ -68,7 +68,7 @@ final class SessionSteps {
   }
 
   private void findUpdates() {
-    Arrays.fill(removals, Step.NOTHING);
+
     for (int element = 0; element < addition.length; element++) {
       addition[element] = history.elements().get(element).isInitial() ? INITIAL : NOBODY;
     }
@@ -77,21 +77,11 @@ final class SessionSteps {
         addition[steps[step].added()] = step;
       }
     }
-    int[] counts = new int[addition.length];
-    for (int step = 0; step < steps.length; step++) {
-      if (removes(step)) {
-        counts[steps[step].removed()]++;
-      }
-    }
-    for (int step = steps.length - 1; step >= 0; step--) {
-      if (removes(step)) {
-        int removed = steps[step].removed();
-        if (removals[removed].length == 0) {
-          removals[removed] = new int[counts[removed]];
-        }
-        removals[removed][--counts[removed]] = step;
-      }
-    }
+    int[] removed = new int[steps.length];
+    Arrays.setAll(removed, step -> removes(step) ? steps[step].removed() : Step.NONE);
+    Groups byElement = Groups.of(removed, addition.length);
+    Arrays.setAll(
+        removals, each -> byElement.size(each) == 0 ? Step.NOTHING : byElement.copy(each));
   }
 
   /** Whether a step may have removed something: not if its session added that only later. */

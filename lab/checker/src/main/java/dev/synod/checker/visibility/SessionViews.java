@@ -67,8 +67,19 @@ final class SessionViews {
     }
   }
 
-  static @Nullable Contradiction find(
-      SessionSteps index, SeenElements seenElements, @Nullable CausalPast past, BudgetMeter meter) {
+  static @Nullable Contradiction pram(SeenElements seenElements, BudgetMeter meter) {
+    return find(seenElements, null, meter);
+  }
+
+  static @Nullable Contradiction causal(SeenElements seenElements, BudgetMeter meter) {
+    CausalPast past = CausalPast.of(seenElements.index(), seenElements, meter);
+    Contradiction cycle = past == null ? null : past.cycle();
+    return past == null || cycle != null ? cycle : find(seenElements, past, meter);
+  }
+
+  private static @Nullable Contradiction find(
+      SeenElements seenElements, @Nullable CausalPast past, BudgetMeter meter) {
+    SessionSteps index = seenElements.index();
     long bytes = 16L * index.elements() + 8L * index.objects() + 4L * index.sessions();
     if (!meter.take(bytes)) {
       return null;

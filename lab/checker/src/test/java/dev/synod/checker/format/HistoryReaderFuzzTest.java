@@ -195,7 +195,8 @@ class HistoryReaderFuzzTest {
         read(content, seed % 4 == 0);
       } catch (HistoryFormatException e) {
         refused++;
-        if (e.line() < 1 || e.column() < 1 || e.found().isEmpty() || e.expected().isEmpty()) {
+        if (!String.valueOf(e.getMessage())
+            .matches("(?s).*:[1-9]\\d*:[1-9]\\d*: found .+, expected .+")) {
           throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
         }
       } catch (RuntimeException | StackOverflowError e) {

@@ -68,9 +68,7 @@ class ScheduleSearchPropertyTest {
       assertThat(holds).as(context).isFalse();
       return;
     }
-    Chains chains = Chains.of(new Sessions(observations));
-    ChainWriters writers = new ChainWriters(observations, chains.chains());
-    UnorderedKeys keys = UnorderedKeys.of(observations, writers, chains.chains(), form);
+    UnorderedKeys keys = new UnorderedKeys(observations, form, true);
     Schedule schedule = order.search(keys, meter);
     assertThat(schedule != null).as(context).isEqualTo(holds);
     if (schedule != null) {
@@ -80,7 +78,7 @@ class ScheduleSearchPropertyTest {
       impossible++;
       verify(context, new IsolationWitness(observations, level).witness(true), level);
     }
-    Schedule likely = order.correct(true);
+    Schedule likely = order.correct(keys);
     if (likely != null) {
       corrected++;
       assertThat(Verifier.problem(observations.history, level, likely)).as(context).isNull();

@@ -36,9 +36,9 @@ public final class Verifier {
   }
 
   private @Nullable String replay(Schedule schedule) {
-    for (int i = 0; i < schedule.size(); i++) {
-      int transaction = schedule.event(i) >> 1;
-      String problem = (schedule.event(i) & 1) == 0 ? begin(transaction) : commit(transaction);
+    for (int event : schedule.events()) {
+      int transaction = event >> 1;
+      String problem = (event & 1) == 0 ? begin(transaction) : commit(transaction);
       if (problem != null) {
         return "T" + transaction + " " + problem;
       }

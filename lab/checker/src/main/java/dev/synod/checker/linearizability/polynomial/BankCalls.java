@@ -6,9 +6,11 @@ import dev.synod.core.history.Call;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -23,36 +25,13 @@ import org.jspecify.annotations.Nullable;
 record BankCalls(
     Intervals intervals, List<Value> accounts, List<Read> reads, List<Transfer> transfers) {
 
-  /** A read. */
-  static final class Read {
-    private final int call;
-    private final int from;
-    private final int to;
-    private final long[] balances;
-
-    /**
-     * A read.
-     *
-     * @param balances the balance of each account; 0 if the read does not list it
-     */
-    Read(int call, int from, int to, long[] balances) {
-      this.call = call;
-      this.from = from;
-      this.to = to;
-      this.balances = balances;
-    }
-
-    int call() {
-      return call;
-    }
-
-    int from() {
-      return from;
-    }
-
-    int to() {
-      return to;
-    }
+  /**
+   * A read.
+   *
+   * @param balances the balance of each account; 0 if the read does not list it
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared, and never changed
+  record Read(int call, int from, int to, long[] balances) {
 
     /** What would have to be added to the balances of another read to make them these. */
     long[] minus(Read other) {
@@ -177,12 +156,6 @@ record BankCalls(
               call.invoked(),
               call.completed());
     }
-    List<Call> kept = new ArrayList<>();
-    for (Call call : calls) {
-      if (call != null) {
-        kept.add(call);
-      }
-    }
-    return kept;
+    return Arrays.stream(calls).filter(Objects::nonNull).toList();
   }
 }

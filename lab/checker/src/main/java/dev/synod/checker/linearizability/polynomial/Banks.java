@@ -17,19 +17,11 @@ import org.jspecify.annotations.Nullable;
  * also contradicts the whole history, because what is left out changes nothing about these reads,
  * or took effect before all of them, when the balances were not known.
  */
-final class Banks {
+record Banks(BankCalls calls, BudgetMeter meter) {
 
   private static final long[] PATIENCE = {1_000, 20_000};
   private static final int[] WINDOWS = {2, 3, 5, 8, 13};
   private static final long STEPS_OF_WINDOW = 2_000;
-
-  private final BankCalls calls;
-  private final BudgetMeter meter;
-
-  private Banks(BankCalls calls, BudgetMeter meter) {
-    this.calls = calls;
-    this.meter = meter;
-  }
 
   static Finding decide(Bank bank, Intervals intervals, BudgetMeter meter) {
     BankCalls calls = BankCalls.of(intervals);

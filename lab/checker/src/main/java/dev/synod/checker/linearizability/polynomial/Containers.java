@@ -3,6 +3,7 @@ package dev.synod.checker.linearizability.polynomial;
 import static dev.synod.checker.linearizability.polynomial.ContainerCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.columns.IntList;
 import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.Operation;
@@ -42,10 +43,8 @@ final class Containers {
     this.discipline = discipline;
     this.intervals = intervals;
     int calls = intervals.calls.length;
-    this.put = new int[calls];
-    this.take = new int[calls];
-    Arrays.fill(put, NONE);
-    Arrays.fill(take, NONE);
+    this.put = Indexes.filled(calls, NONE);
+    this.take = Indexes.filled(calls, NONE);
   }
 
   /** The names of the operations, and the order in which values leave. */

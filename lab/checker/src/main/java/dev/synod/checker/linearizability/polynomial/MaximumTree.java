@@ -1,6 +1,6 @@
 package dev.synod.checker.linearizability.polynomial;
 
-import java.util.Arrays;
+import dev.synod.checker.columns.Indexes;
 
 /** A segment tree that finds the maximum of a range in logarithmic time. */
 final class MaximumTree {
@@ -13,8 +13,7 @@ final class MaximumTree {
 
   MaximumTree(int places) {
     this.leaves = Math.max(2, Integer.highestOneBit(Math.max(1, places - 1)) << 1);
-    this.tree = new int[2 * leaves];
-    Arrays.fill(tree, NOTHING);
+    this.tree = Indexes.filled(2 * leaves, NOTHING);
   }
 
   int get(int place) {

@@ -2,6 +2,7 @@ package dev.synod.checker.linearizability.polynomial;
 
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import java.util.Arrays;
@@ -48,21 +49,17 @@ final class RegisterCalls {
   private RegisterCalls(Intervals intervals, Value initial, BudgetMeter meter) {
     this.intervals = intervals;
     int calls = intervals.calls.length;
-    this.written = new int[calls];
-    this.found = new int[calls];
-    this.avoided = new int[calls];
+    this.written = Indexes.filled(calls, NONE);
+    this.found = Indexes.filled(calls, NONE);
+    this.avoided = Indexes.filled(calls, NONE);
     this.needed = new boolean[calls];
-    Arrays.fill(written, NONE);
-    Arrays.fill(found, NONE);
-    Arrays.fill(avoided, NONE);
     numbers.put(initial, INITIAL);
     boolean fit = true;
     for (int call = 0; call < calls && fit; call++) {
       fit = meter.proceed(16) && read(call);
     }
     this.values = numbers.size();
-    this.writer = new int[fit ? values : 0];
-    Arrays.fill(writer, NONE);
+    this.writer = Indexes.filled(fit ? values : 0, NONE);
   }
 
   /** The calls; null if they do not meet the conditions, or the budget ran out. */

@@ -5,9 +5,9 @@ import static dev.synod.checker.linearizability.polynomial.RegisterCalls.NONE;
 
 import dev.synod.checker.budget.BudgetMeter;
 import dev.synod.checker.columns.Groups;
+import dev.synod.checker.columns.Indexes;
 import dev.synod.checker.specification.RegisterType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -55,8 +55,7 @@ final class Registers {
     this.meter = meter;
     this.readers = calls.readers();
     this.sequence = new int[intervals.calls.length];
-    this.successor = new int[calls.values];
-    Arrays.fill(successor, NONE);
+    this.successor = Indexes.filled(calls.values, NONE);
   }
 
   static Finding decide(RegisterType type, Intervals intervals, BudgetMeter meter) {
@@ -144,8 +143,7 @@ final class Registers {
    * effect.
    */
   private Finding impossible(BitSet core) {
-    int[] finder = new int[calls.values];
-    Arrays.fill(finder, NONE);
+    int[] finder = Indexes.filled(calls.values, NONE);
     for (int call = 0; call < calls.needed.length; call++) {
       int value = calls.found[call];
       boolean better = value != NONE && (finder[value] == NONE || !intervals.crashed(call));

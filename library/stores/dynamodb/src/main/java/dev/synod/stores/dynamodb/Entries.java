@@ -17,16 +17,10 @@ import java.util.function.Predicate;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Operations, scans and clean-up, made of reads and conditional writes of single items. */
-final class Entries {
+record Entries(Table table) {
 
   /** Each further round means that another client has changed the entry. */
   private static final int MOST_ROUNDS = 32;
-
-  private final Table table;
-
-  Entries(Table table) {
-    this.table = table;
-  }
 
   Result apply(Operation operation) {
     for (int round = 0; round < MOST_ROUNDS; round++) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waits for answers of etcd with a timeout, and classifies its errors. */
-final class EtcdCalls {
+record EtcdCalls(Duration timeout) {
 
   /** The error of etcd when its quota is used up, and the remedy. */
   private static final String FULL = "database space exceeded";
@@ -20,12 +20,6 @@ final class EtcdCalls {
       " (nobody compacts the history of this etcd: compact and defragment it, disarm its alarm, and"
           + " start its servers with --auto-compaction-retention; the manual of this store says"
           + " how)";
-
-  private final Duration timeout;
-
-  EtcdCalls(Duration timeout) {
-    this.timeout = timeout;
-  }
 
   /** The deadline of all requests of a call, by the monotonic clock. */
   long deadlineNanos() {

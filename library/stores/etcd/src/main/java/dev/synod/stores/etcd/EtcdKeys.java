@@ -10,7 +10,7 @@ import java.util.Arrays;
  * The keys of etcd that belong to a key of the store. They sort by the bytes of the store's key in
  * UTF-8.
  */
-final class EtcdKeys {
+record EtcdKeys(String namespace) {
 
   /** The kinds of keys of an entry. */
   enum Kind {
@@ -37,12 +37,6 @@ final class EtcdKeys {
 
   /** Greater than every byte of UTF-8. */
   private static final byte BEYOND_UTF8 = (byte) 0xFF;
-
-  private final String namespace;
-
-  EtcdKeys(String namespace) {
-    this.namespace = namespace;
-  }
 
   ByteSequence of(Kind kind, String key) {
     return ByteSequence.from(namespace + kind.infix + key, UTF_8);

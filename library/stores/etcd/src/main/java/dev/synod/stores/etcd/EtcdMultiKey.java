@@ -26,24 +26,12 @@ import java.util.Optional;
  * <p>It also handles renewals for a shorter time than that of the lease, which need the remaining
  * time.
  */
-final class EtcdMultiKey {
+record EtcdMultiKey(EtcdKeys keys, EtcdRows rows, EtcdLeases leases, EtcdSingleKey single) {
 
   private static final int ATTEMPTS = 32;
 
   /** After 100 comparisons, etcd's limit leaves 28 operations for each nested transaction. */
   private static final int OPERATIONS_IN_ONE = 8;
-
-  private final EtcdKeys keys;
-  private final EtcdRows rows;
-  private final EtcdLeases leases;
-  private final EtcdSingleKey single;
-
-  EtcdMultiKey(EtcdKeys keys, EtcdRows rows, EtcdLeases leases, EtcdSingleKey single) {
-    this.keys = keys;
-    this.rows = rows;
-    this.leases = leases;
-    this.single = single;
-  }
 
   /** The planned change of one entry. */
   private sealed interface Plan {

@@ -15,15 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads entries in the order of their keys, all at one revision of the store. */
-final class EtcdScan {
-
-  private final EtcdKeys keys;
-  private final EtcdRows rows;
-
-  EtcdScan(EtcdKeys keys, EtcdRows rows) {
-    this.keys = keys;
-    this.rows = rows;
-  }
+record EtcdScan(EtcdKeys keys, EtcdRows rows) {
 
   /**
    * Reads in one round trip if the client accepts the size of the answer, otherwise in pages of

@@ -24,17 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Applies an operation on one key in one transaction, without a read before it. */
-final class EtcdSingleKey {
-
-  private final EtcdKeys keys;
-  private final EtcdRows rows;
-  private final EtcdLeases leases;
-
-  EtcdSingleKey(EtcdKeys keys, EtcdRows rows, EtcdLeases leases) {
-    this.keys = keys;
-    this.rows = rows;
-    this.leases = leases;
-  }
+record EtcdSingleKey(EtcdKeys keys, EtcdRows rows, EtcdLeases leases) {
 
   /**
    * Applies the operation, if one transaction can decide its guard.

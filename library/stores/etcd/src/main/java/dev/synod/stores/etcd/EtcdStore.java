@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A coordination store on an etcd cluster. The package description has its guarantees. */
 public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys, Watch {
@@ -167,11 +168,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
   }
 
   /** The answer if the outcome is unknown. */
-  private interface Unknown<T> {
-    T because(String reason);
-  }
-
-  private <T> T changing(Call<T> call, Unknown<T> unknown) {
+  private <T> T changing(Call<T> call, Function<String, T> unknown) {
     checkOpen();
     long deadline = calls.deadlineNanos();
     for (int attempt = 1; ; attempt++) {
@@ -182,7 +179,7 @@ public final class EtcdStore implements CoordinationStore, KeyScan, SeveralKeys,
           throw failure.thrown();
         }
         if (!failure.isLeaseGone() || attempt == ATTEMPTS) {
-          return unknown.because(failure.reason());
+          return unknown.apply(failure.reason());
         }
       }
     }

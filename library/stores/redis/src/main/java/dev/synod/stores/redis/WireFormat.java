@@ -11,8 +11,10 @@ import dev.synod.patterns.store.Operation;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Converts operations to the arguments of the scripts, and their results to entries. */
@@ -26,7 +28,6 @@ final class WireFormat {
   private static final byte[] RENEW = bytes("renew");
   private static final byte[] RELEASE = bytes("release");
   private static final HexFormat HEXADECIMAL = HexFormat.of();
-  private static final long MICROS_PER_SECOND = 1_000_000;
 
   /** An upper bound for the rest of any key: UTF-8 never contains this byte. */
   static final byte[] AFTER_ALL = {(byte) 0xff};
@@ -72,16 +73,11 @@ final class WireFormat {
   }
 
   private static void add(List<byte[]> arguments, byte[]... more) {
-    for (byte[] argument : more) {
-      arguments.add(argument);
-    }
+    Collections.addAll(arguments, more);
   }
 
   private static byte[] micros(Duration duration) {
-    return bytes(
-        Math.addExact(
-            Math.multiplyExact(duration.getSeconds(), MICROS_PER_SECOND),
-            duration.getNano() / 1_000));
+    return bytes(TimeUnit.MICROSECONDS.convert(duration));
   }
 
   /** The entry after a put or release, for which the script returns only the revision. */

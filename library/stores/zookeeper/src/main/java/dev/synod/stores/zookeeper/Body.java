@@ -6,6 +6,7 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Stored;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +60,7 @@ record Body(Change change, @Nullable Stored last, boolean conditional) {
   }
 
   private static long micros(Duration duration) {
-    return Math.addExact(
-        Math.multiplyExact(duration.getSeconds(), 1_000_000L), duration.getNano() / 1_000);
+    return TimeUnit.MICROSECONDS.convert(duration);
   }
 
   /** Whether the write came after the end of the lease that it was conditional on. */

@@ -16,19 +16,13 @@ import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /** Applies operations: first to the cached entry, if there is one, otherwise after a read. */
-final class OperationRunner {
+record OperationRunner(Entries entries) {
 
   /** A placeholder, since the leader assigns the revision of a write. */
   private static final long NO_REVISION = 1;
 
   /** The attempts with a cached entry: one, and another with the entry that the first has found. */
   private static final int GUESSES = 2;
-
-  private final Entries entries;
-
-  OperationRunner(Entries entries) {
-    this.entries = entries;
-  }
 
   Result apply(Operation operation, Deadline deadline) throws KeeperException {
     Optional<Result> result = applyToCached(operation, deadline);

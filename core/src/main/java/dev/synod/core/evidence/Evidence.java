@@ -82,6 +82,25 @@ public record Evidence(
     losses = List.copyOf(losses);
   }
 
+  /** The same evidence with other findings. */
+  public Evidence withFindings(List<Finding> others) {
+    return new Evidence(
+        subject,
+        scenario,
+        firstSeed,
+        seeds,
+        events,
+        operations,
+        faults,
+        exercise,
+        others,
+        latencies,
+        staleness,
+        losses,
+        availability,
+        counterexample);
+  }
+
   /** Whether every guarantee holds. */
   public boolean holds() {
     return findings.stream().allMatch(finding -> finding.verdict() instanceof Verdict.Holds);

@@ -5,7 +5,6 @@ import dev.synod.core.evidence.Evidence;
 import dev.synod.core.evidence.EvidenceSet;
 import dev.synod.core.evidence.EvidenceSet.Coverage;
 import dev.synod.design.architecture.ClassDesign.Invariant;
-import dev.synod.design.document.RecordCodec;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.run.Result.Activity;
 import java.util.List;
@@ -28,8 +27,7 @@ record InvariantEvidence(DesignInvariants invariants, List<Totals> campaigns) {
         coverage.stream().filter(each -> !each.isJudged()).map(Coverage::invariant).toList();
     List<Evidence.Finding> judged =
         found.findings().stream().filter(one -> !unjudged.contains(one.guarantee().id())).toList();
-    return new EvidenceSet(
-        List.of(RecordCodec.with(Evidence.class, found, "findings", judged)), coverage);
+    return new EvidenceSet(List.of(found.withFindings(judged)), coverage);
   }
 
   /** The runs in which it held, and the one that violated it. */

@@ -44,21 +44,7 @@ public record Waste(Map<String, Long> before) {
   public Evidence judged(Evidence of, long seeds) {
     List<Finding> findings = new ArrayList<>(of.findings());
     findings.add(new Finding(NO_MORE, verdict(of.exercise().activity(), of.seeds() == seeds)));
-    return new Evidence(
-        of.subject(),
-        of.scenario(),
-        of.firstSeed(),
-        of.seeds(),
-        of.events(),
-        of.operations(),
-        of.faults(),
-        of.exercise(),
-        findings,
-        of.latencies(),
-        of.staleness(),
-        of.losses(),
-        of.availability(),
-        of.counterexample());
+    return of.withFindings(findings);
   }
 
   private Verdict verdict(Map<String, Long> now, boolean complete) {

@@ -339,12 +339,12 @@ class DesignScenarioTest {
     RaftConfig piped = config(agreeing(3, 60, 1_200, Reads.LEASE, 599.76, true));
     assertThat(piped.heartbeatNanos()).isEqualTo(60_000_000);
     assertThat(piped.leaseReads()).isTrue();
-    assertThat(piped.pipelineMessages()).isGreaterThan(1);
+    assertThat(piped.batching().pipeline()).isGreaterThan(1);
 
     RaftConfig plain = config(agreeing(3, 30, 1_200, Reads.READ_INDEX, null, false));
     assertThat(plain.heartbeatNanos()).isEqualTo(30_000_000);
     assertThat(plain.leaseReads()).isFalse();
-    assertThat(plain.pipelineMessages()).isEqualTo(1);
+    assertThat(plain.batching().pipeline()).isEqualTo(1);
   }
 
   @Test

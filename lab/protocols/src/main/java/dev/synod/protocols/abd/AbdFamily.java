@@ -3,9 +3,9 @@ package dev.synod.protocols.abd;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.EnumChoice;
 import dev.synod.protocols.replication.NamedMilestone;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,13 +38,8 @@ public final class AbdFamily implements Family {
     int write = (int) choices.between("write-quorum", 1, members, majority);
     int least = members + 1 - write;
     int read = (int) choices.between("read-quorum", least, members, least);
-    String writeBack = choices.word("write-back", List.of("always", "needed", "never"), "needed");
+    Abd.WriteBack writeBack = EnumChoice.of(choices, "write-back", Abd.WriteBack.NEEDED);
     int records = (int) choices.between("journal-records", 4, USUAL_RECORDS, USUAL_RECORDS);
-    return new Abd(
-        deployment,
-        read,
-        write,
-        Abd.WriteBack.valueOf(writeBack.toUpperCase(Locale.ROOT)),
-        records);
+    return new Abd(deployment, read, write, writeBack, records);
   }
 }

@@ -6,10 +6,9 @@ import dev.synod.core.protocol.Protocol;
 import dev.synod.protocols.leaderless.Options.Conflicts;
 import dev.synod.protocols.leaderless.Options.Reach;
 import dev.synod.protocols.leaderless.Options.ReadRepair;
+import dev.synod.protocols.replication.EnumChoice;
 import dev.synod.protocols.replication.NamedMilestone;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -58,10 +57,10 @@ public final class LeaderlessFamily implements Family {
             copies,
             number(choices, "read-quorum", copies, majority),
             number(choices, "write-quorum", copies, majority),
-            word(choices, "quorums", Reach.values(), Reach.GLOBAL),
+            EnumChoice.of(choices, "quorums", Reach.GLOBAL),
             sloppy,
-            word(choices, "conflicts", Conflicts.values(), Conflicts.LAST_WRITER),
-            word(choices, "read-repair", ReadRepair.values(), ReadRepair.BLOCKING),
+            EnumChoice.of(choices, "conflicts", Conflicts.LAST_WRITER),
+            EnumChoice.of(choices, "read-repair", ReadRepair.BLOCKING),
             choices.either("hinted-handoff", true) || sloppy,
             choices.between("anti-entropy-nanos", election / 2, 2 * election, election),
             choices.number("grace-seconds", 0, 100 * USUAL_GRACE_SECONDS, USUAL_GRACE_SECONDS)
@@ -71,14 +70,5 @@ public final class LeaderlessFamily implements Family {
 
   private static int number(Choices choices, String what, int most, int usual) {
     return (int) choices.number(what, 1, most, usual);
-  }
-
-  private static <E extends Enum<E>> E word(Choices choices, String what, E[] all, E usual) {
-    List<String> words = Arrays.stream(all).map(LeaderlessFamily::word).toList();
-    return all[words.indexOf(choices.word(what, words, word(usual)))];
-  }
-
-  private static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.protocols.partitioned;
 
 import dev.synod.core.history.Value;
+import dev.synod.protocols.store.NumberValues;
 
 /**
  * The move of a slot to another group. The table stores the last move, so that a new leader can

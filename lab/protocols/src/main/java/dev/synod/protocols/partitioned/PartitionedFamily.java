@@ -7,6 +7,7 @@ import dev.synod.core.protocol.Protocol;
 import dev.synod.partitioning.key.HashPartitioner;
 import dev.synod.protocols.raft.Raft;
 import dev.synod.protocols.raft.RaftConfig;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.replication.NamedMilestone;
 import dev.synod.protocols.store.SessionLimits;
@@ -85,7 +86,7 @@ public final class PartitionedFamily implements Family {
                 (int) choices.between("session-limit", nodes, 64, SessionLimits.USUAL.sessions()),
                 (int) choices.between("answer-limit", 2, 64, usual.answerLimit()))
             .withCompaction(
-                (int) choices.between("compaction-entries", 4, 128, usual.compactionEntries()),
-                (int) choices.between("retained-entries", 0, 64, usual.retainedEntries())));
+                (int) choices.between("compaction-entries", 4, 128, Compaction.USUAL.every()),
+                (int) choices.between("retained-entries", 0, 64, Compaction.USUAL.retained())));
   }
 }

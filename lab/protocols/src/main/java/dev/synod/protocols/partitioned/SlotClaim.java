@@ -1,6 +1,7 @@
 package dev.synod.protocols.partitioned;
 
 import dev.synod.core.history.Value;
+import dev.synod.protocols.store.NumberValues;
 
 /**
  * A group's own record of a slot: the group has had it since a move, or gave it away in one. Every

@@ -1,6 +1,7 @@
 package dev.synod.protocols.partitioned;
 
 import dev.synod.core.history.Value;
+import dev.synod.protocols.store.NumberValues;
 
 /**
  * The owner of a slot in the table.

@@ -75,9 +75,9 @@ final class Learner {
    * this step stay visible to the invariants.
    */
   void applyChosen() {
-    if (applied - snapshot.slot() >= state.config.compactionSlots()) {
+    if (applied - snapshot.slot() >= state.config.compaction().every()) {
       takeSnapshot();
-      state.log.compactTo(applied - state.config.retainedSlots());
+      state.log.compactTo(applied - state.config.compaction().retained());
     }
     while (applied < state.chosen) {
       Proposal proposal = state.log.at(++applied);

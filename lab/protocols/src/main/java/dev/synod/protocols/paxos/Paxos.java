@@ -14,13 +14,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The Multi-Paxos protocol with its configuration. */
-public final class Paxos implements Protocol {
-
-  private final PaxosConfig config;
-
-  public Paxos(PaxosConfig config) {
-    this.config = config;
-  }
+public record Paxos(PaxosConfig config) implements Protocol {
 
   @Override
   public String name() {

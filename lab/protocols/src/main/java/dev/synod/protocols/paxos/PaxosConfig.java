@@ -1,6 +1,8 @@
 package dev.synod.protocols.paxos;
 
 import dev.synod.core.protocol.Deployment;
+import dev.synod.protocols.replication.Batching;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.store.SessionLimits;
 
@@ -16,13 +18,8 @@ import dev.synod.protocols.store.SessionLimits;
  *     lasts. Usual: no. Needs clocks with bounded drift, and is refused otherwise.
  * @param windowSlots how many slots after the chosen ones may be proposed, from 1, and after how
  *     many slots a configuration is in force: alpha in "Paxos Made Simple". Usual: 256.
- * @param batchSlots the maximum number of slots in an Accept, from 1. Usual: 64.
- * @param pipelineMessages the maximum number of Accepts in flight, from 1. Usual: 64.
- * @param queuedCommands the maximum number of commands that wait at the leader, from 1; it refuses
- *     further ones. Usual: 10,000.
- * @param compactionSlots the number of slots between snapshots, from 1. Usual: 10,000.
- * @param retainedSlots how many slots before the snapshot stay in memory, from 0, so that a node
- *     slightly behind needs no snapshot. Usual: 1,000.
+ * @param batching the limits of Accepts; the backlog is of commands without a slot
+ * @param compaction when a node takes a snapshot
  * @param firstRound the round of the first ballot, from 1. Usual: 1. With a high one, a short run
  *     shows what happens to a cluster that has had many ballots.
  * @param sessions the limits of the store
@@ -32,11 +29,8 @@ public record PaxosConfig(
     long heartbeatNanos,
     boolean leaseReads,
     int windowSlots,
-    int batchSlots,
-    int pipelineMessages,
-    int queuedCommands,
-    int compactionSlots,
-    int retainedSlots,
+    Batching batching,
+    Compaction compaction,
     long firstRound,
     SessionLimits sessions) {
 
@@ -51,11 +45,6 @@ public record PaxosConfig(
   public PaxosConfig {
     ConfigChecks.cluster(deployment, heartbeatNanos, leaseReads);
     ConfigChecks.between("windowSlots", windowSlots, 1, 1 << 16);
-    ConfigChecks.atLeast("batchSlots", batchSlots, 1);
-    ConfigChecks.between("pipelineMessages", pipelineMessages, 1, 1 << 16);
-    ConfigChecks.atLeast("queuedCommands", queuedCommands, 1);
-    ConfigChecks.atLeast("compactionSlots", compactionSlots, 1);
-    ConfigChecks.atLeast("retainedSlots", retainedSlots, 0);
     ConfigChecks.between("firstRound", firstRound, 1, ConfigChecks.HIGHEST_FIRST_VALUE);
   }
 
@@ -66,11 +55,8 @@ public record PaxosConfig(
         Math.max(1, deployment.electionTimeoutNanos() / 10),
         false,
         256,
-        64,
-        64,
-        10_000,
-        10_000,
-        1_000,
+        Batching.USUAL,
+        Compaction.USUAL,
         1,
         SessionLimits.USUAL);
   }

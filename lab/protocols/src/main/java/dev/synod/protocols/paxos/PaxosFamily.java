@@ -3,6 +3,8 @@ package dev.synod.protocols.paxos;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.Batching;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.store.SessionLimits;
@@ -38,11 +40,11 @@ public final class PaxosFamily implements Family {
             choices.number("heartbeat-nanos", 1, election / 2, Math.max(1, election / heartbeats)),
             LeaderLeases.chosen(deployment, choices),
             (int) choices.between("window-slots", 1, 128, usual.windowSlots()),
-            single ? 1 : (int) choices.between("batch-slots", 1, 64, usual.batchSlots()),
-            (int) choices.between("pipeline-messages", 1, 16, usual.pipelineMessages()),
-            (int) choices.between("queued-commands", 2, 512, usual.queuedCommands()),
-            (int) choices.between("compaction-slots", 4, 128, usual.compactionSlots()),
-            (int) choices.between("retained-slots", 0, 64, usual.retainedSlots()),
+            new Batching(
+                single ? 1 : (int) choices.between("batch-slots", 1, 64, Batching.USUAL.size()),
+                (int) choices.between("pipeline-messages", 1, 16, Batching.USUAL.pipeline()),
+                (int) choices.between("queued-commands", 2, 512, Batching.USUAL.backlog())),
+            Compaction.chosen(choices, "compaction-slots", "retained-slots", Compaction.USUAL),
             choices.number("first-round", 1, ConfigChecks.HIGHEST_FIRST_VALUE, usual.firstRound()),
             SessionLimits.chosen(choices)));
   }

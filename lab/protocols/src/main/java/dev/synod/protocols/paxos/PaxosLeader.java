@@ -173,7 +173,7 @@ final class PaxosLeader {
     if (isHandingOver(ticket)) {
       return;
     }
-    if (phase2.queued() >= state.config.queuedCommands()) {
+    if (phase2.queued() >= state.config.batching().backlog()) {
       state.outbox.refuse(ticket, phase2.queued() + " commands wait to be proposed");
       return;
     }

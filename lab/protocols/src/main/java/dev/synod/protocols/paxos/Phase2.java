@@ -114,7 +114,7 @@ final class Phase2 {
 
   /** Proposes as much as is allowed now. */
   void advance() {
-    while (underWay.size() < state.config.pipelineMessages()) {
+    while (underWay.size() < state.config.batching().pipeline()) {
       ConfigurationSchedule.InForce inForce = state.configurations.at(next);
       List<Proposal> proposals = nextProposals(inForce);
       if (proposals.isEmpty()) {
@@ -136,7 +136,7 @@ final class Phase2 {
     }
     long limit =
         state.configurations.lastLike(
-            inForce, Math.min(window, next + state.config.batchSlots() - 1));
+            inForce, Math.min(window, next + state.config.batching().size() - 1));
     List<Proposal> proposals = new ArrayList<>();
     while (next <= limit && isNeeded()) {
       proposals.add(new Proposal(next, phase1.ballot(), nextValue()));

@@ -2,7 +2,7 @@ package dev.synod.protocols.primary;
 
 import dev.synod.core.history.Value;
 import dev.synod.core.protocol.NodeId;
-import java.util.List;
+import dev.synod.protocols.store.NumberValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,29 +18,15 @@ import org.jspecify.annotations.Nullable;
 record Lease(long epoch, NodeId holder, long renewal, long last, boolean alone) {
 
   Value value() {
-    return new Value.Sequence(
-        List.of(
-            Value.of(epoch),
-            Value.of(holder.number()),
-            Value.of(renewal),
-            Value.of(last),
-            Value.of(alone ? 1 : 0)));
+    return NumberValues.value(epoch, holder.number(), renewal, last, alone ? 1 : 0);
   }
 
   /** The lease for a value of the store; null if there is none. */
   static @Nullable Lease of(Value value) {
-    return value instanceof Value.Sequence(List<Value> parts)
-        ? new Lease(
-            number(parts, 0),
-            new NodeId((int) number(parts, 1)),
-            number(parts, 2),
-            number(parts, 3),
-            number(parts, 4) == 1)
-        : null;
-  }
-
-  private static long number(List<Value> parts, int at) {
-    return parts.get(at) instanceof Value.Int(long number) ? number : 0;
+    long[] parts = NumberValues.of(value);
+    return parts.length == 0
+        ? null
+        : new Lease(parts[0], new NodeId((int) parts[1]), parts[2], parts[3], parts[4] == 1);
   }
 
   Lease renewed(long lastIndex, boolean withoutStandbys) {

@@ -8,6 +8,7 @@ import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayList;
@@ -86,8 +87,7 @@ public record PrimaryStandby(
    * @param batchEntries the maximum number of entries in a message
    * @param windowEntries the maximum number of entries in flight to a standby
    * @param waitingWrites the maximum number of writes that wait at the primary
-   * @param backupEntries the number of entries between base backups of a member
-   * @param retainedEntries how many entries before the backup are kept for standbys
+   * @param backups when a member makes a base backup
    * @param sessions the limits of the store
    */
   public record Tuning(
@@ -95,8 +95,7 @@ public record PrimaryStandby(
       int batchEntries,
       int windowEntries,
       int waitingWrites,
-      int backupEntries,
-      int retainedEntries,
+      Compaction backups,
       SessionLimits sessions) {}
 
   /** A lease lasts longer than the election of a new leader of the consensus store. */

@@ -9,9 +9,10 @@ import dev.synod.protocols.primary.PrimaryStandby.Shown;
 import dev.synod.protocols.primary.PrimaryStandby.Synchrony;
 import dev.synod.protocols.primary.PrimaryStandby.Tuning;
 import dev.synod.protocols.primary.PrimaryStandby.WhenAlone;
+import dev.synod.protocols.replication.Compaction;
+import dev.synod.protocols.replication.EnumChoice;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -57,14 +58,14 @@ public final class PrimaryStandbyFamily implements Family {
     int voters = deployment.voters().size();
     long standbys =
         choices.number("synchronous-standbys", 0, voters - 1L, voters >= LEAST_SYNCHRONOUS ? 1 : 0);
-    String alone = choices.word("when-alone", List.of("wait", "degrade", "agree"), "wait");
-    String shown = choices.word("shown", List.of("acknowledged", "committed"), "acknowledged");
-    String failover = choices.word("failover", List.of("lease", "operator", "none"), "lease");
+    WhenAlone alone = EnumChoice.of(choices, "when-alone", WhenAlone.WAIT);
+    Shown shown = EnumChoice.of(choices, "shown", Shown.ACKNOWLEDGED);
+    Failover failover = EnumChoice.of(choices, "failover", Failover.LEASE);
     int coordinators = (int) choices.number("coordinators", 0, MOST_COORDINATORS, 0);
     return new PrimaryStandby(
         deployment,
-        new Synchrony((int) standbys, WhenAlone.valueOf(upper(alone)), Shown.valueOf(upper(shown))),
-        Failover.valueOf(upper(failover)),
+        new Synchrony((int) standbys, alone, shown),
+        failover,
         choices.number("maximum-lag", 0, 1_000_000, 10_000),
         beside(deployment, coordinators),
         tuning(deployment, choices));
@@ -80,10 +81,6 @@ public final class PrimaryStandbyFamily implements Family {
     return IntStream.rangeClosed(last + 1, last + count).mapToObj(NodeId::new).toList();
   }
 
-  private static String upper(String word) {
-    return word.toUpperCase(Locale.ROOT);
-  }
-
   private static Tuning tuning(Deployment deployment, Choices choices) {
     long loops = choices.between("loops-per-election-timeout", 4, 12, 8);
     boolean single = choices.either("one-entry-per-message", false);
@@ -92,8 +89,7 @@ public final class PrimaryStandbyFamily implements Family {
         single ? 1 : (int) choices.between("batch-entries", 1, 64, 64),
         (int) choices.between("window-entries", 16, 1_024, 4_096),
         (int) choices.between("waiting-writes", 2, 512, 10_000),
-        (int) choices.between("backup-entries", 4, 128, 10_000),
-        (int) choices.between("retained-entries", 0, 64, 1_000),
+        Compaction.chosen(choices, "backup-entries", "retained-entries", Compaction.USUAL),
         SessionLimits.chosen(choices));
   }
 }

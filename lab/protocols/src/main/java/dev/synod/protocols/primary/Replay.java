@@ -67,7 +67,7 @@ final class Replay {
    * they may have to be removed.
    */
   void upTo(long index, Listener listener) {
-    if (applied < index && applied - backup.index() >= config.tuning().backupEntries()) {
+    if (applied < index && applied - backup.index() >= config.tuning().backups().every()) {
       makeBackup();
     }
     while (applied < index) {
@@ -82,7 +82,7 @@ final class Replay {
 
   private void makeBackup() {
     backup = new BaseBackup(applied, log.epochAt(applied), store.snapshot());
-    log.forgetTo(applied - config.tuning().retainedEntries());
+    log.forgetTo(applied - config.tuning().backups().retained());
     checkpoint();
   }
 

@@ -62,7 +62,7 @@ final class Applier {
    * visible to the invariants.
    */
   void applyCommitted() {
-    if (applied - snapshot.index() >= state.config.compactionEntries()) {
+    if (applied - snapshot.index() >= state.config.compaction().every()) {
       compact();
     }
     while (applied < state.commit) {
@@ -89,7 +89,7 @@ final class Applier {
             state.log.termAt(applied),
             state.log.configurationAt(applied),
             store.snapshot());
-    state.log.compactTo(applied - state.config.retainedEntries(), applied);
+    state.log.compactTo(applied - state.config.compaction().retained(), applied);
     checkpoint();
     state.outbox.announce(new RaftMilestone.SnapshotTaken(applied));
   }

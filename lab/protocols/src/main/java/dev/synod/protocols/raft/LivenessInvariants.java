@@ -47,7 +47,7 @@ final class LivenessInvariants {
     pipelines =
         new NodeRecords<>((leader, server, earlier) ->
             new NodeRecords<>(
-                (member, progress, before) -> new Pipeline(config.pipelineMessages())));
+                (member, progress, before) -> new Pipeline(config.batching().pipeline())));
   }
 
   /** Checks a node after a step. */
@@ -70,7 +70,7 @@ final class LivenessInvariants {
   private @Nullable Breach checkPipeline(
       NodeId leader, Pipeline pipeline, Progress progress, RaftMessage message) {
     if (message instanceof RaftMessage.AppendReply) {
-      pipeline.allowed = Math.min(config.pipelineMessages(), pipeline.allowed + 1);
+      pipeline.allowed = Math.min(config.batching().pipeline(), pipeline.allowed + 1);
     } else if (message instanceof RaftMessage.AppendRejection
         && pipeline.running
         && progress.phase() == Progress.Phase.PROBE) {

@@ -124,7 +124,7 @@ final class LogInvariants {
 
   private @Nullable Breach checkCommit(Watched node, RaftState state) {
     long kept = node.commit - state.log.baseIndex();
-    if (kept > (long) state.config.compactionEntries() + state.config.retainedEntries()) {
+    if (kept > (long) state.config.compaction().every() + state.config.compaction().retained()) {
       return node.breach(COMPACTION, "keeps %d applied entries in its log".formatted(kept));
     }
     if (state.commit <= committedByLeaders) {

@@ -16,18 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The Raft protocol with its configuration. */
-public final class Raft implements Protocol {
-
-  private final RaftConfig config;
-
-  public Raft(RaftConfig config) {
-    this.config = config;
-  }
-
-  /** The cluster's configuration. */
-  public RaftConfig config() {
-    return config;
-  }
+public record Raft(RaftConfig config) implements Protocol {
 
   @Override
   public String name() {

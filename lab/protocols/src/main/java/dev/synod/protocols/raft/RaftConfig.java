@@ -1,6 +1,8 @@
 package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.Deployment;
+import dev.synod.protocols.replication.Batching;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.store.SessionLimits;
 
@@ -19,16 +21,8 @@ import dev.synod.protocols.store.SessionLimits;
  * @param leaseReads whether the leader answers linearizable reads without a quorum while its lease
  *     lasts. Usual: no. Needs clocks with bounded drift, and is refused otherwise; reads are stale
  *     if a clock exceeds the bound. Restarted nodes do not vote for an election timeout.
- * @param batchEntries the maximum number of entries in an AppendEntries, from 1. Usual: 64. Too
- *     few: many messages; too many: a follower that catches up blocks the link.
- * @param pipelineMessages the maximum number of AppendEntries in flight to a follower, from 1.
- *     Usual: 64. One means stop and wait: a batch per round trip.
- * @param uncommittedEntries the maximum number of uncommitted entries of a leader, from 1; it
- *     refuses requests beyond it. Usual: 10,000. Limits memory while no quorum answers.
- * @param compactionEntries the number of applied entries between snapshots, from 1. Usual: 10,000.
- *     Too few: copying; too many: memory, and slow restarts.
- * @param retainedEntries how many entries before the snapshot stay in memory, from 0, so that a
- *     follower slightly behind needs no snapshot. Usual: 1,000.
+ * @param batching the limits of AppendEntries; the backlog is of uncommitted entries
+ * @param compaction when a node takes a snapshot
  * @param firstTerm the term of the first election, from 1. Usual: 1. With a high one, a short run
  *     shows what happens to a cluster that has had many elections.
  * @param sessions the limits of the store
@@ -38,11 +32,8 @@ public record RaftConfig(
     long heartbeatNanos,
     boolean preVote,
     boolean leaseReads,
-    int batchEntries,
-    int pipelineMessages,
-    int uncommittedEntries,
-    int compactionEntries,
-    int retainedEntries,
+    Batching batching,
+    Compaction compaction,
     long firstTerm,
     SessionLimits sessions) {
 
@@ -59,11 +50,6 @@ public record RaftConfig(
    */
   public RaftConfig {
     ConfigChecks.cluster(deployment, heartbeatNanos, leaseReads);
-    ConfigChecks.atLeast("batchEntries", batchEntries, 1);
-    ConfigChecks.between("pipelineMessages", pipelineMessages, 1, 1 << 16);
-    ConfigChecks.atLeast("compactionEntries", compactionEntries, 1);
-    ConfigChecks.atLeast("retainedEntries", retainedEntries, 0);
-    ConfigChecks.atLeast("uncommittedEntries", uncommittedEntries, 1);
     ConfigChecks.between("firstTerm", firstTerm, 1, ConfigChecks.HIGHEST_FIRST_VALUE);
   }
 
@@ -74,11 +60,8 @@ public record RaftConfig(
         Math.max(1, deployment.electionTimeoutNanos() / 10),
         true,
         false,
-        64,
-        64,
-        10_000,
-        10_000,
-        1_000,
+        Batching.USUAL,
+        Compaction.USUAL,
         1,
         SessionLimits.USUAL);
   }
@@ -86,97 +69,42 @@ public record RaftConfig(
   /** This configuration with or without pre-votes. */
   public RaftConfig withPreVote(boolean pre) {
     return new RaftConfig(
-        deployment,
-        heartbeatNanos,
-        pre,
-        leaseReads,
-        batchEntries,
-        pipelineMessages,
-        uncommittedEntries,
-        compactionEntries,
-        retainedEntries,
-        firstTerm,
-        sessions);
+        deployment, heartbeatNanos, pre, leaseReads, batching, compaction, firstTerm, sessions);
   }
 
   /** This configuration with or without lease reads. */
   public RaftConfig withLeaseReads(boolean lease) {
     return new RaftConfig(
-        deployment,
-        heartbeatNanos,
-        preVote,
-        lease,
-        batchEntries,
-        pipelineMessages,
-        uncommittedEntries,
-        compactionEntries,
-        retainedEntries,
-        firstTerm,
-        sessions);
+        deployment, heartbeatNanos, preVote, lease, batching, compaction, firstTerm, sessions);
   }
 
   /** This configuration with another heartbeat interval. */
   public RaftConfig withHeartbeat(long nanos) {
     return new RaftConfig(
-        deployment,
-        nanos,
-        preVote,
-        leaseReads,
-        batchEntries,
-        pipelineMessages,
-        uncommittedEntries,
-        compactionEntries,
-        retainedEntries,
-        firstTerm,
-        sessions);
+        deployment, nanos, preVote, leaseReads, batching, compaction, firstTerm, sessions);
   }
 
   /** This configuration with other limits of replication. */
-  public RaftConfig withReplication(int batch, int pipeline, int uncommitted) {
+  public RaftConfig withBatching(Batching other) {
     return new RaftConfig(
-        deployment,
-        heartbeatNanos,
-        preVote,
-        leaseReads,
-        batch,
-        pipeline,
-        uncommitted,
-        compactionEntries,
-        retainedEntries,
-        firstTerm,
-        sessions);
+        deployment, heartbeatNanos, preVote, leaseReads, other, compaction, firstTerm, sessions);
   }
 
-  /** This configuration with other times of compaction. */
+  /**
+   * This configuration with other times of compaction. Protocols that run Raft inside them pass
+   * plain numbers, since their known bugs are loaded with other copies of the shared types.
+   */
   public RaftConfig withCompaction(int every, int retained) {
+    Compaction other = new Compaction(every, retained);
     return new RaftConfig(
-        deployment,
-        heartbeatNanos,
-        preVote,
-        leaseReads,
-        batchEntries,
-        pipelineMessages,
-        uncommittedEntries,
-        every,
-        retained,
-        firstTerm,
-        sessions);
+        deployment, heartbeatNanos, preVote, leaseReads, batching, other, firstTerm, sessions);
   }
 
   /** This configuration with other limits of sessions. */
   public RaftConfig withSessions(int sessionLimit, int answerLimit) {
+    SessionLimits other = new SessionLimits(sessionLimit, answerLimit);
     return new RaftConfig(
-        deployment,
-        heartbeatNanos,
-        preVote,
-        leaseReads,
-        batchEntries,
-        pipelineMessages,
-        uncommittedEntries,
-        compactionEntries,
-        retainedEntries,
-        firstTerm,
-        new SessionLimits(sessionLimit, answerLimit));
+        deployment, heartbeatNanos, preVote, leaseReads, batching, compaction, firstTerm, other);
   }
 
   /** How many operations a client may have in progress. */

@@ -3,6 +3,8 @@ package dev.synod.protocols.raft;
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.Batching;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.replication.LeaderLeases;
 import dev.synod.protocols.store.SessionLimits;
@@ -31,7 +33,7 @@ public final class RaftFamily implements Family {
     RaftConfig usual = RaftConfig.usual(deployment);
     long election = deployment.electionTimeoutNanos();
     boolean single = choices.either("one-entry-per-message", false);
-    int batch = single ? 1 : (int) choices.between("batch-entries", 1, 64, usual.batchEntries());
+    int batch = single ? 1 : (int) choices.between("batch-entries", 1, 64, Batching.USUAL.size());
     long heartbeats = choices.between("heartbeats-per-election-timeout", 2, 10, 10);
     return new Raft(
         new RaftConfig(
@@ -39,11 +41,11 @@ public final class RaftFamily implements Family {
             choices.number("heartbeat-nanos", 1, election / 2, Math.max(1, election / heartbeats)),
             choices.either("pre-vote", usual.preVote()),
             LeaderLeases.chosen(deployment, choices),
-            batch,
-            (int) choices.between("pipeline-messages", 1, 16, usual.pipelineMessages()),
-            (int) choices.between("uncommitted-entries", 2, 512, usual.uncommittedEntries()),
-            (int) choices.between("compaction-entries", 4, 128, usual.compactionEntries()),
-            (int) choices.between("retained-entries", 0, 64, usual.retainedEntries()),
+            new Batching(
+                batch,
+                (int) choices.between("pipeline-messages", 1, 16, Batching.USUAL.pipeline()),
+                (int) choices.between("uncommitted-entries", 2, 512, Batching.USUAL.backlog())),
+            Compaction.chosen(choices, "compaction-entries", "retained-entries", Compaction.USUAL),
             choices.number("first-term", 1, ConfigChecks.HIGHEST_FIRST_VALUE, usual.firstTerm()),
             SessionLimits.chosen(choices)));
   }

@@ -156,7 +156,7 @@ final class RaftLeader {
       return;
     }
     long uncommitted = state.log.lastIndex() - state.commit;
-    if (uncommitted >= state.config.uncommittedEntries()) {
+    if (uncommitted >= state.config.batching().backlog()) {
       state.outbox.refuse(ticket, uncommitted + " entries wait to be committed");
       return;
     }

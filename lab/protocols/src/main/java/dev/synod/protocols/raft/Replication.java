@@ -54,7 +54,7 @@ final class Replication {
 
   private Progress newcomer(NodeId member) {
     Progress progress =
-        new Progress(member, state.log.lastIndex(), state.config.pipelineMessages());
+        new Progress(member, state.log.lastIndex(), state.config.batching().pipeline());
     // A new member has a whole period to answer before the quorum check misses it.
     progress.markActive();
     return progress;
@@ -81,7 +81,7 @@ final class Replication {
   }
 
   private void send(Progress progress) {
-    send(progress, state.config.batchEntries());
+    send(progress, state.config.batching().size());
   }
 
   /** Sends one message with at most {@code most} entries, or a snapshot if they are compacted. */
@@ -151,7 +151,7 @@ final class Replication {
     }
     if (progress.match() < state.log.lastIndex() && progress.phase() != Progress.Phase.SNAPSHOT) {
       progress.allowProbe();
-      send(progress, progress.isReady() ? state.config.batchEntries() : 0);
+      send(progress, progress.isReady() ? state.config.batching().size() : 0);
     }
   }
 

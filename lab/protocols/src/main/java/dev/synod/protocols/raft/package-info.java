@@ -98,8 +98,8 @@
  *
  * <p>No message causes more than a bounded number of others: a duplicate of an answer causes none,
  * a rejection one message, and the first answer to each round of heartbeats one, in case something
- * was lost. At most {@code pipelineMessages} with entries are under way to a follower; further ones
- * that look for losses are empty.
+ * was lost. At most {@code pipeline} messages with entries are under way to a follower; further
+ * ones that look for losses are empty.
  *
  * <h2>Deviations from the dissertation</h2>
  *

@@ -66,7 +66,7 @@ final class Delivery {
     if (delivered >= until) {
       return;
     }
-    if (sinceSnapshot >= state.config.compactionTransactions()) {
+    if (sinceSnapshot >= state.config.compaction().every()) {
       compact();
     }
     while (delivered < until) {
@@ -80,7 +80,7 @@ final class Delivery {
   private void compact() {
     snapshot = new ZabSnapshot(delivered, store.snapshot());
     sinceSnapshot = 0;
-    state.history.compact(delivered, state.config.retainedTransactions());
+    state.history.compact(delivered, state.config.compaction().retained());
     checkpoint();
     state.outbox.announce(new ZabMilestone.SnapshotTaken(delivered));
   }

@@ -13,13 +13,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The Zab protocol with its configuration. */
-final class Zab implements Protocol {
-
-  private final ZabConfig config;
-
-  Zab(ZabConfig config) {
-    this.config = config;
-  }
+record Zab(ZabConfig config) implements Protocol {
 
   @Override
   public String name() {

@@ -2,6 +2,7 @@ package dev.synod.protocols.zab;
 
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.replication.ConfigChecks;
 import dev.synod.protocols.replication.Majority;
 import dev.synod.protocols.store.SessionLimits;
@@ -17,10 +18,7 @@ import java.util.stream.Stream;
  *     Usual: a tenth of it.
  * @param confirmedSyncs whether a quorum confirms the leader before a linearizable read. Usual:
  *     yes. ZooKeeper does without, and may return a stale value while the leader is partitioned.
- * @param compactionTransactions the number of transactions between snapshots, from 1. Usual:
- *     10,000.
- * @param retainedTransactions how many transactions before the snapshot stay in memory, from 0, so
- *     that a follower slightly behind needs no snapshot. Usual: 500, as in ZooKeeper.
+ * @param compaction when a peer takes a snapshot. Usually 500 transactions stay, as in ZooKeeper.
  * @param outstandingTransactions the maximum number of uncommitted transactions, from 1; more are
  *     refused. Usual: 1,000, as in ZooKeeper.
  * @param firstCounter the counter of each epoch's first transaction, from 1 to {@link
@@ -31,8 +29,7 @@ record ZabConfig(
     Deployment deployment,
     long heartbeatNanos,
     boolean confirmedSyncs,
-    int compactionTransactions,
-    int retainedTransactions,
+    Compaction compaction,
     int outstandingTransactions,
     long firstCounter,
     SessionLimits sessions) {
@@ -57,8 +54,6 @@ record ZabConfig(
   ZabConfig {
     ConfigChecks.between(
         "heartbeatNanos", heartbeatNanos, 1, deployment.electionTimeoutNanos() / 2);
-    ConfigChecks.atLeast("compactionTransactions", compactionTransactions, 1);
-    ConfigChecks.atLeast("retainedTransactions", retainedTransactions, 0);
     ConfigChecks.atLeast("outstandingTransactions", outstandingTransactions, 1);
     ConfigChecks.between("firstCounter", firstCounter, 1, HIGHEST_FIRST_COUNTER);
   }

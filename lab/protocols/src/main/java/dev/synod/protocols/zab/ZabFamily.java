@@ -4,6 +4,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Protocol;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.List;
 import java.util.SortedMap;
@@ -41,8 +42,11 @@ public final class ZabFamily implements Family {
             choices
                 .word("syncs", List.of("confirmed", "unconfirmed"), "confirmed")
                 .equals("confirmed"),
-            (int) choices.between("compaction-transactions", 4, 128, 10_000),
-            (int) choices.between("retained-transactions", 0, 64, 500),
+            Compaction.chosen(
+                choices,
+                "compaction-transactions",
+                "retained-transactions",
+                new Compaction(10_000, 500)),
             (int) choices.between("outstanding-transactions", 2, 512, 1_000),
             choices.number("first-counter", 1, ZabConfig.HIGHEST_FIRST_COUNTER, 1),
             SessionLimits.chosen(choices)));

@@ -14,6 +14,7 @@ import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
+import dev.synod.protocols.replication.Compaction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,11 +69,8 @@ final class ManualCluster {
         usual.heartbeatNanos(),
         leaseReads,
         window,
-        usual.batchSlots(),
-        usual.pipelineMessages(),
-        usual.queuedCommands(),
-        compaction,
-        0,
+        usual.batching(),
+        new Compaction(compaction, 0),
         usual.firstRound(),
         usual.sessions());
   }

@@ -10,6 +10,7 @@ import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Milestone;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.replication.Batching;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,9 +65,10 @@ class RaftTest {
   @Test
   void aConfigurationOutsideItsLimitsIsRefused() {
     RaftConfig usual = RaftConfig.usual(THREE);
-    assertThatThrownBy(() -> usual.withReplication(0, 1, 1))
-        .hasMessage("batchEntries: found 0, expected 1 to 2147483647");
-    assertThatThrownBy(() -> usual.withReplication(1, 0, 1)).hasMessageContaining("pipeline");
+    assertThatThrownBy(() -> usual.withBatching(new Batching(0, 1, 1)))
+        .hasMessage("batch: found 0, expected 1 to 2147483647");
+    assertThatThrownBy(() -> usual.withBatching(new Batching(1, 0, 1)))
+        .hasMessageContaining("pipeline");
     assertThatThrownBy(() -> usual.withCompaction(0, 1)).hasMessageContaining("compaction");
     assertThatThrownBy(() -> usual.withCompaction(1, -1)).hasMessageContaining("retained");
     assertThatThrownBy(() -> usual.withSessions(0, 1)).hasMessageContaining("session");

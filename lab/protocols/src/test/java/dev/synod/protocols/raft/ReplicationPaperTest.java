@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.Batching;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -194,7 +195,8 @@ class ReplicationPaperTest {
    */
   @Test
   void entriesOfEarlierTermsAreCommittedWithOneOfTheCurrentTermOnly() {
-    ManualCluster cluster = ManualCluster.of(3, RaftConfigs.tested(3).withReplication(1, 64, 100));
+    ManualCluster cluster =
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(1, 64, 100)));
     cluster.elect(0);
     cluster.request(0, new Request.OpenSession());
     cluster.deliver(sent -> sent.to().number() == 1);
@@ -233,7 +235,8 @@ class ReplicationPaperTest {
   /** 10.2.2: pipelining: the leader … does not wait for the acknowledgment, within bounds. */
   @Test
   void entriesAreSentAheadOfAcknowledgementsUpToTheBound() {
-    ManualCluster cluster = ManualCluster.of(3, RaftConfigs.tested(3).withReplication(1, 4, 100));
+    ManualCluster cluster =
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(1, 4, 100)));
     cluster.elect(0);
     for (int i = 0; i < 10; i++) {
       cluster.request(0, new Request.OpenSession());
@@ -249,7 +252,8 @@ class ReplicationPaperTest {
    */
   @Test
   void aSlowFollowerIsSentNoMoreThanThePipelineHolds() {
-    ManualCluster cluster = ManualCluster.of(3, RaftConfigs.tested(3).withReplication(1, 4, 100));
+    ManualCluster cluster =
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(1, 4, 100)));
     cluster.elect(0);
     for (int i = 0; i < 20; i++) {
       cluster.request(0, new Request.OpenSession());
@@ -278,7 +282,7 @@ class ReplicationPaperTest {
   void theRejectionsOfOnePipelineDoNotMultiply() {
     int pipeline = 16;
     ManualCluster cluster =
-        ManualCluster.of(3, RaftConfigs.tested(3).withReplication(1, pipeline, 100));
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(1, pipeline, 100)));
     cluster.elect(0);
     for (int i = 0; i < 60; i++) {
       cluster.request(0, new Request.OpenSession());
@@ -294,7 +298,8 @@ class ReplicationPaperTest {
   /** 10.2.2: batching: what waits travels together. */
   @Test
   void entriesThatWaitTravelTogetherUpToTheBound() {
-    ManualCluster cluster = ManualCluster.of(3, RaftConfigs.tested(3).withReplication(3, 1, 100));
+    ManualCluster cluster =
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(3, 1, 100)));
     cluster.elect(0);
     for (int i = 0; i < 8; i++) {
       cluster.request(0, new Request.OpenSession());
@@ -351,7 +356,8 @@ class ReplicationPaperTest {
   /** Requests are refused while too many entries wait. */
   @Test
   void aLeaderTakesOnNoMoreThanItsLimit() {
-    ManualCluster cluster = ManualCluster.of(3, RaftConfigs.tested(3).withReplication(64, 64, 2));
+    ManualCluster cluster =
+        ManualCluster.of(3, RaftConfigs.tested(3).withBatching(new Batching(64, 64, 2)));
     cluster.elect(0);
     cluster.isolate(1);
     cluster.isolate(2);

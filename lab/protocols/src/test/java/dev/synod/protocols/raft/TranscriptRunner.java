@@ -7,6 +7,7 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.SessionToken;
+import dev.synod.protocols.replication.Batching;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -100,8 +101,10 @@ final class TranscriptRunner {
         case "spare" -> spare = number;
         case "lease" -> config = config.withLeaseReads(true);
         case "no-pre-vote" -> config = config.withPreVote(false);
-        case "batch" -> config = config.withReplication(number, config.pipelineMessages(), 100);
-        case "pipeline" -> config = config.withReplication(config.batchEntries(), number, 100);
+        case "batch" ->
+            config = config.withBatching(new Batching(number, config.batching().pipeline(), 100));
+        case "pipeline" ->
+            config = config.withBatching(new Batching(config.batching().size(), number, 100));
         case "compact" -> config = config.withCompaction(number, 0);
         case "sessions" -> config = config.withSessions(number, 8);
         default -> throw new IllegalArgumentException("no such option: " + word);

@@ -16,6 +16,7 @@ import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
+import dev.synod.protocols.replication.Compaction;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -98,8 +99,7 @@ final class Ensemble {
             deployment,
             ELECTION_MILLIS * MILLI / 10,
             true,
-            compaction,
-            retained,
+            new Compaction(compaction, retained),
             100,
             firstCounter,
             new SessionLimits(100, 10)));

@@ -105,13 +105,8 @@ final class AbdNode implements Node {
       outbox.refuse(ticket, "a register is read and written");
     } else if (phases.size() >= MOST_PHASES) {
       outbox.refuse(ticket, phases.size() + " operations wait at this node");
-    } else if (read || sessions.begin(request)) {
+    } else if (read || sessions.begin(request, ticket, outbox)) {
       begin(new PendingOperation(nowNanos, ticket, request));
-    } else {
-      Response answer = sessions.answer(request);
-      if (answer != null) {
-        outbox.reply(ticket, answer);
-      }
     }
   }
 

@@ -107,13 +107,8 @@ final class QuorumCoordinator {
       output.refuse(ticket, "a write does not depend on what is there");
     } else if (issuer.areTooMany(write.key())) {
       output.refuse(ticket, "too many siblings: read " + write.key() + " first");
-    } else if (sessions.begin(request)) {
+    } else if (sessions.begin(request, ticket, output)) {
       write(ticket, request, write);
-    } else {
-      Response answer = sessions.answer(request);
-      if (answer != null) {
-        output.reply(ticket, answer);
-      }
     }
   }
 

@@ -131,13 +131,8 @@ final class RegionCoordinator {
     Change change = state.change(request.operation(), asked.seen(), clock);
     if (change == null) {
       output.refuse(asked.ticket(), "no region can do that alone: " + request.operation());
-    } else if (sessions.begin(request)) {
+    } else if (sessions.begin(request, asked.ticket(), output)) {
       issue(asked, state, change);
-    } else {
-      Response answer = sessions.answer(request);
-      if (answer != null) {
-        output.reply(asked.ticket(), answer);
-      }
     }
   }
 

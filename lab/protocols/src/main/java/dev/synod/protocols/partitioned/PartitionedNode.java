@@ -7,7 +7,6 @@ import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
-import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.Timer;
 import dev.synod.protocols.inner.InnerMessage;
 import dev.synod.protocols.inner.InnerTimer;
@@ -151,19 +150,17 @@ final class PartitionedNode implements Node {
 
   private void requested(long ticket, Request request) {
     if (!ready) {
-      refuse(ticket, "this node is starting");
+      outbox.effects().refuse(ticket, "this node is starting");
       return;
     }
     switch (request) {
       case Request.OpenSession open -> router.open(ticket);
       case Request.Operate operate -> router.operate(ticket, operate);
-      case Request.Reconfigure other -> refuse(ticket, "slots move by themselves, members do not");
-      case Request.TransferLeadership other -> refuse(ticket, "each group has its own leader");
+      case Request.Reconfigure other ->
+          outbox.effects().refuse(ticket, "slots move by themselves, members do not");
+      case Request.TransferLeadership other ->
+          outbox.effects().refuse(ticket, "each group has its own leader");
     }
-  }
-
-  private void refuse(long ticket, String reason) {
-    outbox.reply(ticket, new Response.Refused(reason));
   }
 
   /** The report of a group in the last step, for invariants; null if there is none. */

@@ -79,24 +79,20 @@ final class Router {
   // ---- clients
 
   void open(long ticket) {
-    outbox.reply(ticket, sessions.open());
+    outbox.effects().reply(ticket, sessions.open());
   }
 
   void operate(long ticket, Request.Operate request) {
     Operation operation = request.operation();
     if (operation instanceof Operation.Transaction || operation instanceof Operation.Apply) {
-      outbox.reply(ticket, new Response.Refused("an operation has one key"));
+      outbox.effects().refuse(ticket, "an operation has one key");
     } else if (underWay >= MOST_OPERATIONS) {
-      outbox.reply(ticket, new Response.Refused(underWay + " operations wait at this node"));
-    } else if (operation instanceof Operation.Read || sessions.begin(request)) {
+      outbox.effects().refuse(ticket, underWay + " operations wait at this node");
+    } else if (operation instanceof Operation.Read
+        || sessions.begin(request, ticket, outbox.effects())) {
       underWay++;
       int slot = config.slot(operation.key());
       carryOut(new Task(ticket, request, slot, outbox.nowNanos(), !config.isRelaxed(request)));
-    } else {
-      Response answer = sessions.answer(request);
-      if (answer != null) {
-        outbox.reply(ticket, answer);
-      }
     }
   }
 
@@ -166,7 +162,7 @@ final class Router {
     Response done =
         new Response.Answered(result, new SessionVersions(task.slot, version(move, answer)));
     sessions.answered(task.request, done);
-    outbox.reply(task.ticket, done);
+    outbox.effects().reply(task.ticket, done);
   }
 
   // ---- where slots are

@@ -2,7 +2,7 @@ package dev.synod.protocols.partitioned;
 
 import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Response;
+import dev.synod.core.protocol.Outbox;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,8 @@ final class StepOutbox {
   private static final int COUNT_BITS = 31;
 
   private final NodeId self;
-  private Consumer<? super Effect> effects = effect -> {};
+  private final Outbox effects = new Outbox();
   private long nowNanos;
-  private long writes;
   private long incarnation;
   private long questions;
   private @Nullable SlotReport report;
@@ -26,7 +25,7 @@ final class StepOutbox {
 
   void beginStep(long now, Consumer<? super Effect> receiver) {
     nowNanos = now;
-    effects = receiver;
+    effects.beginStep(receiver);
     report = null;
   }
 
@@ -37,26 +36,28 @@ final class StepOutbox {
 
   /** The number of writes since the node started. */
   long writes() {
-    return writes;
+    return effects.writes();
+  }
+
+  /** For answers to clients. */
+  Outbox effects() {
+    return effects;
   }
 
   void carryOut(Effect effect) {
     if (effect instanceof Effect.Append || effect instanceof Effect.Checkpoint) {
-      writes++;
+      effects.write(effect);
+    } else {
+      effects.emit(effect);
     }
-    effects.accept(effect);
   }
 
   void send(NodeId to, PartitionedMessage message) {
-    effects.accept(new Effect.Send(to, message));
-  }
-
-  void reply(long ticket, Response response) {
-    effects.accept(new Effect.Reply(ticket, response));
+    effects.send(to, message);
   }
 
   void announce(PartitionedMilestone milestone) {
-    effects.accept(new Effect.Announce(milestone));
+    effects.announce(milestone);
   }
 
   /** Sets the number of this start. */

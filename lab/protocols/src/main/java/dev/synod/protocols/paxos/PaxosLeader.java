@@ -2,7 +2,7 @@ package dev.synod.protocols.paxos;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
-import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.TransferRequest;
 import dev.synod.protocols.store.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class PaxosLeader {
   private final Phase2 phase2;
   private final Reads reads;
   private final Reconfiguration reconfiguration;
-  private final Transfer transfer;
+  private final TransferRequest transfer;
 
   /** The first slot of the oldest configuration whose members are tracked. */
   private long followedFirst;
@@ -36,7 +36,7 @@ final class PaxosLeader {
     phase2 = new Phase2(state, learner, phase1, peers);
     reads = new Reads(state, learner, phase1, peers);
     reconfiguration = new Reconfiguration(state, peers, phase2);
-    transfer = new Transfer(state, reads);
+    transfer = new TransferRequest(state.self, state.outbox);
   }
 
   /** Starts to lead under a ballot that a quorum has promised. */
@@ -46,7 +46,7 @@ final class PaxosLeader {
     phase2.begin();
     reads.begin();
     reconfiguration.begin();
-    transfer.begin();
+    transfer.forget();
     followedLast = -1;
     followConfigurations();
     heartbeat();
@@ -93,7 +93,7 @@ final class PaxosLeader {
   }
 
   void transferTimedOut() {
-    transfer.timedOut();
+    transfer.forget();
   }
 
   void flushed() {
@@ -106,7 +106,7 @@ final class PaxosLeader {
   void heard(NodeId from) {
     Peer peer = peers.peer(from);
     if (peer != null) {
-      peer.setActive(true);
+      peer.active = true;
     }
   }
 
@@ -170,7 +170,7 @@ final class PaxosLeader {
   }
 
   void propose(long ticket, Command command) {
-    if (isHandingOver(ticket)) {
+    if (transfer.redirects(ticket)) {
       return;
     }
     if (phase2.queued() >= state.config.batching().backlog()) {
@@ -182,23 +182,25 @@ final class PaxosLeader {
   }
 
   void reconfigure(long ticket, Request.Reconfigure request) {
-    if (!isHandingOver(ticket)) {
+    if (!transfer.redirects(ticket)) {
       reconfiguration.request(ticket, request);
       phase2.advance();
     }
   }
 
+  /** Gives up after an election timeout. */
   void transfer(long ticket, NodeId to) {
-    transfer.request(ticket, to);
+    if (transfer.accept(ticket, to, state.configuration().isVoter(to))) {
+      state.outbox.setTimer(PaxosTimer.TRANSFER, state.config.electionNanos());
+      handOver(to);
+    }
   }
 
-  /** Whether a leadership transfer is in progress. If so, sends the client to the next leader. */
-  private boolean isHandingOver(long ticket) {
-    NodeId target = transfer.target();
-    if (target != null) {
-      state.outbox.reply(ticket, new Response.NotLeader(target));
-    }
-    return target != null;
+  /** Tells another node to begin a ballot, in whose first phase it learns what it lacks. */
+  private void handOver(NodeId to) {
+    reads.forfeitLease();
+    state.outbox.announce(new PaxosMilestone.TransferStarted(state.promised(), to));
+    state.outbox.send(to, new PaxosMessage.TakeOver(state.promised()));
   }
 
   // Chosen values
@@ -238,7 +240,7 @@ final class PaxosLeader {
     }
     NodeId successor = peers.successor();
     if (successor != null) {
-      transfer.tell(successor);
+      handOver(successor);
     }
     return true;
   }

@@ -8,12 +8,18 @@ final class Peer {
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   final NodeId node;
-  private long ackedRound;
-  private long ackedSentNanos = NEVER;
-  private long stable;
+
+  /** The latest round of heartbeats that the member answered. */
+  long ackedRound;
+
+  /** The leader's clock when that round was sent. */
+  long ackedSentNanos = NEVER;
+
+  /** The slot of the last snapshot on the member's disk. */
+  long stable;
 
   /** Initially true, so that a new member has a whole period to answer. */
-  private boolean active = true;
+  boolean active = true;
 
   Peer(NodeId node) {
     this.node = node;
@@ -25,28 +31,5 @@ final class Peer {
       ackedRound = reply.round();
       ackedSentNanos = reply.sentNanos();
     }
-  }
-
-  /** The latest round of heartbeats that the member answered. */
-  long ackedRound() {
-    return ackedRound;
-  }
-
-  /** The leader's clock when that round was sent. */
-  long ackedSentNanos() {
-    return ackedSentNanos;
-  }
-
-  /** The slot of the last snapshot on the member's disk. */
-  long stable() {
-    return stable;
-  }
-
-  boolean isActive() {
-    return active;
-  }
-
-  void setActive(boolean heardOf) {
-    active = heardOf;
   }
 }

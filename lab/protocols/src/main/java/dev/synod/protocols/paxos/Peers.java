@@ -40,7 +40,7 @@ final class Peers {
     long since = state.nowNanos - state.config.electionNanos();
     return configuration.isQuorum(voter -> {
       Peer peer = peer(voter);
-      return (peer == null ? ownOr(voter, state.nowNanos) : peer.ackedSentNanos()) > since;
+      return (peer == null ? ownOr(voter, state.nowNanos) : peer.ackedSentNanos) > since;
     });
   }
 
@@ -116,7 +116,7 @@ final class Peers {
         .configuration()
         .reached(voter -> {
           Peer peer = peer(voter);
-          return peer == null ? ownOr(voter, round) : peer.ackedRound();
+          return peer == null ? ownOr(voter, round) : peer.ackedRound;
         });
   }
 
@@ -126,7 +126,7 @@ final class Peers {
         .configuration()
         .reached(voter -> {
           Peer peer = peer(voter);
-          return peer == null ? ownOr(voter, state.nowNanos) : peer.ackedSentNanos();
+          return peer == null ? ownOr(voter, state.nowNanos) : peer.ackedSentNanos;
         });
   }
 
@@ -138,7 +138,7 @@ final class Peers {
   boolean isStable(SlotConfiguration configuration, long slot, long ownStable) {
     return configuration.isQuorum(voter -> {
       Peer peer = peer(voter);
-      return (peer == null ? ownOr(voter, ownStable) : peer.stable()) >= slot;
+      return (peer == null ? ownOr(voter, ownStable) : peer.stable) >= slot;
     });
   }
 
@@ -149,10 +149,10 @@ final class Peers {
             .configuration()
             .isQuorum(voter -> {
               Peer peer = peer(voter);
-              return peer == null ? voter.equals(state.self) : peer.isActive();
+              return peer == null ? voter.equals(state.self) : peer.active;
             });
     for (Peer peer : others) {
-      peer.setActive(false);
+      peer.active = false;
     }
     return alive;
   }
@@ -161,7 +161,7 @@ final class Peers {
   @Nullable NodeId successor() {
     Peer latest = null;
     for (Peer peer : others) {
-      boolean later = latest == null || peer.ackedSentNanos() > latest.ackedSentNanos();
+      boolean later = latest == null || peer.ackedSentNanos > latest.ackedSentNanos;
       if (later && state.configuration().isVoter(peer.node)) {
         latest = peer;
       }

@@ -2,7 +2,7 @@ package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
-import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.TransferRequest;
 import dev.synod.protocols.store.Command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,7 @@ final class RaftLeader {
   private final Replication replication;
   private final Reads reads;
   private final Reconfiguration reconfiguration;
+  private final TransferRequest transferRequest;
   private final Transfer transfer;
 
   RaftLeader(RaftState state, Applier applier) {
@@ -26,7 +27,8 @@ final class RaftLeader {
     replication = new Replication(state, applier);
     reads = new Reads(state, applier, replication);
     reconfiguration = new Reconfiguration(state, replication, reads);
-    transfer = new Transfer(state, replication, reads);
+    transferRequest = new TransferRequest(state.self, state.outbox);
+    transfer = new Transfer(state, replication, reads, transferRequest);
   }
 
   /** Starts a term with an entry of its own, which commits those of earlier terms. */
@@ -34,7 +36,7 @@ final class RaftLeader {
     replication.begin();
     reads.begin();
     reconfiguration.begin();
-    transfer.begin();
+    transferRequest.forget();
     append(new Entry.Noop());
     replication.followConfiguration();
     replication.broadcast();
@@ -76,7 +78,7 @@ final class RaftLeader {
 
   /** The node follows this leader now. */
   void following(NodeId leader) {
-    transfer.following(leader);
+    transferRequest.following(leader);
   }
 
   // Timers and the disk
@@ -152,7 +154,7 @@ final class RaftLeader {
   }
 
   void propose(long ticket, Command command) {
-    if (isHandingOver(ticket)) {
+    if (transferRequest.redirects(ticket)) {
       return;
     }
     long uncommitted = state.log.lastIndex() - state.commit;
@@ -164,23 +166,14 @@ final class RaftLeader {
   }
 
   void reconfigure(long ticket, Request.Reconfigure request) {
-    if (!isHandingOver(ticket)) {
+    if (!transferRequest.redirects(ticket)) {
       reconfiguration.request(ticket, request.voters(), request.learners());
       reconfigure();
     }
   }
 
   void transfer(long ticket, NodeId to) {
-    transfer.request(ticket, to);
-  }
-
-  /** Whether a leadership transfer is in progress. If so, sends the client to the next leader. */
-  private boolean isHandingOver(long ticket) {
-    NodeId target = transfer.target();
-    if (target != null) {
-      state.outbox.reply(ticket, new Response.NotLeader(target));
-    }
-    return target != null;
+    transfer.begin(ticket, to);
   }
 
   // The log

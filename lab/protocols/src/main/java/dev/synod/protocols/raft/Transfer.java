@@ -2,6 +2,7 @@ package dev.synod.protocols.raft;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Response;
+import dev.synod.protocols.replication.TransferRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,31 +14,18 @@ final class Transfer {
   private final RaftState state;
   private final Replication replication;
   private final Reads reads;
-  private @Nullable NodeId target;
-  private long ticket;
+  private final TransferRequest request;
   private boolean told;
 
-  Transfer(RaftState state, Replication replication, Reads reads) {
+  Transfer(RaftState state, Replication replication, Reads reads, TransferRequest request) {
     this.state = state;
     this.replication = replication;
     this.reads = reads;
+    this.request = request;
   }
 
-  /** The target of the transfer; null if there is none. */
-  @Nullable NodeId target() {
-    return target;
-  }
-
-  void request(long requestTicket, NodeId to) {
-    if (to.equals(state.self)) {
-      state.outbox.reply(requestTicket, new Response.Done());
-    } else if (target != null) {
-      state.outbox.refuse(requestTicket, "leadership is being transferred to " + target);
-    } else if (!state.log.configuration().isVoter(to)) {
-      state.outbox.refuse(requestTicket, to + " is not a voter");
-    } else {
-      target = to;
-      ticket = requestTicket;
+  void begin(long ticket, NodeId to) {
+    if (request.accept(ticket, to, state.log.configuration().isVoter(to))) {
       told = false;
       state.outbox.setTimer(RaftTimer.TRANSFER, state.config.electionNanos());
       advance();
@@ -46,6 +34,7 @@ final class Transfer {
 
   /** Tells the target to start an election once its log is complete. */
   void advance() {
+    NodeId target = request.target();
     if (target == null || told) {
       return;
     }
@@ -63,33 +52,17 @@ final class Transfer {
    * gets no answer.
    */
   void timedOut() {
-    if (target != null && !told) {
-      state.outbox.refuse(ticket, target + " did not catch up within an election timeout");
+    if (request.target() != null && !told) {
+      request.answer(
+          new Response.Refused(request.target() + " did not catch up within an election timeout"));
     }
-    target = null;
-  }
-
-  /** Starts a term as leader. */
-  void begin() {
-    target = null;
+    request.forget();
   }
 
   /** The node is not the leader any more. If the target was not told, the transfer has failed. */
   void abandon(@Nullable NodeId leader) {
-    if (target != null && !told) {
-      state.outbox.reply(ticket, new Response.NotLeader(leader));
-      target = null;
+    if (request.target() != null && !told) {
+      request.answer(new Response.NotLeader(leader));
     }
-  }
-
-  /** The node follows this leader now. */
-  void following(NodeId leader) {
-    if (target == null) {
-      return;
-    }
-    if (leader.equals(target)) {
-      state.outbox.reply(ticket, new Response.Done());
-    }
-    target = null;
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.protocols.store;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.core.protocol.Outbox;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import java.util.LinkedHashMap;
@@ -54,26 +55,21 @@ public final class LocalSessions {
   }
 
   /**
-   * Whether to execute an operation now. If not, it is in progress, {@link #answer} has its result,
-   * or it is an old one without a waiting client.
+   * Whether to execute an operation now. If not, it is a repetition or its session has expired, and
+   * the client is answered, unless the operation is in progress or is an old one.
    */
-  public boolean begin(Request.Operate request) {
-    Last last = sessions.get(request.session());
-    if (last == null || request.sequence() <= last.sequence) {
-      return false;
-    }
-    last.sequence = request.sequence();
-    last.answer = null;
-    return true;
-  }
-
-  /** The answer for an operation that is not to be executed; null if there is none yet. */
-  public @Nullable Response answer(Request.Operate request) {
+  public boolean begin(Request.Operate request, long ticket, Outbox outbox) {
     Last last = sessions.get(request.session());
     if (last == null) {
-      return new Response.SessionExpired();
+      outbox.reply(ticket, new Response.SessionExpired());
+    } else if (request.sequence() > last.sequence) {
+      last.sequence = request.sequence();
+      last.answer = null;
+      return true;
+    } else if (request.sequence() == last.sequence && last.answer != null) {
+      outbox.reply(ticket, last.answer);
     }
-    return request.sequence() == last.sequence ? last.answer : null;
+    return false;
   }
 
   /** Remembers the result of an operation for retries. */

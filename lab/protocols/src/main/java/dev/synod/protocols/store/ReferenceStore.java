@@ -19,16 +19,14 @@ public final class ReferenceStore {
     private final TreeSet<Long> executed = new TreeSet<>();
   }
 
-  private final int sessionLimit;
-  private final int answerLimit;
+  private final SessionLimits limits;
   private final TreeMap<String, Value> values = new TreeMap<>();
   private final TreeMap<Long, Client> clients = new TreeMap<>();
   private long digest;
 
   /** An empty store with the limits of the real ones. */
-  public ReferenceStore(int sessionLimit, int answerLimit) {
-    this.sessionLimit = sessionLimit;
-    this.answerLimit = answerLimit;
+  public ReferenceStore(SessionLimits limits) {
+    this.limits = limits;
   }
 
   /** Applies the next command. */
@@ -40,7 +38,7 @@ public final class ReferenceStore {
   }
 
   private void open(long position) {
-    if (clients.size() == sessionLimit) {
+    if (clients.size() == limits.sessions()) {
       Comparator<Long> byLastUse = Comparator.comparingLong(name -> lastUsed(name));
       clients.remove(clients.keySet().stream().min(byLastUse).orElseThrow());
     }
@@ -64,7 +62,7 @@ public final class ReferenceStore {
     client.executed.headSet(client.forgotten, true).clear();
     if (command.sequence() > client.forgotten && client.executed.add(command.sequence())) {
       execute(command.operation());
-      if (client.executed.size() > answerLimit) {
+      if (client.executed.size() > limits.answers()) {
         client.forgotten = client.executed.removeFirst();
       }
     }

@@ -29,6 +29,6 @@ public record SessionLimits(int sessions, int answers) {
 
   /** A store with these limits and the content of a snapshot. */
   public Store restore(StoreSnapshot snapshot) {
-    return Store.restore(snapshot, sessions, answers);
+    return Store.restore(snapshot, this);
   }
 }

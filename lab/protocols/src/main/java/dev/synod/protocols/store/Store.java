@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Store {
 
-  private final int sessionLimit;
-  private final int answerLimit;
+  private final SessionLimits limits;
   private final TreeMap<String, Value> values = new TreeMap<>();
 
   /** By {@link #key}, the least recently used first. */
@@ -27,28 +26,14 @@ public final class Store {
   private long valuesDigest;
   private long sessionsDigest;
 
-  /**
-   * An empty store.
-   *
-   * @param sessionLimit the maximum number of sessions, at least 1
-   * @param answerLimit the maximum number of remembered answers of a session, at least 1
-   */
-  public Store(int sessionLimit, int answerLimit) {
-    if (sessionLimit < 1 || answerLimit < 1) {
-      throw new IllegalArgumentException(
-          "limits of "
-              + sessionLimit
-              + " sessions and "
-              + answerLimit
-              + " answers; at least 1 each");
-    }
-    this.sessionLimit = sessionLimit;
-    this.answerLimit = answerLimit;
+  /** An empty store. */
+  public Store(SessionLimits limits) {
+    this.limits = limits;
   }
 
   /** Restores a store from a snapshot. The limits must be those of the original store. */
-  public static Store restore(StoreSnapshot snapshot, int sessionLimit, int answerLimit) {
-    Store store = new Store(sessionLimit, answerLimit);
+  public static Store restore(StoreSnapshot snapshot, SessionLimits limits) {
+    Store store = new Store(limits);
     store.values.putAll(snapshot.values());
     for (Map.Entry<String, Value> entry : store.values.entrySet()) {
       store.valuesDigest += Digests.entry(entry.getKey(), entry.getValue());
@@ -83,7 +68,7 @@ public final class Store {
   }
 
   private Response open(long position) {
-    if (sessions.size() >= sessionLimit) {
+    if (sessions.size() >= limits.sessions()) {
       Session leastRecent = sessions.firstEntry().getValue();
       sessions.remove(key(leastRecent.name()));
       sessionsDigest -= leastRecent.digest();
@@ -111,7 +96,7 @@ public final class Store {
         response = earlier;
       } else {
         Response.Answered first = new Response.Answered(execute(command.operation()), position);
-        session.remember(command.sequence(), first, answerLimit);
+        session.remember(command.sequence(), first, limits.answers());
         response = first;
       }
     }

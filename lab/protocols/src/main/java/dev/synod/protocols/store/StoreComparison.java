@@ -24,7 +24,7 @@ public final class StoreComparison {
 
   /** Compares empty stores with these limits. */
   public StoreComparison(SessionLimits limits) {
-    reference = new ReferenceStore(limits.sessions(), limits.answers());
+    reference = new ReferenceStore(limits);
   }
 
   /** The place of an entry in the arrays. They grow on demand, since most logs stay short. */

@@ -54,9 +54,9 @@ class StorePropertyTest {
       SplittableRandom random = new SplittableRandom(seed);
       int sessionLimit = random.nextInt(1, 5);
       int answerLimit = random.nextInt(1, 5);
-      Store store = new Store(sessionLimit, answerLimit);
-      Store other = new Store(sessionLimit, answerLimit);
-      ReferenceStore twin = new ReferenceStore(sessionLimit, answerLimit);
+      Store store = new Store(new SessionLimits(sessionLimit, answerLimit));
+      Store other = new Store(new SessionLimits(sessionLimit, answerLimit));
+      ReferenceStore twin = new ReferenceStore(new SessionLimits(sessionLimit, answerLimit));
       List<Long> sessions = new ArrayList<>();
       for (long position = 1; position <= 60; position++) {
         Command command = command(random, sessions);
@@ -67,7 +67,7 @@ class StorePropertyTest {
           sessions.add(position);
         }
         if (random.nextInt(10) == 0) {
-          other = Store.restore(store.snapshot(), sessionLimit, answerLimit);
+          other = Store.restore(store.snapshot(), new SessionLimits(sessionLimit, answerLimit));
         }
         assertThat(store.valuesDigest()).as("seed %d", seed).isEqualTo(twin.valuesDigest());
         assertThat(other.valuesDigest()).as("seed %d", seed).isEqualTo(store.valuesDigest());
@@ -78,7 +78,7 @@ class StorePropertyTest {
 
   @Test
   void aTransactionAnswersWithTheResultsOfItsOperationsInTheirOrder() {
-    Store store = new Store(2, 2);
+    Store store = new Store(new SessionLimits(2, 2));
     store.apply(1, new Command.OpenSession());
     Operation transaction =
         new Operation.Transaction(
@@ -96,7 +96,7 @@ class StorePropertyTest {
 
   @Test
   void aTransactionEndsAtAnExpectationThatDoesNotComeTrue() {
-    Store store = new Store(2, 2);
+    Store store = new Store(new SessionLimits(2, 2));
     store.apply(1, new Command.OpenSession());
     Operation transaction =
         new Operation.Transaction(
@@ -114,7 +114,7 @@ class StorePropertyTest {
 
   @Test
   void aSectionIsAllKeysThatBeginAlike() {
-    Store store = new Store(2, 9);
+    Store store = new Store(new SessionLimits(2, 9));
     store.apply(1, new Command.OpenSession());
     long position = 2;
     for (String key : List.of("1/b", "1/a", "10/a", "2/a", "1")) {
@@ -135,7 +135,7 @@ class StorePropertyTest {
 
   @Test
   void operationsOfOtherTypesAreRefused() {
-    Store store = new Store(2, 2);
+    Store store = new Store(new SessionLimits(2, 2));
     store.apply(1, new Command.OpenSession());
     Operation enqueue = new Operation.Apply("q", "enqueue", Value.of(1));
     assertThatThrownBy(() -> store.apply(2, new Command.Operate(1, 1, 0, enqueue)))
@@ -145,7 +145,7 @@ class StorePropertyTest {
 
   @Test
   void aSnapshotDoesNotChangeWithTheStore() {
-    Store store = new Store(2, 2);
+    Store store = new Store(new SessionLimits(2, 2));
     store.apply(1, new Command.OpenSession());
     StoreSnapshot before = store.snapshot();
     Operation write = new Operation.Write("x", Value.of(1));
@@ -158,8 +158,8 @@ class StorePropertyTest {
 
   @Test
   void theDigestsTellContentsApart() {
-    Store one = new Store(2, 2);
-    Store other = new Store(2, 2);
+    Store one = new Store(new SessionLimits(2, 2));
+    Store other = new Store(new SessionLimits(2, 2));
     one.apply(1, new Command.OpenSession());
     assertThat(one.sessionsDigest()).isNotEqualTo(other.sessionsDigest());
     other.apply(1, new Command.OpenSession());
@@ -171,8 +171,8 @@ class StorePropertyTest {
 
   @Test
   void limitsBelowOneAreRefused() {
-    assertThatThrownBy(() -> new Store(0, 1))
+    assertThatThrownBy(() -> new Store(new SessionLimits(0, 1)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("0 sessions");
+        .hasMessageContaining("sessionLimit: found 0");
   }
 }

@@ -94,7 +94,7 @@ final class ByzantineSender {
         case REPLAY -> {
           instead.add(message);
           if (!remembered.isEmpty()) {
-            instead.add(remembered.get((int) random.between(0, remembered.size() - 1)));
+            instead.add(random.any(remembered));
           }
         }
         default -> instead.add(message);

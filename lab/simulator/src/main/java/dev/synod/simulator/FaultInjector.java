@@ -24,7 +24,7 @@ final class FaultInjector {
   private final boolean[] active;
   private final Map<Integer, List<CutLink>> cutting = new HashMap<>();
   private final Map<Integer, Fault.Lie> lying = new HashMap<>();
-  private final List<Trigger> armed = new ArrayList<>();
+  private final List<Armed> armed = new ArrayList<>();
 
   FaultInjector(World world, FaultSchedule schedule) {
     this.world = world;
@@ -33,19 +33,19 @@ final class FaultInjector {
   }
 
   /** A fault that waits for a milestone. */
-  private static final class Trigger {
+  private static final class Armed {
     private final int index;
     private final MilestoneFault fault;
     private final @Nullable NodeId node;
     private final String milestone;
     private int left;
 
-    private Trigger(int index, MilestoneFault fault) {
+    private Armed(int index, MilestoneFault fault) {
       this.index = index;
       this.fault = fault;
-      node = fault.node();
-      milestone = fault.milestone();
-      left = fault.nth();
+      node = fault.trigger().node();
+      milestone = fault.trigger().milestone();
+      left = fault.trigger().nth();
     }
 
     /** Whether the fault waits for this milestone of this node. */
@@ -86,11 +86,12 @@ final class FaultInjector {
     switch (fault) {
       case Fault.Partition partition -> partition.cuts().forEach(this::requireMembers);
       case Fault.OfMessages ofMessages -> {}
-      case MilestoneFault trigger -> {
-        if (trigger.node() != null) {
-          world.machine(trigger.node());
+      case MilestoneFault waiting -> {
+        NodeId watched = waiting.trigger().node();
+        if (watched != null) {
+          world.machine(watched);
         }
-        switch (trigger) {
+        switch (waiting) {
           case MilestoneFault.CrashAt crash -> crash.victims().forEach(world::machine);
           case MilestoneFault.PartitionAt partition -> partition.others().forEach(world::machine);
           case MilestoneFault.HoldAt hold -> hold.others().forEach(world::machine);
@@ -98,16 +99,9 @@ final class FaultInjector {
           case MilestoneFault.LieAt lie -> world.machine(lie.liar()).byzantine();
         }
       }
-      case Fault.Crash crash -> world.machine(crash.node());
-      case Fault.Pause pause -> world.machine(pause.node());
-      case Fault.SlowNode slow -> world.machine(slow.node());
-      case Fault.SlowDisk slow -> world.machine(slow.node());
-      case Fault.FullDisk full -> world.machine(full.node());
-      case Fault.BitRot rot -> world.machine(rot.node());
       case Fault.Lie lie -> world.machine(lie.node()).byzantine();
+      case Fault.OfNode ofNode -> world.machine(ofNode.node());
       case Fault.ClockDrift drift -> drift.rates().forEach(rate -> world.machine(rate.node()));
-      case Fault.ClockSkew skew -> world.machine(skew.node());
-      case Fault.ClockJump jump -> world.machine(jump.node());
       case Fault.ClockTie tie -> {}
     }
   }
@@ -131,7 +125,7 @@ final class FaultInjector {
       case Fault.OfMessages ofMessages -> world.links().startFault(ofMessages);
       case Fault.Crash crash ->
           world.machine(crash.node()).crash(FaultKind.CRASH, crash.downNanos());
-      case MilestoneFault trigger -> armed.add(new Trigger(index, trigger));
+      case MilestoneFault waiting -> armed.add(new Armed(index, waiting));
       case Fault.Pause pause -> world.machine(pause.node()).pause(FaultKind.PAUSE, pause.nanos());
       case Fault.SlowNode slow -> slowNode(slow.node());
       case Fault.SlowDisk slow -> slowDisk(slow.node());
@@ -225,7 +219,7 @@ final class FaultInjector {
 
   /** Messages are held back until the end of the fault or the healing, at most. */
   private void holdBack(MilestoneFault.HoldAt fault, NodeId node) {
-    long end = Math.min(fault.armedUntil(), schedule.healNanos());
+    long end = Math.min(fault.untilNanos(), schedule.healNanos());
     long release = Math.min(world.now() + fault.holdNanos(), end);
     for (CutLink link : links(node, fault.direction(), fault.others())) {
       int from = index(link.from());
@@ -305,8 +299,8 @@ final class FaultInjector {
     if (armed.isEmpty()) {
       return;
     }
-    for (Iterator<Trigger> triggers = armed.iterator(); triggers.hasNext(); ) {
-      Trigger trigger = triggers.next();
+    for (Iterator<Armed> triggers = armed.iterator(); triggers.hasNext(); ) {
+      Armed trigger = triggers.next();
       if (trigger.isMetBy(machine.id(), milestone)) {
         triggers.remove();
         pulled(trigger, machine);
@@ -314,7 +308,7 @@ final class FaultInjector {
     }
   }
 
-  private void pulled(Trigger trigger, Machine machine) {
+  private void pulled(Armed trigger, Machine machine) {
     switch (trigger.fault) {
       case MilestoneFault.CrashAt crash -> crash(crash, machine);
       case MilestoneFault.PartitionAt partition -> cutOff(trigger.index, partition, machine.id());

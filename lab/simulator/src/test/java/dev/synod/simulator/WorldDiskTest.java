@@ -17,6 +17,7 @@ import dev.synod.simulator.ScriptedProtocol.Entry;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.MilestoneFault;
+import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -172,14 +173,10 @@ class WorldDiskTest {
             2,
             new Fault.FullDisk(5 * MILLI, 40 * MILLI, N0),
             new MilestoneFault.CrashAt(
-                "won",
-                1,
-                N0,
+                new Trigger("won", 1, N0, 0, 40 * MILLI),
                 List.of(),
                 MilestoneFault.CrashAt.Moment.AFTER_STEP,
-                MILLI,
-                0,
-                40 * MILLI));
+                MILLI));
     world.runUntil(30 * MILLI);
     assertThat(protocol.received(N1)).isEmpty();
     assertThat(world.faultCounts().of(FaultKind.FULL_DISK)).isEqualTo(1);

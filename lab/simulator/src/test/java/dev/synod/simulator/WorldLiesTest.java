@@ -21,6 +21,7 @@ import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.fault.MilestoneFault.LieAt;
+import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import dev.synod.simulator.fault.Shrinker;
 import dev.synod.simulator.network.Network;
 import java.util.ArrayList;
@@ -124,7 +125,8 @@ class WorldLiesTest {
 
   /** A lie from n0's third number on, which it sends at 20 ms. */
   private static LieAt atThird(NodeId liar, FaultKind kind, long spanNanos, long armedUntil) {
-    return new LieAt("counted", 3, N0, liar, kind, 1_000_000, spanNanos, 0, armedUntil);
+    return new LieAt(
+        new Trigger("counted", 3, N0, 0, armedUntil), liar, kind, 1_000_000, spanNanos);
   }
 
   /** What n1 receives of six numbers. */

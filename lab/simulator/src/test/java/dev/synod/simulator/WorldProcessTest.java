@@ -19,6 +19,7 @@ import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.fault.MilestoneFault;
+import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import dev.synod.simulator.network.Network;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -164,7 +165,7 @@ class WorldProcessTest {
   private static MilestoneFault.CrashAt crashAt(
       String milestone, int nth, MilestoneFault.CrashAt.Moment moment) {
     return new MilestoneFault.CrashAt(
-        milestone, nth, null, List.of(), moment, 100 * MILLI, 0, 1_000 * MILLI);
+        new Trigger(milestone, nth, null, 0, 1_000 * MILLI), List.of(), moment, 100 * MILLI);
   }
 
   @Test
@@ -204,14 +205,10 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.CrashAt(
-                "won",
-                2,
-                N0,
+                new Trigger("won", 2, N0, 0, 900 * MILLI),
                 List.of(N1),
                 MilestoneFault.CrashAt.Moment.AT_ONCE,
-                5 * MILLI,
-                0,
-                900 * MILLI));
+                5 * MILLI));
     world.runUntil(45 * MILLI);
     assertThat(protocol.instants(N0, Event.Started.class)).containsExactly(0L);
     assertThat(protocol.instants(N1, Event.Started.class)).containsExactly(0L, 25 * MILLI);
@@ -226,14 +223,10 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.CrashAt(
-                "won",
-                2,
-                null,
+                new Trigger("won", 2, null, 0, 900 * MILLI),
                 List.of(N0, N1),
                 MilestoneFault.CrashAt.Moment.AT_ONCE,
-                5 * MILLI,
-                0,
-                900 * MILLI));
+                5 * MILLI));
     world.runUntil(24 * MILLI);
     assertThat(world.up(N0)).isFalse();
     assertThat(world.up(N1)).isFalse();
@@ -248,7 +241,10 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.PartitionAt(
-                "won", 2, null, direction, List.of(N0, N1), 15 * MILLI, 0, 900 * MILLI));
+                new Trigger("won", 2, null, 0, 900 * MILLI),
+                direction,
+                List.of(N0, N1),
+                15 * MILLI));
     world.runUntil(45 * MILLI);
     List<Integer> all = List.of(1, 2, 1, 2, 1, 2, 1, 2);
     List<Integer> some = List.of(1, 2, 1, 2);
@@ -266,7 +262,11 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.HoldAt(
-                "won", 2, null, direction, List.of(N0, N1), 5 * MILLI, 33 * MILLI, 0, 900 * MILLI));
+                new Trigger("won", 2, null, 0, 900 * MILLI),
+                direction,
+                List.of(N0, N1),
+                5 * MILLI,
+                33 * MILLI));
     world.runUntil(45 * MILLI);
     long held = world.faultCounts().of(FaultKind.HOLD_AT);
     int inTime = protocol.received(N1).size();
@@ -283,7 +283,11 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.HoldAt(
-                "won", 2, null, Direction.OUT, List.of(N1), 5 * MILLI, 900 * MILLI, 0, 35 * MILLI));
+                new Trigger("won", 2, null, 0, 35 * MILLI),
+                Direction.OUT,
+                List.of(N1),
+                5 * MILLI,
+                900 * MILLI));
     world.runUntil(45 * MILLI);
     assertThat(world.faultCounts().of(FaultKind.HOLD_AT)).isEqualTo(1);
     assertThat(protocol.received(N1)).containsExactly(1, 2, 1, 1, 2, 2, 1, 2);
@@ -293,7 +297,8 @@ class WorldProcessTest {
   void aPauseAtAMilestoneBeginsAfterTheStep() {
     ScriptedProtocol protocol = announcing();
     World world =
-        protocol.world(2, new MilestoneFault.PauseAt("won", 2, null, 25 * MILLI, 0, 900 * MILLI));
+        protocol.world(
+            2, new MilestoneFault.PauseAt(new Trigger("won", 2, null, 0, 900 * MILLI), 25 * MILLI));
     world.runUntil(60 * MILLI);
     assertThat(protocol.received(N1)).containsExactly(1, 2, 1, 2, 1, 2, 1, 2);
     assertThat(protocol.instants(N0, Event.Fired.class))
@@ -309,32 +314,20 @@ class WorldProcessTest {
         protocol.world(
             2,
             new MilestoneFault.CrashAt(
-                "won",
-                1,
-                N1,
+                new Trigger("won", 1, N1, 0, 900 * MILLI),
                 List.of(),
                 MilestoneFault.CrashAt.Moment.AT_ONCE,
-                MILLI,
-                0,
-                900 * MILLI),
+                MILLI),
             new MilestoneFault.CrashAt(
-                "won",
-                2,
-                N0,
+                new Trigger("won", 2, N0, 35 * MILLI, 900 * MILLI),
                 List.of(),
                 MilestoneFault.CrashAt.Moment.AT_ONCE,
-                MILLI,
-                35 * MILLI,
-                900 * MILLI),
+                MILLI),
             new MilestoneFault.CrashAt(
-                "lost",
-                4,
-                null,
+                new Trigger("lost", 4, null, 0, 35 * MILLI),
                 List.of(),
                 MilestoneFault.CrashAt.Moment.AT_ONCE,
-                MILLI,
-                0,
-                35 * MILLI));
+                MILLI));
     world.runUntil(55 * MILLI);
     assertThat(protocol.instants(N0, Event.Started.class)).containsExactly(0L, 51 * MILLI);
   }

@@ -83,7 +83,7 @@ public record Settings(SortedMap<String, String> values) {
         .forEach((name, words) -> {
           Prng stream = random.split(name);
           if (!words.isEmpty() && stream.chance(500_000)) {
-            values.put(name, words.get((int) stream.between(0, words.size() - 1)));
+            values.put(name, stream.any(words));
           }
         });
     return new Settings(values).valid(family, deployment);

@@ -286,7 +286,7 @@ public record SwarmScenario(
     List<Consistency> levels = Levels.models(protocol);
     List<Consistency> drawn =
         random.chance(STRONGEST_PER_MILLION) ? Guarantee.strongest(levels) : levels;
-    return new Level(drawn.get((int) random.between(0, drawn.size() - 1)));
+    return new Level(random.any(drawn));
   }
 
   /**

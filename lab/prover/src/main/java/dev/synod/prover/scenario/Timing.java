@@ -47,7 +47,7 @@ record Timing(Pace pace, int delayPercent, long electionNanos) {
   }
 
   static Timing draw(Prng random) {
-    Pace pace = Pace.ALL.get((int) random.between(0, Pace.ALL.size() - 1));
+    Pace pace = random.any(Pace.ALL);
     int percent = (int) random.between(50, 200);
     long roundTrip = roundTripNanos(pace, percent);
     long least = Math.max(SHORTEST_ELECTION_NANOS, 8 * (roundTrip + pace.syncNanos()));

@@ -99,7 +99,7 @@ public final class ChurnOperator implements Client {
 
   private void ask(ClientPort port) {
     if (random.chance(300_000)) {
-      target = nodes.get((int) random.between(0, nodes.size() - 1));
+      target = random.any(nodes);
     }
     Request request = reconfigures && random.chance(700_000) ? change() : transfer();
     port.ask(target, actions.asked(request), request);
@@ -107,7 +107,7 @@ public final class ChurnOperator implements Client {
 
   /** The target may be down for good, so that the leader has to give up. */
   private Request transfer() {
-    return new Request.TransferLeadership(nodes.get((int) random.between(0, nodes.size() - 1)));
+    return new Request.TransferLeadership(random.any(nodes));
   }
 
   private Request change() {

@@ -110,7 +110,7 @@ public final class FinalRequests implements Client {
     running = List.copyOf(members);
     List<Request> requests = new ArrayList<>();
     requests.add(new Request.Reconfigure(List.of(), running));
-    requests.add(new Request.Reconfigure(running, List.of(any(running))));
+    requests.add(new Request.Reconfigure(running, List.of(random.any(running))));
     List<NodeId> voters = successors.stream().filter(running::contains).toList();
     if (reconfigures) {
       List<NodeId> others = new ArrayList<>(running);
@@ -121,13 +121,9 @@ public final class FinalRequests implements Client {
       requests.add(new Request.Reconfigure(voters, others.subList(0, others.size() / 2)));
     }
     if (!voters.isEmpty()) {
-      requests.add(new Request.TransferLeadership(any(voters)));
+      requests.add(new Request.TransferLeadership(random.any(voters)));
     }
-    begin(any(running), requests);
-  }
-
-  private NodeId any(List<NodeId> nodes) {
-    return nodes.get((int) random.between(0, nodes.size() - 1));
+    begin(random.any(running), requests);
   }
 
   private void begin(NodeId home, List<Request> requests) {

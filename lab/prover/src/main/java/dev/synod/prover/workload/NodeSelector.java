@@ -37,6 +37,6 @@ record NodeSelector(List<NodeId> nodes, Prng random) {
   }
 
   private NodeId any() {
-    return nodes.get((int) random.between(0, nodes.size() - 1));
+    return random.any(nodes);
   }
 }

@@ -8,14 +8,7 @@ import java.util.List;
  * first instant and excludes its last.
  */
 public sealed interface Fault
-    permits MilestoneFault,
-        Fault.OfMessages,
-        Fault.Starting,
-        Fault.Partition,
-        Fault.SlowNode,
-        Fault.SlowDisk,
-        Fault.FullDisk,
-        Fault.Lie {
+    permits MilestoneFault, Fault.OfMessages, Fault.Starting, Fault.Partition, Fault.OfNode {
 
   /** The end of a fault that lasts until the healing. */
   long UNTIL_HEALED = Long.MAX_VALUE;
@@ -41,6 +34,12 @@ public sealed interface Fault
 
   /** A fault that affects messages on all links. */
   sealed interface OfMessages extends Fault {}
+
+  /** A fault that affects one node. */
+  sealed interface OfNode extends Fault {
+    /** The node. */
+    NodeId node();
+  }
 
   /** A fault that starts at an instant, and lasts until the healing unless it says otherwise. */
   sealed interface Starting extends Fault {
@@ -172,7 +171,7 @@ public sealed interface Fault
   }
 
   /** The machine stops, and restarts after a span. No effect if it is down. */
-  record Crash(long atNanos, NodeId node, long downNanos) implements Starting {
+  record Crash(long atNanos, NodeId node, long downNanos) implements Starting, OfNode {
     public Crash {
       Spans.require("crash", atNanos, Spans.sum(atNanos, downNanos));
     }
@@ -189,7 +188,7 @@ public sealed interface Fault
   }
 
   /** The process stands still. Messages and timers wait. */
-  record Pause(long atNanos, NodeId node, long nanos) implements Starting {
+  record Pause(long atNanos, NodeId node, long nanos) implements Starting, OfNode {
     public Pause {
       Spans.require("pause", atNanos, Spans.sum(atNanos, nanos));
     }
@@ -206,7 +205,7 @@ public sealed interface Fault
   }
 
   /** Each step keeps the process busy for a span. */
-  record SlowNode(long fromNanos, long untilNanos, NodeId node, long extraNanos) implements Fault {
+  record SlowNode(long fromNanos, long untilNanos, NodeId node, long extraNanos) implements OfNode {
     public SlowNode {
       Spans.require("slow node", fromNanos, untilNanos);
       Spans.require("a step", 0, extraNanos);
@@ -219,7 +218,7 @@ public sealed interface Fault
   }
 
   /** Syncs take this many times as long. */
-  record SlowDisk(long fromNanos, long untilNanos, NodeId node, int factor) implements Fault {
+  record SlowDisk(long fromNanos, long untilNanos, NodeId node, int factor) implements OfNode {
     public SlowDisk {
       Spans.require("slow disk", fromNanos, untilNanos);
       Spans.requireFactor("a disk", factor);
@@ -232,7 +231,7 @@ public sealed interface Fault
   }
 
   /** The node stops at its next write, and restarts when the disk has room. */
-  record FullDisk(long fromNanos, long untilNanos, NodeId node) implements Fault {
+  record FullDisk(long fromNanos, long untilNanos, NodeId node) implements OfNode {
     public FullDisk {
       Spans.require("full disk", fromNanos, untilNanos);
     }
@@ -244,7 +243,7 @@ public sealed interface Fault
   }
 
   /** A durable record is corrupted. The node detects it at its next start, and stays down. */
-  record BitRot(long atNanos, NodeId node) implements Starting {
+  record BitRot(long atNanos, NodeId node) implements Starting, OfNode {
     public BitRot {
       Spans.require("bit rot", atNanos, UNTIL_HEALED);
     }
@@ -261,7 +260,7 @@ public sealed interface Fault
    * time of the run.
    */
   record Lie(long fromNanos, long untilNanos, NodeId node, FaultKind kind, int perMillion)
-      implements Fault {
+      implements OfNode {
     public Lie {
       Spans.require("lie", fromNanos, untilNanos);
       Spans.requirePerMillion("lie", perMillion);
@@ -294,7 +293,7 @@ public sealed interface Fault
   }
 
   /** The node's clock is ahead by this span from the start. */
-  record ClockSkew(NodeId node, long offsetNanos) implements Starting {
+  record ClockSkew(NodeId node, long offsetNanos) implements Starting, OfNode {
 
     @Override
     public FaultKind kind() {
@@ -325,7 +324,7 @@ public sealed interface Fault
   }
 
   /** The node's clock jumps ahead. With a negative span it stands still until it has caught up. */
-  record ClockJump(long atNanos, NodeId node, long nanos) implements Starting {
+  record ClockJump(long atNanos, NodeId node, long nanos) implements Starting, OfNode {
     public ClockJump {
       Spans.require("clock jump", atNanos, UNTIL_HEALED);
     }

@@ -90,13 +90,13 @@ final class FaultDescription {
 
   private static String armed(MilestoneFault armed) {
     return switch (armed) {
-      case MilestoneFault.CrashAt trigger -> crashAt(trigger);
-      case MilestoneFault.PartitionAt trigger -> partitionAt(trigger);
-      case MilestoneFault.HoldAt trigger -> holdAt(trigger);
-      case MilestoneFault.LieAt trigger -> lieAt(trigger);
-      case MilestoneFault.PauseAt trigger ->
+      case MilestoneFault.CrashAt fault -> crashAt(fault);
+      case MilestoneFault.PartitionAt fault -> partitionAt(fault);
+      case MilestoneFault.HoldAt fault -> holdAt(fault);
+      case MilestoneFault.LieAt fault -> lieAt(fault);
+      case MilestoneFault.PauseAt fault ->
           "%s pauses for %s at %s"
-              .formatted(watched(trigger), Spans.text(trigger.nanos()), milestone(trigger));
+              .formatted(watched(fault), Spans.text(fault.nanos()), milestone(fault));
     };
   }
 
@@ -107,81 +107,78 @@ final class FaultDescription {
     return "%s cuts %s%s %s".formatted(partition.label(), cuts, flapping, during(partition));
   }
 
-  private static String crashAt(MilestoneFault.CrashAt trigger) {
-    boolean alone = trigger.victims().isEmpty();
+  private static String crashAt(MilestoneFault.CrashAt fault) {
+    boolean alone = fault.victims().isEmpty();
     String moment =
-        switch (trigger.moment()) {
+        switch (fault.moment()) {
           case AT_ONCE -> "before its effects";
           case UNSENT -> "before its messages are sent";
           case AFTER_STEP -> "after its effects";
         };
     return "%s for %s at %s%s, %s"
         .formatted(
-            alone ? watched(trigger) + " crashes" : listed(trigger.victims()) + " crash",
-            Spans.text(trigger.downNanos()),
-            milestone(trigger),
-            alone ? "" : " of " + announcer(trigger),
+            alone ? watched(fault) + " crashes" : listed(fault.victims()) + " crash",
+            Spans.text(fault.downNanos()),
+            milestone(fault),
+            alone ? "" : " of " + announcer(fault),
             moment);
   }
 
-  private static String partitionAt(MilestoneFault.PartitionAt trigger) {
+  private static String partitionAt(MilestoneFault.PartitionAt fault) {
     return "%s %s %s for %s at %s"
         .formatted(
-            watched(trigger),
-            switch (trigger.direction()) {
+            watched(fault),
+            switch (fault.direction()) {
               case IN -> "receives nothing from";
               case OUT -> "can send nothing to";
               case BOTH -> "is cut off from";
             },
-            listed(trigger.others()),
-            Spans.text(trigger.spanNanos()),
-            milestone(trigger));
+            listed(fault.others()),
+            Spans.text(fault.spanNanos()),
+            milestone(fault));
   }
 
-  private static String holdAt(MilestoneFault.HoldAt trigger) {
-    String node = watched(trigger);
-    String others = listed(trigger.others());
+  private static String holdAt(MilestoneFault.HoldAt fault) {
+    String node = watched(fault);
+    String others = listed(fault.others());
     String links =
-        switch (trigger.direction()) {
+        switch (fault.direction()) {
           case IN -> "to " + node + " from " + others;
           case OUT -> "from " + node + " to " + others;
           case BOTH -> "between " + node + " and " + others;
         };
     return "messages %s, sent within %s of %s, are held back until %s after it"
         .formatted(
-            links,
-            Spans.text(trigger.spanNanos()),
-            milestone(trigger),
-            Spans.text(trigger.holdNanos()));
+            links, Spans.text(fault.spanNanos()), milestone(fault), Spans.text(fault.holdNanos()));
   }
 
-  private static String lieAt(MilestoneFault.LieAt trigger) {
+  private static String lieAt(MilestoneFault.LieAt fault) {
     return "%s lies by %s, %s of the time, for %s from %s of %s"
         .formatted(
-            trigger.liar(),
-            trigger.label(),
-            Spans.percent(trigger.perMillion()),
-            trigger.isForGood() ? "good" : Spans.text(trigger.spanNanos()),
-            milestone(trigger),
-            announcer(trigger));
+            fault.liar(),
+            fault.label(),
+            Spans.percent(fault.perMillion()),
+            fault.isForGood() ? "good" : Spans.text(fault.spanNanos()),
+            milestone(fault),
+            announcer(fault));
   }
 
-  private static String announcer(MilestoneFault trigger) {
-    NodeId node = trigger.node();
+  private static String announcer(MilestoneFault fault) {
+    NodeId node = fault.trigger().node();
     return node == null ? "any node" : node.toString();
   }
 
-  private static String milestone(MilestoneFault trigger) {
+  private static String milestone(MilestoneFault fault) {
     return "%s number %d (counted %s)"
-        .formatted(trigger.milestone(), trigger.nth(), during(trigger));
+        .formatted(fault.trigger().milestone(), fault.trigger().nth(), during(fault));
   }
 
   private static String listed(List<NodeId> nodes) {
     return nodes.stream().map(NodeId::toString).collect(Collectors.joining(" "));
   }
 
-  private static String watched(MilestoneFault trigger) {
-    NodeId node = trigger.node();
+  private static String watched(MilestoneFault fault) {
+    NodeId node = fault.trigger().node();
     return node == null ? "the node" : node.toString();
   }
 

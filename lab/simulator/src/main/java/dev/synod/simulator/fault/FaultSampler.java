@@ -30,7 +30,7 @@ record FaultSampler(Prng random, Swarm.Target target) {
   }
 
   <T> T any(List<T> choices) {
-    return choices.get((int) random.between(0, choices.size() - 1));
+    return random.any(choices);
   }
 
   NodeId node() {

@@ -7,29 +7,40 @@ import org.jspecify.annotations.Nullable;
 /** A fault that starts when a node reaches a milestone. It occurs once. */
 public sealed interface MilestoneFault extends Fault {
 
-  /** The kind of the milestone. */
-  String milestone();
+  /**
+   * The milestone for which a fault waits.
+   *
+   * @param milestone its kind
+   * @param nth which milestone of the kind since {@code fromNanos}, from 1
+   * @param node whose milestones count; null for all nodes
+   * @param fromNanos the instant from which milestones count
+   * @param untilNanos the instant at which the fault ends, even if it has not occurred
+   */
+  record Trigger(
+      String milestone, int nth, @Nullable NodeId node, long fromNanos, long untilNanos) {
+    public Trigger {
+      Spans.require("fault at " + milestone, fromNanos, untilNanos);
+      if (nth < 1) {
+        throw new IllegalArgumentException("fault at " + milestone + " number " + nth);
+      }
+    }
 
-  /** Which milestone of the kind since {@link #armedFrom}, from 1. */
-  int nth();
+    Trigger until(long nanos) {
+      return new Trigger(milestone, nth, node, fromNanos, nanos);
+    }
+  }
 
-  /** The node whose milestones count; null for all nodes. */
-  @Nullable NodeId node();
-
-  /** The instant from which milestones count. */
-  long armedFrom();
-
-  /** The instant at which the fault ends, even if it has not occurred. */
-  long armedUntil();
+  /** What the fault waits for. */
+  Trigger trigger();
 
   @Override
   default long fromNanos() {
-    return armedFrom();
+    return trigger().fromNanos();
   }
 
   @Override
   default long untilNanos() {
-    return armedUntil();
+    return trigger().untilNanos();
   }
 
   /**
@@ -38,15 +49,7 @@ public sealed interface MilestoneFault extends Fault {
    * @param victims the machines; if empty, that of the node itself
    * @param moment what that node still carries out of its step, if its machine is among them
    */
-  record CrashAt(
-      String milestone,
-      int nth,
-      @Nullable NodeId node,
-      List<NodeId> victims,
-      Moment moment,
-      long downNanos,
-      long armedFrom,
-      long armedUntil)
+  record CrashAt(Trigger trigger, List<NodeId> victims, Moment moment, long downNanos)
       implements MilestoneFault {
 
     /** What a node still carries out of its step after the milestone. */
@@ -60,7 +63,6 @@ public sealed interface MilestoneFault extends Fault {
     }
 
     public CrashAt {
-      Spans.requireArmed("crash at " + milestone, nth, armedFrom, armedUntil);
       Spans.require("time down", 0, downNanos);
       victims = List.copyOf(victims);
     }
@@ -77,20 +79,11 @@ public sealed interface MilestoneFault extends Fault {
    *
    * @param direction which messages are lost
    * @param others the other nodes; the node itself among them has no effect
-   * @param spanNanos the duration; it ends at {@code armedUntil} at the latest
+   * @param spanNanos the duration; it ends at {@link #untilNanos} at the latest
    */
-  record PartitionAt(
-      String milestone,
-      int nth,
-      @Nullable NodeId node,
-      Direction direction,
-      List<NodeId> others,
-      long spanNanos,
-      long armedFrom,
-      long armedUntil)
+  record PartitionAt(Trigger trigger, Direction direction, List<NodeId> others, long spanNanos)
       implements MilestoneFault {
     public PartitionAt {
-      Spans.requireArmed("partition at " + milestone, nth, armedFrom, armedUntil);
       Spans.require("time cut off", 0, spanNanos);
       others = List.copyOf(others);
     }
@@ -109,21 +102,12 @@ public sealed interface MilestoneFault extends Fault {
    * @param others the other nodes; the node itself among them has no effect
    * @param spanNanos for how long sent messages are held back; 0 for those of that instant only
    * @param holdNanos the span until they are released, at least {@code spanNanos}; they are
-   *     released at {@code armedUntil} at the latest
+   *     released at {@link #untilNanos} at the latest
    */
   record HoldAt(
-      String milestone,
-      int nth,
-      @Nullable NodeId node,
-      Direction direction,
-      List<NodeId> others,
-      long spanNanos,
-      long holdNanos,
-      long armedFrom,
-      long armedUntil)
+      Trigger trigger, Direction direction, List<NodeId> others, long spanNanos, long holdNanos)
       implements MilestoneFault {
     public HoldAt {
-      Spans.requireArmed("hold at " + milestone, nth, armedFrom, armedUntil);
       Spans.require("time held back", spanNanos, holdNanos);
       others = List.copyOf(others);
     }
@@ -135,11 +119,8 @@ public sealed interface MilestoneFault extends Fault {
   }
 
   /** The process pauses after the step in which its node reaches a milestone. */
-  record PauseAt(
-      String milestone, int nth, @Nullable NodeId node, long nanos, long armedFrom, long armedUntil)
-      implements MilestoneFault {
+  record PauseAt(Trigger trigger, long nanos) implements MilestoneFault {
     public PauseAt {
-      Spans.requireArmed("pause at " + milestone, nth, armedFrom, armedUntil);
       Spans.require("a pause", 0, nanos);
     }
 
@@ -157,26 +138,16 @@ public sealed interface MilestoneFault extends Fault {
    * @param liar the member
    * @param kind the way in which it lies
    * @param perMillion the probability of a lie at each opportunity
-   * @param spanNanos the duration, 0 for that instant only; it ends at {@code armedUntil} at the
+   * @param spanNanos the duration, 0 for that instant only; it ends at {@link #untilNanos} at the
    *     latest, unless it is {@link #FOR_GOOD}
    */
-  record LieAt(
-      String milestone,
-      int nth,
-      @Nullable NodeId node,
-      NodeId liar,
-      FaultKind kind,
-      int perMillion,
-      long spanNanos,
-      long armedFrom,
-      long armedUntil)
+  record LieAt(Trigger trigger, NodeId liar, FaultKind kind, int perMillion, long spanNanos)
       implements MilestoneFault {
 
     /** The span of lies that go on after the healing. */
     public static final long FOR_GOOD = Long.MAX_VALUE;
 
     public LieAt {
-      Spans.requireArmed("lie at " + milestone, nth, armedFrom, armedUntil);
       Spans.require("lie", 0, spanNanos);
       Spans.requirePerMillion("lie", perMillion);
       if (!kind.isLie()) {
@@ -191,7 +162,8 @@ public sealed interface MilestoneFault extends Fault {
 
     /** The lie that follows if the milestone is reached at this instant. */
     public Lie begunAt(long instant) {
-      long until = isForGood() ? UNTIL_HEALED : Math.min(Spans.sum(instant, spanNanos), armedUntil);
+      long until =
+          isForGood() ? UNTIL_HEALED : Math.min(Spans.sum(instant, spanNanos), untilNanos());
       return new Lie(instant, until, liar, kind, perMillion);
     }
   }

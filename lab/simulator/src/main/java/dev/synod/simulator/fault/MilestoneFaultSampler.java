@@ -1,8 +1,10 @@
 package dev.synod.simulator.fault;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +17,6 @@ final class MilestoneFaultSampler {
   private static final List<MilestoneFault.CrashAt.Moment> MOMENTS =
       List.of(MilestoneFault.CrashAt.Moment.values());
   private static final int MOST_SHARED = 6;
-
-  /**
-   * The milestone for which a fault waits.
-   *
-   * @param node whose milestones count; null for all nodes
-   * @param from the instant from which milestones count
-   */
-  record Trigger(String milestone, int nth, @Nullable NodeId node, long from) {}
 
   private final FaultSampler sampler;
   private final List<Trigger> shared;
@@ -66,15 +60,15 @@ final class MilestoneFaultSampler {
         6,
         trigger ->
             new MilestoneFault.LieAt(
-                trigger.milestone,
-                trigger.nth,
-                sampler.chance(500_000) ? liar : trigger.node,
+                sampler.chance(500_000) ? at(liar, trigger) : trigger,
                 liar,
                 kind,
                 perMillion,
-                lyingSpan(),
-                trigger.from,
-                sampler.target().faultNanos()));
+                lyingSpan()));
+  }
+
+  private static Trigger at(NodeId node, Trigger any) {
+    return new Trigger(any.milestone(), any.nth(), node, any.fromNanos(), any.untilNanos());
   }
 
   /** Some lies never end, and some change only the messages of that instant. */
@@ -85,16 +79,12 @@ final class MilestoneFaultSampler {
     return sampler.chance(300_000) ? 0 : sampler.span(0.1, 10);
   }
 
-  private interface TriggeredFault {
-    Fault at(Trigger trigger);
-  }
-
   /** In some seeds all faults wait for the same kind of milestone, and follow one another. */
-  private List<Fault> draw(int most, TriggeredFault fault) {
+  private List<Fault> draw(int most, Function<Trigger, Fault> fault) {
     List<String> milestones = sampler.target().milestones();
     if (!milestones.isEmpty()) {
       String only = sampler.chance(400_000) ? sampler.any(milestones) : null;
-      sampler.timesInAll(most, () -> faults.add(fault.at(trigger(only))));
+      sampler.timesInAll(most, () -> faults.add(fault.apply(trigger(only))));
     }
     return faults;
   }
@@ -110,7 +100,7 @@ final class MilestoneFaultSampler {
     int nth = nth(sampler);
     NodeId watched = sampler.chance(700_000) ? null : sampler.node();
     long from = sampler.chance(250_000) ? 0 : sampler.instant();
-    return new Trigger(milestone, nth, watched, from);
+    return new Trigger(milestone, nth, watched, from, sampler.target().faultNanos());
   }
 
   /** Most milestones are rare, so most faults wait for the first or second one. */
@@ -121,15 +111,7 @@ final class MilestoneFaultSampler {
 
   /** The node is partitioned from all others, or from some. */
   private Fault partition(Trigger trigger) {
-    return new MilestoneFault.PartitionAt(
-        trigger.milestone,
-        trigger.nth,
-        trigger.node,
-        direction(),
-        others(),
-        sampler.span(0.6, 5),
-        trigger.from,
-        sampler.target().faultNanos());
+    return new MilestoneFault.PartitionAt(trigger, direction(), others(), sampler.span(0.6, 5));
   }
 
   private Direction direction() {
@@ -144,37 +126,16 @@ final class MilestoneFaultSampler {
   private Fault hold(Trigger trigger) {
     long span = sampler.chance(400_000) ? 0 : sampler.span(0.02, 2);
     return new MilestoneFault.HoldAt(
-        trigger.milestone,
-        trigger.nth,
-        trigger.node,
-        direction(),
-        others(),
-        span,
-        span + sampler.span(0.5, 10),
-        trigger.from,
-        sampler.target().faultNanos());
+        trigger, direction(), others(), span, span + sampler.span(0.5, 10));
   }
 
   private Fault crash(Trigger trigger) {
     List<NodeId> victims = sampler.chance(300_000) ? sampler.some() : List.of();
     return new MilestoneFault.CrashAt(
-        trigger.milestone,
-        trigger.nth,
-        trigger.node,
-        victims,
-        sampler.any(MOMENTS),
-        sampler.span(0.02, 6),
-        trigger.from,
-        sampler.target().faultNanos());
+        trigger, victims, sampler.any(MOMENTS), sampler.span(0.02, 6));
   }
 
   private Fault pause(Trigger trigger) {
-    return new MilestoneFault.PauseAt(
-        trigger.milestone,
-        trigger.nth,
-        trigger.node,
-        sampler.span(0.1, 6),
-        trigger.from,
-        sampler.target().faultNanos());
+    return new MilestoneFault.PauseAt(trigger, sampler.span(0.1, 6));
   }
 }

@@ -158,11 +158,18 @@ public final class Shrinker {
       case Fault.Pause it -> new Fault.Pause(it.atNanos(), it.node(), until - it.atNanos());
       case MilestoneFault.CrashAt it -> it;
       case MilestoneFault.PauseAt it ->
-          new MilestoneFault.PauseAt(
-              it.milestone(), it.nth(), it.node(), it.nanos(), it.armedFrom(), until);
-      case MilestoneFault.HoldAt it -> armedUntil(it, until);
-      case MilestoneFault.PartitionAt it -> armedUntil(it, until);
-      case MilestoneFault.LieAt it -> armedUntil(it, until);
+          new MilestoneFault.PauseAt(it.trigger().until(until), it.nanos());
+      case MilestoneFault.HoldAt it ->
+          new MilestoneFault.HoldAt(
+              it.trigger().until(until),
+              it.direction(),
+              it.others(),
+              it.spanNanos(),
+              it.holdNanos());
+      case MilestoneFault.PartitionAt it ->
+          new MilestoneFault.PartitionAt(
+              it.trigger().until(until), it.direction(), it.others(), it.spanNanos());
+      case MilestoneFault.LieAt it -> lyingUntil(it, until);
       case Fault.BitRot it -> it;
       case Fault.ClockDrift it -> it;
       case Fault.ClockSkew it -> it;
@@ -171,42 +178,10 @@ public final class Shrinker {
     };
   }
 
-  private static Fault armedUntil(MilestoneFault.HoldAt hold, long until) {
-    return new MilestoneFault.HoldAt(
-        hold.milestone(),
-        hold.nth(),
-        hold.node(),
-        hold.direction(),
-        hold.others(),
-        hold.spanNanos(),
-        hold.holdNanos(),
-        hold.armedFrom(),
-        until);
-  }
-
-  private static Fault armedUntil(MilestoneFault.PartitionAt partition, long until) {
-    return new MilestoneFault.PartitionAt(
-        partition.milestone(),
-        partition.nth(),
-        partition.node(),
-        partition.direction(),
-        partition.others(),
-        partition.spanNanos(),
-        partition.armedFrom(),
-        until);
-  }
-
   /** A lie for good ends then too. */
-  private static Fault armedUntil(MilestoneFault.LieAt lie, long until) {
+  private static Fault lyingUntil(MilestoneFault.LieAt lie, long until) {
+    long span = Math.min(lie.spanNanos(), until - lie.fromNanos());
     return new MilestoneFault.LieAt(
-        lie.milestone(),
-        lie.nth(),
-        lie.node(),
-        lie.liar(),
-        lie.kind(),
-        lie.perMillion(),
-        Math.min(lie.spanNanos(), until - lie.armedFrom()),
-        lie.armedFrom(),
-        until);
+        lie.trigger().until(until), lie.liar(), lie.kind(), lie.perMillion(), span);
   }
 }

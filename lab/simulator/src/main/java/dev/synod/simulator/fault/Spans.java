@@ -18,13 +18,6 @@ final class Spans {
     }
   }
 
-  static void requireArmed(String what, int nth, long from, long until) {
-    require(what, from, until);
-    if (nth < 1) {
-      throw new IllegalArgumentException(what + " number " + nth);
-    }
-  }
-
   static void requireFlap(long nanos, long least) {
     if (nanos != 0 && nanos < least) {
       throw new IllegalArgumentException(

@@ -22,7 +22,7 @@ public final class Swarm {
   private final Prng random;
   private final Target target;
   private final FaultSampler draws;
-  private final List<MilestoneFaultSampler.Trigger> shared;
+  private final List<MilestoneFault.Trigger> shared;
   private final Liars liars;
   private final List<Fault> faults = new ArrayList<>();
 
@@ -34,8 +34,7 @@ public final class Swarm {
    */
   private record Liars(List<NodeId> nodes, boolean atMilestones) {}
 
-  private Swarm(
-      Prng random, Target target, List<MilestoneFaultSampler.Trigger> shared, Liars liars) {
+  private Swarm(Prng random, Target target, List<MilestoneFault.Trigger> shared, Liars liars) {
     this.random = random;
     this.target = target;
     draws = new FaultSampler(random, target);
@@ -82,7 +81,7 @@ public final class Swarm {
    */
   public static FaultSchedule draw(Prng random, FaultMix mix, Target target) {
     List<Fault> faults = new ArrayList<>();
-    List<MilestoneFaultSampler.Trigger> shared =
+    List<MilestoneFault.Trigger> shared =
         MilestoneFaultSampler.shared(new FaultSampler(random.split("triggers"), target));
     Liars liars = liars(random.split("liars"), target);
     for (FaultKind kind : mix.percent().keySet()) {

@@ -1,5 +1,7 @@
 package dev.synod.simulator.random;
 
+import java.util.List;
+
 /** A stream of pseudorandom numbers: xoshiro256**, seeded by SplitMix64. Not thread-safe. */
 public final class Prng {
 
@@ -75,6 +77,11 @@ public final class Prng {
       }
     }
     return low + Math.unsignedMultiplyHigh(bits, range);
+  }
+
+  /** One of the choices, each with the same probability. */
+  public <T> T any(List<T> choices) {
+    return choices.get((int) between(0, choices.size() - 1));
   }
 
   /** True with this probability in millionths: never at 0, always at 1,000,000. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import dev.synod.simulator.random.Prng;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -171,7 +172,7 @@ class SwarmPropertyTest {
       Map<String, Set<FaultKind>> kinds = new TreeMap<>();
       for (Fault fault : draw(seed, FaultMix.parse("crash-at=100,partition-at=100")).faults()) {
         MilestoneFault armed = (MilestoneFault) fault;
-        String moment = armed.milestone() + armed.nth() + armed.node() + armed.armedFrom();
+        String moment = armed.trigger().toString();
         kinds.computeIfAbsent(moment, at -> new HashSet<>()).add(fault.kind());
       }
       together += kinds.values().stream().anyMatch(each -> each.size() > 1) ? 1 : 0;
@@ -223,19 +224,17 @@ class SwarmPropertyTest {
     }
     assertThat(new Fault.Crash(1_250_000_000L, new NodeId(2), 30_500_000L).describe())
         .isEqualTo("n2 crashes at 1.25 s and restarts after 30.5 ms");
-    assertThat(new MilestoneFault.PauseAt("vote", 2, null, 5_000_000L, 0, 2 * SECOND).describe())
+    assertThat(
+            new MilestoneFault.PauseAt(new Trigger("vote", 2, null, 0, 2 * SECOND), 5_000_000L)
+                .describe())
         .isEqualTo("the node pauses for 5 ms at vote number 2 (counted from 0 ns to 2 s)");
     assertThat(
             new MilestoneFault.HoldAt(
-                    "vote",
-                    2,
-                    null,
+                    new Trigger("vote", 2, null, 0, 2 * SECOND),
                     Direction.OUT,
                     List.of(new NodeId(1)),
                     0,
-                    5_000_000L,
-                    0,
-                    2 * SECOND)
+                    5_000_000L)
                 .describe())
         .isEqualTo(
             "messages from the node to n1, sent within 0 ns of vote number 2 (counted from 0 ns to"
@@ -257,8 +256,9 @@ class SwarmPropertyTest {
         .hasMessageContaining("drifts by -1000000");
     assertThatThrownBy(() -> new Fault.Partition(0, 1, Fault.Shape.COMPLETE, List.of(), 999))
         .hasMessageContaining("flaps every 999 ns");
-    assertThatThrownBy(
-            () -> new MilestoneFault.HoldAt("vote", 1, null, Direction.IN, List.of(), 6, 5, 0, 9))
+    assertThatThrownBy(() ->
+            new MilestoneFault.HoldAt(
+                new Trigger("vote", 1, null, 0, 9), Direction.IN, List.of(), 6, 5))
         .hasMessageContaining("held back from 6 to 5");
     assertThatThrownBy(() -> new FaultSchedule(List.of(), -1)).hasMessageContaining("heals at -1");
   }

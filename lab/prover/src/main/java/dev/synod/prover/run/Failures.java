@@ -65,9 +65,11 @@ record Failures(RunSpec spec, World world) {
   }
 
   Failure stalled(Guarantee guarantee, String what) {
-    return new Failure(
-        new Witness.OfState(guarantee, "%s (%s)".formatted(what, states()), -1, world.now()),
-        world.now());
+    return now(guarantee, "%s (%s)".formatted(what, states()));
+  }
+
+  Failure now(Guarantee guarantee, String what) {
+    return new Failure(new Witness.OfState(guarantee, what, -1, world.now()), world.now());
   }
 
   private String states() {

@@ -1,6 +1,5 @@
 package dev.synod.prover.run;
 
-import dev.synod.core.guarantee.Witness;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.prover.run.Result.Failure;
@@ -36,16 +35,12 @@ final class FinalCatchUp {
       world.runUntil(Math.min(until, world.now() + slice));
       left = unfinished(spec, world);
     }
-    return left == null
-        ? null
-        : new Failure(
-            new Witness.OfState(
-                Run.RECOVERY,
-                "%d ms after the last request %s"
-                    .formatted((world.now() - begun) / 1_000_000, left),
-                -1,
-                world.now()),
-            world.now());
+    if (left == null) {
+      return null;
+    }
+    String what =
+        "%d ms after the last request %s".formatted((world.now() - begun) / 1_000_000, left);
+    return new Failures(spec, world).now(Run.RECOVERY, what);
   }
 
   private static @Nullable String unfinished(RunSpec spec, World world) {

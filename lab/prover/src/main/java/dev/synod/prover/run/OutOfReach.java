@@ -35,8 +35,7 @@ final class OutOfReach {
 
   /** The explanation, to continue a sentence; empty if these nodes are not the cause. */
   static String during(RunSpec spec, Episode episode) {
-    OutOfReach reach = new OutOfReach(spec, episode);
-    return reach.coordinators();
+    return new OutOfReach(spec, episode).coordinators();
   }
 
   private boolean reaches(Member from, Member to) {

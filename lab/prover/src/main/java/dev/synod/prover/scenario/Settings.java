@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -58,8 +59,7 @@ public record Settings(SortedMap<String, String> values) {
    * @throws IllegalArgumentException saying what was found and what was expected
    */
   public void require(Family family, Deployment deployment) {
-    Map<String, Option> options = new LinkedHashMap<>();
-    family.configure(deployment, over(new Listed(options)));
+    Map<String, Option> options = optionsOf(family, deployment);
     for (Map.Entry<String, String> value : values.entrySet()) {
       Option option = options.get(value.getKey());
       if (option == null) {
@@ -91,8 +91,7 @@ public record Settings(SortedMap<String, String> values) {
 
   /** Without the values that have no effect, and that {@link #require} would refuse. */
   private Settings valid(Family family, Deployment deployment) {
-    Map<String, Option> options = new LinkedHashMap<>();
-    family.configure(deployment, over(new Listed(options)));
+    Map<String, Option> options = optionsOf(family, deployment);
     SortedMap<String, String> valid = new TreeMap<>();
     values.forEach((name, value) -> {
       Option option = options.get(name);
@@ -103,6 +102,15 @@ public record Settings(SortedMap<String, String> values) {
     return new Settings(valid);
   }
 
+  /** The options that a protocol asks for, given these values. */
+  private Map<String, Option> optionsOf(Family family, Deployment deployment) {
+    Map<String, Option> options = new LinkedHashMap<>();
+    family.configure(
+        deployment,
+        new Chosen(values, Family.Choices.USUAL, option -> options.put(option.name(), option)));
+    return options;
+  }
+
   private static String list(Map<String, Option> options) {
     return options.values().stream()
         .map(option -> option.name() + " (" + option.expected() + ")")
@@ -111,10 +119,11 @@ public record Settings(SortedMap<String, String> values) {
 
   /** These values, and the given choices for all other options. */
   public Family.Choices over(Family.Choices others) {
-    return new Chosen(values, others);
+    return new Chosen(values, others, option -> {});
   }
 
-  private record Chosen(SortedMap<String, String> values, Family.Choices others)
+  private record Chosen(
+      SortedMap<String, String> values, Family.Choices others, Consumer<Option> asked)
       implements Family.Choices {
 
     @Override
@@ -140,36 +149,10 @@ public record Settings(SortedMap<String, String> values) {
     }
 
     private long chosen(Option option, long other) {
+      asked.accept(option);
       String value = values.get(option.name());
       long parsed = value == null ? other : option.parse(value);
       return parsed < option.low() ? other : parsed;
-    }
-  }
-
-  /** Collects the options of a protocol, and gives their usual values. */
-  private record Listed(Map<String, Option> options) implements Family.Choices {
-
-    @Override
-    public long between(String what, long low, long high, long usual) {
-      options.put(what, new Option(what, low, high, List.of()));
-      return usual;
-    }
-
-    @Override
-    public boolean either(String what, boolean usual) {
-      options.put(what, new Option(what, 0, 1, TRUTHS));
-      return usual;
-    }
-
-    @Override
-    public String word(String what, List<String> words, String usual) {
-      options.put(what, new Option(what, 0, words.size() - 1L, words));
-      return usual;
-    }
-
-    @Override
-    public long number(String what, long low, long high, long usual) {
-      return between(what, low, high, usual);
     }
   }
 

@@ -21,11 +21,6 @@ record AdvanceOperations(Workload.Asks.Advance advance, HistoryRecorder recorder
   }
 
   @Override
-  public Operation writing(String key) {
-    return new Operation.Read(key);
-  }
-
-  @Override
   public @Nullable Operation then(Operation done, Value result) {
     if (!(done instanceof Operation.Read(String key))) {
       return null;

@@ -75,22 +75,11 @@ public final class ChurnOperator implements Client {
   @Override
   public void answered(NodeId from, long answered, Response response, ClientPort port) {
     actions.answered(from, answered, response);
-    switch (response) {
-      case Response.Done ignored -> {}
-      case Response.NotLeader(NodeId hint) -> {
-        if (hint != null) {
-          target = hint;
-        }
-      }
-      case Response.Refused ignored -> {}
-      case Response.Answered ignored -> throw unexpected(response);
-      case Response.SessionOpened ignored -> throw unexpected(response);
-      case Response.SessionExpired ignored -> throw unexpected(response);
+    if (response instanceof Response.NotLeader(NodeId hint)) {
+      target = hint == null ? target : hint;
+    } else if (!(response instanceof Response.Done || response instanceof Response.Refused)) {
+      throw new IllegalStateException("an operator was answered " + response);
     }
-  }
-
-  private static IllegalStateException unexpected(Response response) {
-    return new IllegalStateException("an operator was answered " + response);
   }
 
   private void awaitNext(ClientPort port) {

@@ -3,22 +3,12 @@ package dev.synod.prover.workload;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import dev.synod.simulator.random.Prng;
-import org.jspecify.annotations.Nullable;
 
 /** Increments and reads counters. */
-final class CounterOperations implements Operations {
+record CounterOperations(Workload.Asks.Count count, HistoryRecorder recorder, Prng random)
+    implements Operations {
 
   private static final int POWERS = 62;
-
-  private final Workload.Asks.Count count;
-  private final HistoryRecorder recorder;
-  private final Prng random;
-
-  CounterOperations(Workload.Asks.Count count, HistoryRecorder recorder, Prng random) {
-    this.count = count;
-    this.recorder = recorder;
-    this.random = random;
-  }
 
   @Override
   public Operation first() {
@@ -33,10 +23,5 @@ final class CounterOperations implements Operations {
     return additions < POWERS
         ? new Operation.Apply(key, "add", Value.of(1L << additions))
         : writing(key + "+");
-  }
-
-  @Override
-  public @Nullable Operation then(Operation done, Value result) {
-    return null;
   }
 }

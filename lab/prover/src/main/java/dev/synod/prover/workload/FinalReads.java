@@ -138,7 +138,7 @@ public final class FinalReads implements Client {
     } else {
       if (reader.attempts == reader.attemptsBefore) {
         reader.invokedNanos = given.now();
-        given.invoked(call(reader), read(reader));
+        given.invoked(reader.process, read(reader));
       }
       request =
           new Request.Operate(
@@ -159,10 +159,6 @@ public final class FinalReads implements Client {
 
   private static Operation.Read read(Reader reader) {
     return new Operation.Read(reader.keys.element());
-  }
-
-  private static long call(Reader reader) {
-    return reader.process;
   }
 
   @Override
@@ -203,7 +199,7 @@ public final class FinalReads implements Client {
 
   private void read(Reader reader, Value value, ClientPort given) {
     Outcome outcome = new Outcome.Ok(value);
-    given.completed(call(reader), outcome);
+    given.completed(reader.process, outcome);
     recorder.completed(reader.process, read(reader), outcome, reader.invokedNanos, given.now());
     reader.keys.remove();
     answered++;

@@ -22,7 +22,6 @@ public final class HistoryRecorder {
   private final List<Answer> answers = new ArrayList<>();
   private int processes;
   private long values;
-  private long answered;
   private long unanswered;
 
   /**
@@ -64,7 +63,6 @@ public final class HistoryRecorder {
   }
 
   void sampled(String region, Operation operation, long arrivedNanos, long nanos) {
-    answered++;
     samples.add(new Sample(region, operation instanceof Operation.Read, arrivedNanos, nanos));
   }
 
@@ -108,7 +106,7 @@ public final class HistoryRecorder {
 
   /** The number of operations that were answered in time. */
   public long answered() {
-    return answered;
+    return samples.size();
   }
 
   /** The number of operations that were given up. */

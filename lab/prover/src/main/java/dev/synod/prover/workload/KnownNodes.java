@@ -5,11 +5,17 @@ import dev.synod.simulator.random.Prng;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the node for each request of a group of clients. */
+/**
+ * Selects the node for each request of a group of clients. Clients prefer the nearest node, so that
+ * each group sees the cluster from one side.
+ */
 final class KnownNodes {
 
-  private final NodeSelector members;
+  private static final int NEAREST_AT_FIRST_PER_MILLION = 800_000;
+  private static final int BACK_TO_NEAREST_PER_MILLION = 700_000;
 
+  private final List<NodeId> members;
+  private final Prng random;
   private final boolean hasLeader;
   private final boolean isOneProgram;
   private @Nullable NodeId leader;
@@ -20,7 +26,8 @@ final class KnownNodes {
    *     closed loop is many separate clients, some of which know only a former leader
    */
   KnownNodes(List<NodeId> members, boolean hasLeader, boolean isOneProgram, Prng random) {
-    this.members = new NodeSelector(members, random);
+    this.members = List.copyOf(members);
+    this.random = random;
     this.hasLeader = hasLeader;
     this.isOneProgram = isOneProgram;
   }
@@ -30,12 +37,12 @@ final class KnownNodes {
    * some of a closed loop ask others, to see other replicas.
    */
   NodeId home() {
-    return isOneProgram ? members.nearest() : members.first();
+    return isOneProgram ? members.getFirst() : mostlyNearest(NEAREST_AT_FIRST_PER_MILLION);
   }
 
   /** The node for a new session. */
   NodeId first() {
-    return hasLeader ? members.first() : home();
+    return hasLeader ? mostlyNearest(NEAREST_AT_FIRST_PER_MILLION) : home();
   }
 
   /**
@@ -55,11 +62,19 @@ final class KnownNodes {
 
   /** The node to ask after one that did not answer. */
   NodeId another(NodeId than) {
-    return members.another(than);
+    NodeId chosen = mostlyNearest(BACK_TO_NEAREST_PER_MILLION);
+    while (chosen.equals(than) && members.size() > 1) {
+      chosen = random.any(members);
+    }
+    return chosen;
   }
 
   /** The node to ask after one that does not lead, and may have named the leader. */
   NodeId after(NodeId asked, @Nullable NodeId named) {
-    return named == null || named.equals(asked) ? members.another(asked) : named;
+    return named == null || named.equals(asked) ? another(asked) : named;
+  }
+
+  private NodeId mostlyNearest(int perMillion) {
+    return random.chance(perMillion) ? members.getFirst() : random.any(members);
   }
 }

@@ -61,11 +61,6 @@ record LedgerOperations(Workload.Asks.Book book, HistoryRecorder recorder, Prng 
   }
 
   @Override
-  public Operation writing(String key) {
-    return new Operation.Read(key);
-  }
-
-  @Override
   public @Nullable Operation then(Operation done, Value result) {
     if (!(done instanceof Operation.Read(String key))) {
       return null;

@@ -6,23 +6,20 @@ import dev.synod.simulator.random.Prng;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the operations of a group of clients. */
-sealed interface Operations
-    permits AdvanceOperations,
-        SetOperations,
-        CounterOperations,
-        LedgerOperations,
-        ReferenceOperations,
-        RegisterOperations,
-        StockOperations {
+interface Operations {
 
   /** The first operation of a new request. */
   Operation first();
 
   /** The first operation of a request that has to write: the write, or a read before it. */
-  Operation writing(String key);
+  default Operation writing(String key) {
+    return new Operation.Read(key);
+  }
 
   /** The next operation of the same request after a result; null if the request is done. */
-  @Nullable Operation then(Operation done, Value result);
+  default @Nullable Operation then(Operation done, Value result) {
+    return null;
+  }
 
   /** The generator for a type of operations. */
   static Operations of(Workload.Asks asks, HistoryRecorder recorder, Prng random) {

@@ -29,11 +29,6 @@ record ReferenceOperations(Refer refer, HistoryRecorder recorder, Prng random)
     return refer.prefix() + recorder.item(refer.prefix());
   }
 
-  @Override
-  public Operation writing(String key) {
-    return new Operation.Read(key);
-  }
-
   /** A client that finds the parent inserts a child, or deletes the parent if it finds no child. */
   @Override
   public @Nullable Operation then(Operation done, Value result) {

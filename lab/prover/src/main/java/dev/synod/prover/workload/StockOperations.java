@@ -38,11 +38,6 @@ final class StockOperations implements Operations {
   }
 
   @Override
-  public Operation writing(String key) {
-    return new Operation.Read(key);
-  }
-
-  @Override
   public @Nullable Operation then(Operation done, Value result) {
     if (!(done instanceof Operation.Read read)) {
       return null;

@@ -59,7 +59,9 @@ public record Workload(List<Group> groups, Patience patience, Level level, boole
   public sealed interface Asks {
 
     /** Whether there are writes. */
-    boolean writes();
+    default boolean writes() {
+      return true;
+    }
 
     /** Independent operations: reads, compare-and-sets, and otherwise writes. */
     record Mix(KeySkew keys, int readPercent, int compareAndSetPercent, WrittenValues values)
@@ -103,24 +105,14 @@ public record Workload(List<Group> groups, Patience patience, Level level, boole
      * @param states the last state; an item that was never written has state 0
      * @param conditional false for a plain write in place of the compare-and-set
      */
-    record Advance(String prefix, int states, boolean conditional) implements Asks {
-      @Override
-      public boolean writes() {
-        return true;
-      }
-    }
+    record Advance(String prefix, int states, boolean conditional) implements Asks {}
 
     /**
      * Deposits that change an account and the total, transfers, and reads of all accounts.
      *
      * @param atomic whether each is a transaction; otherwise clients only read and raise the total
      */
-    record Book(String prefix, boolean atomic) implements Asks {
-      @Override
-      public boolean writes() {
-        return true;
-      }
-    }
+    record Book(String prefix, boolean atomic) implements Asks {}
 
     /**
      * Inserts of children, deletes of parents without children, and reads of both. A parent whose
@@ -139,11 +131,6 @@ public record Workload(List<Group> groups, Patience patience, Level level, boole
       /** The key of the parent, for its own key or that of its children. */
       public static String parent(String key) {
         return key.endsWith(CHILDREN) ? key.substring(0, key.length() - CHILDREN.length()) : key;
-      }
-
-      @Override
-      public boolean writes() {
-        return true;
       }
     }
 

@@ -23,23 +23,7 @@
  * primary counts an entry of an earlier epoch as acknowledged only together with the first of its
  * own: it is on the same disks then, and no log that lacks it is longer.
  *
- * <h2>Options on which the guarantees depend</h2>
- *
- * <ul>
- *   <li>{@code synchronous-standbys}: how many a write waits for. PostgreSQL: {@code
- *       synchronous_standby_names = 'ANY k (...)'}; MySQL: {@code
- *       rpl_semi_sync_source_wait_for_replica_count}.
- *   <li>{@code when-alone}: while fewer answer, writes {@code wait}, as in PostgreSQL, or the
- *       primary {@code degrade}s after an election timeout, as in MySQL: it acknowledges them all
- *       the same, until enough standbys have caught up. Or they {@code agree} on that first, as in
- *       managed services with one standby: the lease says that no other may take over meanwhile.
- *   <li>{@code shown}: reads see a write once it is {@code acknowledged} (MySQL: {@code
- *       AFTER_SYNC}) or once it is {@code committed} on the primary ({@code AFTER_COMMIT}).
- *   <li>{@code failover}: by {@code lease}, as Patroni does it; by an {@code operator}; or {@code
- *       none}.
- *   <li>{@code maximum-lag}: how many entries a standby may lack and still take over by lease,
- *       where writes can be lost at all.
- * </ul>
+ * <p>{@code docs/guides/replication.md} describes the options on which the guarantees depend.
  *
  * <h2>Failover by lease</h2>
  *

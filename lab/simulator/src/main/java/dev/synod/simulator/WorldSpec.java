@@ -4,9 +4,7 @@ import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Protocol;
-import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
-import dev.synod.core.topology.Topology;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.network.DelayModel;
 import dev.synod.simulator.network.Network;
@@ -59,31 +57,6 @@ public record WorldSpec(
     if (names < members.size()) {
       throw new IllegalArgumentException("two nodes have the same name among " + members);
     }
-  }
-
-  /** A spec with the usual gate. It computes its own delay tables. */
-  public WorldSpec(
-      long seed,
-      Protocol protocol,
-      List<Member> members,
-      Topology topology,
-      Network network,
-      Delay syncDelay,
-      List<ClientSpec> clients,
-      FaultSchedule schedule,
-      Limits limits,
-      boolean recording) {
-    this(
-        seed,
-        protocol,
-        members,
-        DelayModel.of(topology, syncDelay),
-        network,
-        clients,
-        schedule,
-        limits,
-        recording,
-        PROMISES);
   }
 
   /** A node and the place of its machine. */

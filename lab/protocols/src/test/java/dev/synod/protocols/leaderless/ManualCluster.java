@@ -8,12 +8,11 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Invariants;
-import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.topology.Place;
+import dev.synod.protocols.replication.ManualDisk;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -41,10 +40,7 @@ final class ManualCluster {
   /** A member's machine. */
   private static final class Machine {
     private @Nullable LeaderlessNode node;
-    private final List<JournalRecord> journal = new ArrayList<>();
-    private final Deque<Effect> unsynced = new ArrayDeque<>();
-    private final Deque<Sent> held = new ArrayDeque<>();
-    private long writes;
+    private final ManualDisk<Sent> disk = new ManualDisk<>();
     private boolean stuck;
     private long clockNanos;
   }
@@ -131,16 +127,14 @@ final class ManualCluster {
   void start(int member) {
     Machine machine = machines.get(member);
     machine.node = (LeaderlessNode) config.create(new NodeId(member));
-    machine.writes = 0;
-    step(member, new Event.Started(machine.journal));
+    step(member, new Event.Started(machine.disk.journal()));
   }
 
   /** Stops a member; what was not synced is lost. */
   void crash(int member) {
     Machine machine = machines.get(member);
     machine.node = null;
-    machine.unsynced.clear();
-    machine.held.clear();
+    machine.disk.crash(0);
   }
 
   /** Lets a disk sync nothing, or all that was written. */
@@ -172,12 +166,14 @@ final class ManualCluster {
   private void take(int member, Machine machine, Effect effect) {
     switch (effect) {
       case Effect.Send(NodeId to, LeaderlessMessage message) -> {
-        boolean waits = message instanceof Promise && !machine.unsynced.isEmpty();
-        (waits ? machine.held : underWay).add(new Sent(member, to.number(), message));
+        Sent next = new Sent(member, to.number(), message);
+        if (!machine.disk.holds(message, next)) {
+          underWay.add(next);
+        }
       }
       case Effect.Send other -> throw new IllegalArgumentException("not ours: " + other);
-      case Effect.Append append -> machine.unsynced.add(append);
-      case Effect.Checkpoint checkpoint -> machine.unsynced.add(checkpoint);
+      case Effect.Append append -> machine.disk.write(append);
+      case Effect.Checkpoint checkpoint -> machine.disk.write(checkpoint);
       case Effect.Reply(long ticket, Response response) -> answers.put(ticket, response);
       case Effect.Sync sync -> {}
       case Effect.SetTimer timer -> {}
@@ -188,22 +184,11 @@ final class ManualCluster {
 
   private void sync(int member) {
     Machine machine = machines.get(member);
-    if (machine.stuck || machine.unsynced.isEmpty()) {
+    if (machine.stuck || machine.disk.isSynced()) {
       return;
     }
-    for (Effect write : machine.unsynced) {
-      machine.writes++;
-      if (write instanceof Effect.Append(JournalRecord record)) {
-        machine.journal.add(record);
-      } else if (write instanceof Effect.Checkpoint(List<JournalRecord> records)) {
-        machine.journal.clear();
-        machine.journal.addAll(records);
-      }
-    }
-    machine.unsynced.clear();
-    underWay.addAll(machine.held);
-    machine.held.clear();
-    step(member, new Event.Flushed(machine.writes));
+    underWay.addAll(machine.disk.flush());
+    step(member, new Event.Flushed(machine.disk.flushed()));
   }
 
   // ---- the network

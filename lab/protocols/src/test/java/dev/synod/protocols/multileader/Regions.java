@@ -7,13 +7,12 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Invariants;
-import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Protocol;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.topology.Place;
+import dev.synod.protocols.replication.ManualDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,16 +33,11 @@ final class Regions {
   /** A message on its way. */
   record Sent(int from, int to, MultiLeaderMessage message) {}
 
-  private record Held(long writes, Sent sent) {}
-
   /** A member with its disk and its clock. */
   private final class Machine {
     private final NodeId id;
     private @Nullable MultiLeaderNode node;
-    private List<JournalRecord> durable = new ArrayList<>();
-    private final List<Effect> unsynced = new ArrayList<>();
-    private final List<Held> held = new ArrayList<>();
-    private long writes;
+    private final ManualDisk<Sent> disk = new ManualDisk<>();
     private long clock = TIMEOUT;
 
     private Machine(int number) {
@@ -54,38 +48,18 @@ final class Regions {
       switch (effect) {
         case Effect.Send(NodeId to, var message) -> {
           Sent sent = new Sent(id.number(), to.number(), (MultiLeaderMessage) message);
-          if (message instanceof Promise && !unsynced.isEmpty()) {
-            held.add(new Held(writes, sent));
-          } else {
+          if (!disk.holds(message, sent)) {
             underWay.add(sent);
           }
         }
-        case Effect.Append append -> write(append);
-        case Effect.Checkpoint checkpoint -> write(checkpoint);
+        case Effect.Append append -> disk.write(append);
+        case Effect.Checkpoint checkpoint -> disk.write(checkpoint);
         case Effect.Reply(long ticket, Response response) -> answers.put(ticket, response);
         case Effect.SetTimer timer -> {}
         case Effect.CancelTimer timer -> {}
         case Effect.Sync sync -> {}
         case Effect.Announce announce -> {}
       }
-    }
-
-    private void write(Effect write) {
-      unsynced.add(write);
-      writes++;
-    }
-
-    private void sync() {
-      for (Effect write : unsynced) {
-        if (write instanceof Effect.Checkpoint(List<JournalRecord> records)) {
-          durable = new ArrayList<>(records);
-        } else if (write instanceof Effect.Append(JournalRecord record)) {
-          durable.add(record);
-        }
-      }
-      unsynced.clear();
-      held.forEach(one -> underWay.add(one.sent()));
-      held.clear();
     }
   }
 
@@ -154,16 +128,14 @@ final class Regions {
   void start(int number) {
     Machine machine = machines.get(number);
     machine.node = (MultiLeaderNode) protocol.create(machine.id);
-    machine.writes = 0;
-    step(number, new Event.Started(machine.durable));
+    step(number, new Event.Started(machine.disk.journal()));
   }
 
   /** What was not synced is lost. */
   void crash(int number) {
     Machine machine = machines.get(number);
     machine.node = null;
-    machine.unsynced.clear();
-    machine.held.clear();
+    machine.disk.crash(0);
   }
 
   void advance(int number, long nanos) {
@@ -172,9 +144,9 @@ final class Regions {
 
   void sync(int number) {
     Machine machine = machines.get(number);
-    if (machine.node != null && !machine.unsynced.isEmpty()) {
-      machine.sync();
-      step(number, new Event.Flushed(machine.writes));
+    if (machine.node != null && !machine.disk.isSynced()) {
+      underWay.addAll(machine.disk.flush());
+      step(number, new Event.Flushed(machine.disk.flushed()));
     }
   }
 
@@ -214,7 +186,7 @@ final class Regions {
       deliver(which);
       busy = false;
       for (int number = 0; number < machines.size(); number++) {
-        busy |= machines.get(number).node != null && !machines.get(number).unsynced.isEmpty();
+        busy |= machines.get(number).node != null && !machines.get(number).disk.isSynced();
         sync(number);
       }
     }

@@ -10,16 +10,15 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.Invariants;
-import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.Milestone;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
 import dev.synod.core.protocol.Timer;
+import dev.synod.protocols.replication.ManualDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -235,13 +234,10 @@ final class Cluster {
 
   private final class Machine {
     private final int number;
-    private final List<JournalRecord> disk = new ArrayList<>();
-    private final List<Effect> unsynced = new ArrayList<>();
-    private final List<Effect.Send> held = new ArrayList<>();
+    private final ManualDisk<Effect.Send> disk = new ManualDisk<>();
     private final Map<Integer, Long> timers = new TreeMap<>();
     private @Nullable Node node;
     private boolean doomed;
-    private long flushed;
     private long timersSet;
 
     Machine(int number) {
@@ -249,16 +245,14 @@ final class Cluster {
     }
 
     void start() {
-      flushed = 0;
       node = config.create(new NodeId(number));
-      step(new Event.Started(disk));
+      step(new Event.Started(disk.journal()));
     }
 
     private void crash() {
       node = null;
       doomed = false;
-      unsynced.clear();
-      held.clear();
+      disk.crash(0);
       timers.clear();
     }
 
@@ -277,9 +271,7 @@ final class Cluster {
     private void carryOut(Effect effect) {
       switch (effect) {
         case Effect.Send send -> {
-          if (send.message() instanceof Promise && !unsynced.isEmpty()) {
-            held.add(send);
-          } else {
+          if (!disk.holds(send.message(), send)) {
             send(send);
           }
         }
@@ -290,11 +282,11 @@ final class Cluster {
           in(span, () -> fire(timer, version));
         }
         case Effect.CancelTimer(Timer timer) -> timers.remove(timer.ordinal());
-        case Effect.Append append -> unsynced.add(append);
-        case Effect.Checkpoint checkpoint -> unsynced.add(checkpoint);
+        case Effect.Append append -> disk.write(append);
+        case Effect.Checkpoint checkpoint -> disk.write(checkpoint);
         case Effect.Sync sync -> {
           Node syncing = node;
-          long writes = flushed + unsynced.size();
+          long writes = disk.writes();
           in(DELAY / 5, () -> flush(syncing, writes));
         }
         case Effect.Reply(long ticket, Response response) -> replies.put(ticket, response);
@@ -315,25 +307,11 @@ final class Cluster {
     }
 
     private void flush(@Nullable Node syncing, long writes) {
-      if (node == null || node != syncing || flushed >= writes) {
+      if (node == null || node != syncing || disk.flushed() >= writes) {
         return;
       }
-      while (flushed < writes) {
-        Effect write = unsynced.removeFirst();
-        flushed++;
-        if (write instanceof Effect.Append(JournalRecord record)) {
-          disk.add(record);
-        } else if (write instanceof Effect.Checkpoint(List<JournalRecord> records)) {
-          disk.clear();
-          disk.addAll(records);
-        }
-      }
-      if (unsynced.isEmpty()) {
-        List<Effect.Send> released = new ArrayList<>(held);
-        held.clear();
-        released.forEach(this::send);
-      }
-      step(new Event.Flushed(flushed));
+      disk.flush(writes).forEach(this::send);
+      step(new Event.Flushed(writes));
     }
 
     private void send(Effect.Send send) {

@@ -10,7 +10,6 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
@@ -82,7 +81,7 @@ final class ManualCluster {
   // Machines
 
   private void start(int node) {
-    step(node, new Event.Started(machines.get(node).journal()));
+    step(node, new Event.Started(machines.get(node).disk.journal()));
   }
 
   /** Crashes, loses what was not synced, and starts. */
@@ -102,9 +101,9 @@ final class ManualCluster {
   /** The disk finishes all that was written so far. */
   void flush(int node) {
     Machine machine = machines.get(node);
-    if (!machine.isSynced()) {
-      machine.flush().forEach(send -> post(node, send));
-      step(node, new Event.Flushed(machine.writes()));
+    if (!machine.disk.isSynced()) {
+      machine.disk.flush().forEach(send -> post(node, send));
+      step(node, new Event.Flushed(machine.disk.writes()));
     }
   }
 
@@ -150,7 +149,7 @@ final class ManualCluster {
       drop(which.negate());
       busy = deliver(sent -> true) > 0;
       for (int node = 0; node < machines.size(); node++) {
-        busy |= !machines.get(node).isSynced();
+        busy |= !machines.get(node).disk.isSynced();
         flush(node);
       }
     }
@@ -243,12 +242,12 @@ final class ManualCluster {
     Machine machine = machines.get(node);
     switch (effect) {
       case Effect.Send send -> {
-        if (!(send.message() instanceof Promise) || !machine.hold(send)) {
+        if (!machine.disk.holds(send.message(), send)) {
           post(node, send);
         }
       }
-      case Effect.Append append -> machine.write(append);
-      case Effect.Checkpoint checkpoint -> machine.write(checkpoint);
+      case Effect.Append append -> machine.disk.write(append);
+      case Effect.Checkpoint checkpoint -> machine.disk.write(checkpoint);
       case Effect.Reply(long ticket, Response response) -> replies.put(ticket, response);
       case Effect.Announce announce -> milestones.add((PaxosMilestone) announce.milestone());
       case Effect.SetTimer timer -> {}

@@ -11,7 +11,6 @@ import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.Milestone;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import java.util.ArrayDeque;
@@ -105,7 +104,7 @@ final class Cluster {
   void start(int node) {
     MemberHost host = computers.get(node);
     host.node = config.create(host.id);
-    step(host, new Event.Started(host.journal()));
+    step(host, new Event.Started(host.disk.journal()));
   }
 
   /** Stops a member at once; what was not on its disk is gone. */
@@ -175,8 +174,8 @@ final class Cluster {
       for (MemberHost host : computers) {
         if (host.canFlush()) {
           busy = true;
-          host.flush().forEach(send -> inflight.add(new Sent(host.id, send)));
-          step(host, new Event.Flushed(host.flushed()));
+          host.disk.flush().forEach(send -> inflight.add(new Sent(host.id, send)));
+          step(host, new Event.Flushed(host.disk.flushed()));
         }
       }
     }
@@ -211,7 +210,7 @@ final class Cluster {
   private void perform(MemberHost host, Effect effect) {
     switch (effect) {
       case Effect.Send send -> {
-        if (!(send.message() instanceof Promise) || !host.holds(send)) {
+        if (!host.disk.holds(send.message(), send)) {
           inflight.add(new Sent(host.id, send));
         }
       }
@@ -221,8 +220,8 @@ final class Cluster {
         host.alarms.put(timer.ordinal(), new MemberHost.Alarm(timer, host.clockNanos + span));
       }
       case Effect.CancelTimer(var timer) -> host.alarms.remove(timer.ordinal());
-      case Effect.Append append -> host.write(append);
-      case Effect.Checkpoint checkpoint -> host.write(checkpoint);
+      case Effect.Append append -> host.disk.write(append);
+      case Effect.Checkpoint checkpoint -> host.disk.write(checkpoint);
       case Effect.Sync sync -> {}
       case Effect.Reply(long ticket, Response response) -> replies.put(ticket, response);
       case Effect.Announce(Milestone milestone) -> milestones.add(host.id + " " + milestone.kind());

@@ -1,13 +1,10 @@
 package dev.synod.protocols.primary;
 
 import dev.synod.core.protocol.Effect;
-import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Timer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
+import dev.synod.protocols.replication.ManualDisk;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class MemberHost {
 
   record Alarm(Timer timer, long atNanos) {}
-
-  private record Held(long writes, Effect.Send send) {}
 
   final NodeId id;
 
@@ -27,11 +22,7 @@ final class MemberHost {
   boolean paused;
   boolean diskStuck;
   final TreeMap<Integer, Alarm> alarms = new TreeMap<>();
-  private List<JournalRecord> durable = new ArrayList<>();
-  private final ArrayDeque<Effect> unsynced = new ArrayDeque<>();
-  private final ArrayDeque<Held> held = new ArrayDeque<>();
-  private long writes;
-  private long flushed;
+  final ManualDisk<Effect.Send> disk = new ManualDisk<>();
 
   MemberHost(NodeId id) {
     this.id = id;
@@ -41,53 +32,14 @@ final class MemberHost {
     return node != null && !paused;
   }
 
-  List<JournalRecord> journal() {
-    return List.copyOf(durable);
-  }
-
-  void write(Effect effect) {
-    unsynced.add(effect);
-    writes++;
-  }
-
-  /** Keeps a promise back if it must wait. */
-  boolean holds(Effect.Send send) {
-    if (flushed < writes) {
-      held.add(new Held(writes, send));
-    }
-    return flushed < writes;
-  }
-
   boolean canFlush() {
-    return runs() && !diskStuck && flushed < writes;
-  }
-
-  /** Makes all writes durable, and returns the promises that may leave now. */
-  List<Effect.Send> flush() {
-    while (!unsynced.isEmpty()) {
-      switch (unsynced.remove()) {
-        case Effect.Append append -> durable.add(append.record());
-        case Effect.Checkpoint checkpoint -> durable = new ArrayList<>(checkpoint.records());
-        case Effect other -> throw new IllegalStateException("not a write: " + other);
-      }
-    }
-    flushed = writes;
-    List<Effect.Send> released = held.stream().map(Held::send).toList();
-    held.clear();
-    return released;
-  }
-
-  long flushed() {
-    return flushed;
+    return runs() && !diskStuck && !disk.isSynced();
   }
 
   void crash() {
     node = null;
     paused = false;
-    unsynced.clear();
-    held.clear();
+    disk.crash(0);
     alarms.clear();
-    writes = 0;
-    flushed = 0;
   }
 }

@@ -4,7 +4,6 @@ import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.Timer;
@@ -144,7 +143,7 @@ final class HostileNetwork {
     Machine machine = machines.get(number);
     if (!machine.isUp()) {
       machine.boot();
-      step(number, new Event.Started(machine.journal()));
+      step(number, new Event.Started(machine.disk.journal()));
     }
   }
 
@@ -173,7 +172,7 @@ final class HostileNetwork {
   private void perform(Machine machine, Effect effect) {
     switch (effect) {
       case Effect.Send send -> {
-        if (!(send.message() instanceof Promise) || !machine.hold(send)) {
+        if (!machine.disk.holds(send.message(), send)) {
           transmit(machine, send);
         }
       }
@@ -181,8 +180,8 @@ final class HostileNetwork {
           setTimer(machine, timer, random.between(minimum, maximum));
       case Effect.CancelTimer(Timer timer) ->
           timerGeneration[machine.id.number()][timer.ordinal()]++;
-      case Effect.Append append -> machine.write(append);
-      case Effect.Checkpoint checkpoint -> machine.write(checkpoint);
+      case Effect.Append append -> machine.disk.write(append);
+      case Effect.Checkpoint checkpoint -> machine.disk.write(checkpoint);
       case Effect.Sync sync -> sync(machine);
       case Effect.Reply(long ticket, Response response) -> replies.accept(ticket, response);
       case Effect.Announce announce -> strike(machine.id.number());
@@ -217,13 +216,13 @@ final class HostileNetwork {
   }
 
   private void sync(Machine machine) {
-    long writes = machine.writes();
+    long writes = machine.disk.writes();
     int start = machine.starts;
     after(
         random.between(1, faults.fsyncNanos),
         () -> {
           if (machine.isUp() && machine.starts == start) {
-            for (Effect.Send send : machine.flush(writes)) {
+            for (Effect.Send send : machine.disk.flush(writes)) {
               transmit(machine, send);
             }
             step(machine.id.number(), new Event.Flushed(writes));

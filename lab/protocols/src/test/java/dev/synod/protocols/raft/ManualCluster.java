@@ -9,7 +9,6 @@ import dev.synod.core.protocol.Invariants;
 import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import java.util.ArrayList;
@@ -82,7 +81,7 @@ final class ManualCluster {
   void start(int node) {
     Machine machine = machines.get(node);
     machine.boot();
-    step(node, new Event.Started(machine.journal()));
+    step(node, new Event.Started(machine.disk.journal()));
   }
 
   /** Crashes; what was not synced is lost, but for the first so many writes. */
@@ -117,8 +116,8 @@ final class ManualCluster {
   void flush(int node) {
     Machine machine = machines.get(node);
     if (machine.isUp() && machine.unsyncedWrites() > 0) {
-      long writes = machine.writes();
-      for (Effect.Send send : machine.flush(writes)) {
+      long writes = machine.disk.writes();
+      for (Effect.Send send : machine.disk.flush(writes)) {
         post(machine.id, send);
       }
       step(node, new Event.Flushed(writes));
@@ -259,13 +258,13 @@ final class ManualCluster {
     boolean held = false;
     switch (effect) {
       case Effect.Send send -> {
-        held = send.message() instanceof Promise && machine.hold(send);
+        held = machine.disk.holds(send.message(), send);
         if (!held) {
           post(machine.id, send);
         }
       }
-      case Effect.Append append -> machine.write(append);
-      case Effect.Checkpoint checkpoint -> machine.write(checkpoint);
+      case Effect.Append append -> machine.disk.write(append);
+      case Effect.Checkpoint checkpoint -> machine.disk.write(checkpoint);
       case Effect.Reply(long ticket, Response response) -> replies.put(ticket, response);
       case Effect.Announce announce -> milestones.add((RaftMilestone) announce.milestone());
       case Effect.SetTimer timer -> {}

@@ -9,14 +9,13 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants;
-import dev.synod.core.protocol.JournalRecord;
 import dev.synod.core.protocol.JournaledNode;
 import dev.synod.core.protocol.NodeId;
-import dev.synod.core.protocol.Promise;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
 import dev.synod.core.protocol.SessionToken;
 import dev.synod.protocols.replication.Compaction;
+import dev.synod.protocols.replication.ManualDisk;
 import dev.synod.protocols.store.SessionLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -55,11 +54,8 @@ final class Ensemble {
   /** A peer's machine. */
   private static final class Machine {
     private @Nullable JournaledNode<?> node;
-    private final List<JournalRecord> journal = new ArrayList<>();
-    private final Deque<Effect> unsynced = new ArrayDeque<>();
-    private final Deque<Sent> held = new ArrayDeque<>();
+    private final ManualDisk<Sent> disk = new ManualDisk<>();
     private final TreeMap<ZabTimer, Long> timers = new TreeMap<>();
-    private long writes;
     private boolean stuck;
   }
 
@@ -124,16 +120,14 @@ final class Ensemble {
   void start(int peer) {
     Machine machine = machines.get(peer);
     machine.node = (JournaledNode<?>) zab.create(new NodeId(peer));
-    machine.writes = 0;
-    step(peer, new Event.Started(machine.journal));
+    step(peer, new Event.Started(machine.disk.journal()));
   }
 
   /** Stops a peer; what was not synced is lost. */
   void crash(int peer) {
     Machine machine = machines.get(peer);
     machine.node = null;
-    machine.unsynced.clear();
-    machine.held.clear();
+    machine.disk.crash(0);
     machine.timers.clear();
   }
 
@@ -178,12 +172,13 @@ final class Ensemble {
   private void take(int peer, Machine machine, Effect effect) {
     switch (effect) {
       case Effect.Send(NodeId to, var message) -> {
-        boolean waits = message instanceof Promise && !machine.unsynced.isEmpty();
-        (waits ? machine.held : underWay)
-            .add(new Sent(peer, to.number(), (ZabMessage) message, path));
+        Sent next = new Sent(peer, to.number(), (ZabMessage) message, path);
+        if (!machine.disk.holds(message, next)) {
+          underWay.add(next);
+        }
       }
-      case Effect.Append append -> machine.unsynced.add(append);
-      case Effect.Checkpoint checkpoint -> machine.unsynced.add(checkpoint);
+      case Effect.Append append -> machine.disk.write(append);
+      case Effect.Checkpoint checkpoint -> machine.disk.write(checkpoint);
       case Effect.Reply(long ticket, Response response) -> {
         answers.put(ticket, response);
         paths.put(ticket, path);
@@ -198,25 +193,14 @@ final class Ensemble {
 
   private void sync(int peer) {
     Machine machine = machines.get(peer);
-    if (machine.stuck || machine.unsynced.isEmpty()) {
+    if (machine.stuck || machine.disk.isSynced()) {
       return;
     }
-    for (Effect write : machine.unsynced) {
-      machine.writes++;
-      if (write instanceof Effect.Append(JournalRecord record)) {
-        machine.journal.add(record);
-      } else if (write instanceof Effect.Checkpoint(List<JournalRecord> records)) {
-        machine.journal.clear();
-        machine.journal.addAll(records);
-      }
-    }
-    machine.unsynced.clear();
     path = new Path(path.messages, path.syncs + 1);
-    for (Sent promise : machine.held) {
+    for (Sent promise : machine.disk.flush()) {
       underWay.add(new Sent(peer, promise.to(), promise.message(), path));
     }
-    machine.held.clear();
-    step(peer, new Event.Flushed(machine.writes));
+    step(peer, new Event.Flushed(machine.disk.flushed()));
   }
 
   // ---- time

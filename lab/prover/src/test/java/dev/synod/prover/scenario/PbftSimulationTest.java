@@ -25,6 +25,7 @@ import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.fault.MilestoneFault;
+import dev.synod.simulator.network.DelayModel;
 import dev.synod.simulator.network.Network;
 import java.util.List;
 import java.util.Map;
@@ -126,13 +127,14 @@ class PbftSimulationTest {
                 IntStream.range(0, 4)
                     .mapToObj(node -> new WorldSpec.Member(new NodeId(node), room))
                     .toList(),
-                Topology.room(new Delay.Constant(10 * MILLI)),
+                DelayModel.of(
+                    Topology.room(new Delay.Constant(10 * MILLI)), new Delay.Constant(MILLI)),
                 Network.CALM,
-                new Delay.Constant(MILLI),
                 List.of(new WorldSpec.ClientSpec(room, client)),
                 schedule,
                 WorldSpec.Limits.USUAL,
-                false));
+                false,
+                WorldSpec.PROMISES));
     world.runUntil(1_000 * MILLI);
     return client.answeredNanos - client.askedNanos;
   }

@@ -153,16 +153,19 @@ final class Checkpoints {
     }
   }
 
-  /** Requests a state that this member lacks. */
+  /**
+   * Requests a state that this member lacks. An earlier one than the proven has to do, since a liar
+   * may have withheld its checkpoint from the other signers.
+   */
   void fetch() {
     if (sequence(ahead) > replica.executed) {
       NodeId holder = ahead.get(asked++ % ahead.size()).replica();
-      replica.outbox.send(holder, new Fetch(sequence(ahead)));
+      replica.outbox.send(holder, new Fetch(replica.executed));
     }
   }
 
   void on(NodeId from, Fetch message) {
-    if (replica.stable >= message.sequence() && replica.stable > 0) {
+    if (replica.stable > message.executed()) {
       replica.outbox.send(from, new State(proof, saved.firstEntry().getValue().snapshot()));
     }
   }

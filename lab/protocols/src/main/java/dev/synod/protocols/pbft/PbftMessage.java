@@ -139,8 +139,8 @@ sealed interface PbftMessage extends Message {
     }
   }
 
-  /** Requests the state at this stable checkpoint or a later one. */
-  record Fetch(long sequence) implements PbftMessage {}
+  /** Requests the state at any stable checkpoint after what the sender has executed. */
+  record Fetch(long executed) implements PbftMessage {}
 
   /** The state at a stable checkpoint, with its proof. */
   record State(List<Checkpoint> proof, PbftSnapshot snapshot) implements PbftMessage {

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.protocols.pbft.PbftMessage.Checkpoint;
 import dev.synod.protocols.pbft.PbftMessage.Commit;
+import dev.synod.protocols.pbft.PbftMessage.Fetch;
 import dev.synod.protocols.pbft.PbftMessage.PrePrepare;
 import dev.synod.protocols.pbft.PbftMessage.Prepare;
+import dev.synod.protocols.pbft.PbftMessage.State;
 import dev.synod.protocols.pbft.PbftMessage.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +60,24 @@ class CatchUpTest {
     backup.hears(2, new Status(0, 0, true, List.of()));
     assertThat(backup.sent)
         .containsExactly(new Prepare(0, 1, batch(7), by(1)), new Commit(0, 1, batch(7), by(1)));
+  }
+
+  @Test
+  void aMemberFetchesAnEarlierStateIfOnlyItKnowsTheLatestToBeStable() {
+    for (int sequence = 1; sequence <= Member.INTERVAL; sequence++) {
+      backup.commits(0, sequence, batch(sequence));
+    }
+    long digest = backup.sent(Checkpoint.class).getFirst().digest();
+    Member behind = members.get(2);
+    for (int signer : new int[] {0, 1, 3}) {
+      backup.hears(signer, new Checkpoint(Member.INTERVAL, digest, by(signer)));
+      behind.hears(signer, new Checkpoint(2 * Member.INTERVAL, 99, by(signer)));
+    }
+    behind.timesOut(PbftTimer.STATUS);
+    backup.hears(2, behind.sent(Fetch.class).getFirst());
+    backup.sent(State.class).forEach(state -> behind.hears(1, state));
+
+    assertThat(behind.executed()).isEqualTo(Member.INTERVAL);
   }
 
   private String unfinished(int... honest) {

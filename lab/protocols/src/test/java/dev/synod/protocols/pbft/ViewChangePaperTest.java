@@ -218,7 +218,7 @@ class ViewChangePaperTest {
     void fetchesTheState() {
       backup.hears(3, new Status(0, 9, false, proof));
       backup.timesOut(PbftTimer.STATUS);
-      assertThat(backup.sent(Fetch.class)).containsExactly(new Fetch(8));
+      assertThat(backup.sent(Fetch.class)).containsExactly(new Fetch(0));
       backup.hears(0, new State(proof, snapshot));
       assertThat(backup.executed()).isEqualTo(8);
       assertThat(backup.stable()).isEqualTo(8);

@@ -31,7 +31,7 @@ final class Ordering {
       return;
     }
     lastGiven = Math.max(lastGiven, replica.stable);
-    while (replica.inWindow(lastGiven + 1)
+    while (lastGiven < replica.stable + replica.config.assignable()
         && lastGiven - replica.executed < replica.config.parallelBatches()) {
       List<ClientRequest> batch = requests.nextBatch();
       if (batch.isEmpty()) {

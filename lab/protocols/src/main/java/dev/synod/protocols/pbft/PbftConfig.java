@@ -55,6 +55,14 @@ record PbftConfig(
 
   /** The number of usable sequence numbers above the stable checkpoint. */
   int window() {
-    return 2 * checkpointInterval;
+    return 3 * checkpointInterval;
+  }
+
+  /**
+   * How many of them the primary assigns. Backups learn of a stable checkpoint a little later than
+   * the primary, and would drop its next pre-prepares if it used the whole window.
+   */
+  int assignable() {
+    return window() - checkpointInterval;
   }
 }

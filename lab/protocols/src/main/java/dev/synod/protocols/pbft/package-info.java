@@ -61,6 +61,7 @@
  *       attempt to open a session is a request of its own.
  *   <li>A member that waits for a view counts members that wait for a later one too: the paper
  *       assumes that every view change arrives.
+ *   <li>The primary leaves the last third of the window unused.
  *   <li>Reads are ordered like writes.
  * </ul>
  *

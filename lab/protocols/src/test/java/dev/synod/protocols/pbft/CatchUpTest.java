@@ -80,6 +80,24 @@ class CatchUpTest {
     assertThat(behind.executed()).isEqualTo(Member.INTERVAL);
   }
 
+  @Test
+  void aBackupThatIsOneCheckpointBehindAcceptsAllThatThePrimaryProposes() {
+    Member primary = members.get(0);
+    for (int sequence = 1; sequence <= 5 * Member.INTERVAL; sequence++) {
+      primary.isAsked(sequence);
+      primary.commits(0, sequence, batch(sequence));
+    }
+    long digest = primary.sent(Checkpoint.class).getFirst().digest();
+    primary.hears(2, new Checkpoint(Member.INTERVAL, digest, by(2)));
+    primary.hears(3, new Checkpoint(Member.INTERVAL, digest, by(3)));
+    primary.sent(PrePrepare.class).forEach(proposal -> backup.hears(0, proposal));
+
+    assertThat(primary.stable()).isEqualTo(Member.INTERVAL);
+    assertThat(backup.sent(Prepare.class))
+        .hasSizeGreaterThan(2 * Member.INTERVAL)
+        .hasSameSizeAs(primary.sent(PrePrepare.class));
+  }
+
   private String unfinished(int... honest) {
     SortedMap<NodeId, Node> running = new TreeMap<>();
     for (int number : honest) {

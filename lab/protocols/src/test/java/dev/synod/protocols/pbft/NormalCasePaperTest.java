@@ -131,7 +131,7 @@ class NormalCasePaperTest {
     /** 4.2: ... the sequence number is between a low water mark, h, and a high water mark, H. */
     @Test
     void refusesNumbersOutsideTheWatermarks() {
-      long high = 2 * Member.INTERVAL;
+      long high = 3 * Member.INTERVAL;
       backup.hears(0, new PrePrepare(0, high + 1, batch(7), by(0)));
       assertThat(backup.sent).isEmpty();
       backup.hears(0, new PrePrepare(0, high, batch(7), by(0)));
@@ -243,7 +243,7 @@ class NormalCasePaperTest {
       backup.hears(0, new Checkpoint(Member.INTERVAL, digest, by(0)));
       backup.hears(2, new Checkpoint(Member.INTERVAL, digest, by(2)));
       backup.sent.clear();
-      backup.hears(0, new PrePrepare(0, 3L * Member.INTERVAL, batch(9), by(0)));
+      backup.hears(0, new PrePrepare(0, 4L * Member.INTERVAL, batch(9), by(0)));
       assertThat(backup.sent(Prepare.class)).hasSize(1);
     }
 

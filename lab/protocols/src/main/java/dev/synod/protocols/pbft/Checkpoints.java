@@ -101,19 +101,23 @@ final class Checkpoints {
     if (sequence(quorum) > sequence(ahead)) {
       ahead = quorum;
     }
-    catchUp();
+    reach(quorum);
   }
 
   private static long sequence(List<Checkpoint> proof) {
     return proof.isEmpty() ? 0 : proof.getFirst().sequence();
   }
 
-  /** Moves the low watermark to a proven checkpoint, once this member has its state. */
+  /** Moves the low watermark to the latest proven checkpoint, once this member has its state. */
   void catchUp() {
-    long sequence = sequence(ahead);
+    reach(ahead);
+  }
+
+  private void reach(List<Checkpoint> quorum) {
+    long sequence = sequence(quorum);
     Saved own = sequence > replica.stable ? saved.get(sequence) : null;
-    if (own != null && own.digest() == ahead.getFirst().digest()) {
-      stabilize(ahead);
+    if (own != null && own.digest() == quorum.getFirst().digest()) {
+      stabilize(quorum);
     }
   }
 
@@ -154,8 +158,8 @@ final class Checkpoints {
   }
 
   /**
-   * Requests a state that this member lacks. An earlier one than the proven has to do, since a liar
-   * may have withheld its checkpoint from the other signers.
+   * Requests a state that this member lacks. Any stable state beyond its own helps: the other
+   * signers may not know that the proven one is stable.
    */
   void fetch() {
     if (sequence(ahead) > replica.executed) {

@@ -81,7 +81,7 @@ final class Pbft implements Protocol {
   public @Nullable String unfinished(SortedMap<NodeId, Node> running) {
     List<PbftState> honest = running.values().stream().map(Pbft::replica).toList();
     long last = honest.stream().mapToLong(replica -> replica.executed).max().orElse(0);
-    boolean catchesUp = running.size() == config.members().size() || needsNoLiar(honest);
+    boolean catchesUp = running.size() == config.members().size() || hasHonestView(honest);
     for (PbftState replica : honest) {
       if (replica.active && replica.executed < last && catchesUp) {
         return "%s has executed %d of %d batches".formatted(replica.self, replica.executed, last);
@@ -100,7 +100,7 @@ final class Pbft implements Protocol {
    * keep the last batches from up to f members, until a checkpoint or the next view: a primary
    * sends them other batches, or a backup withholds the commit that they lack.
    */
-  private boolean needsNoLiar(List<PbftState> honest) {
+  private boolean hasHonestView(List<PbftState> honest) {
     return honest.stream()
         .filter(primary -> primary.active && primary.isPrimary())
         .anyMatch(primary -> isQuorum(honest, it -> it.active && it.view == primary.view));

@@ -39,7 +39,7 @@ public final class PbftFamily implements Family {
         new PbftConfig(
             deployment.voters(),
             batch,
-            (int) choices.number("parallel-batches", Math.min(fewest, 4), 256, parallel),
+            (int) choices.number("parallel-batches", 4, 256, parallel),
             (int) choices.number("checkpoint-interval", 4, 128, interval),
             choices.between("timeout-nanos", election, 2 * election, election),
             choices.number("first-view", 0, ConfigChecks.HIGHEST_FIRST_VALUE, 0),

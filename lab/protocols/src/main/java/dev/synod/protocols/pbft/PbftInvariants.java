@@ -6,6 +6,7 @@ import dev.synod.core.protocol.Invariants;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.NodeRecords;
+import dev.synod.core.protocol.Response;
 import dev.synod.protocols.pbft.PbftMessage.PrePrepare;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +39,20 @@ final class PbftInvariants implements Invariants {
           "Honest members have the same state after the same sequence number.",
           "Castro and Liskov, OSDI 1999, section 4.3");
 
-  static final List<Guarantee> ALL = List.of(AGREEMENT, COMMITTED_SURVIVES, CHECKPOINTS_AGREE);
+  static final Guarantee EXACTLY_ONCE =
+      new Guarantee.Safety(
+          "exactly-once",
+          "A request that is ordered twice keeps its first answer.",
+          "Castro and Liskov, OSDI 1999, section 4.1");
+
+  static final List<Guarantee> ALL =
+      List.of(AGREEMENT, COMMITTED_SURVIVES, CHECKPOINTS_AGREE, EXACTLY_ONCE);
 
   /** The committed batches, by sequence number. */
   private final Map<Long, PrePrepare> committed = new HashMap<>();
+
+  /** The first answer to each operation. It names the position of the execution. */
+  private final Map<ClientRequest.Id, Response> answers = new HashMap<>();
 
   /** The digest of the state at each checkpoint. */
   private final Map<Long, Long> states = new HashMap<>();
@@ -119,6 +130,23 @@ final class PbftInvariants implements Invariants {
             AGREEMENT,
             "%s committed %s as number %d, but another member committed %s"
                 .formatted(self, own.requests(), last.executed, other.requests()));
+      }
+      Breach breach = other == null ? once(member.replica(), own) : null;
+      if (breach != null) {
+        return breach;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Breach once(PbftState replica, PrePrepare executed) {
+    for (ClientRequest request : executed.requests()) {
+      if (replica.service.answer(request) instanceof Response.Answered answer
+          && !answer.equals(answers.computeIfAbsent(request.id(), id -> answer))) {
+        return new Breach(
+            EXACTLY_ONCE,
+            "%s executed %s again as number %d"
+                .formatted(replica.self, request, executed.sequence()));
       }
     }
     return null;

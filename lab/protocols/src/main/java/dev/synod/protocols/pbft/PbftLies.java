@@ -141,7 +141,8 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
     int victim = (int) Long.remainderUnsigned(chance, config.members().size());
     Signature forged = new Signature(config.members().get(victim), self);
     return switch ((PbftMessage) honest) {
-      case PrePrepare it -> List.of(withMadeUpRequest(it));
+      case PrePrepare it ->
+          it.sequence() % 4 == 1 ? List.of(it, repeated(it)) : List.of(withMadeUpRequest(it));
       case Prepare it -> List.of(it, new Prepare(it.view(), it.sequence(), it.digest(), forged));
       case Commit it -> List.of(it, new Commit(it.view(), it.sequence(), it.digest(), forged));
       case Checkpoint it -> List.of(it, new Checkpoint(it.sequence(), it.digest(), forged));
@@ -196,6 +197,12 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
           new PreparedCertificate(new PrePrepare(view, each.sequence(), EMPTY, primary), prepares));
     }
     return new ViewChange(honest.view(), honest.stable(), honest.proof(), made, honest.signature());
+  }
+
+  /** Orders a batch again after the next one, as if its clients had asked twice. */
+  private static PrePrepare repeated(PrePrepare honest) {
+    return new PrePrepare(
+        honest.view(), honest.sequence() + 2, honest.digest(), honest.signature());
   }
 
   /** Adds a write that the client did not request, at some sequence numbers. */

@@ -124,7 +124,7 @@ sealed interface PbftMessage extends Message {
    * The progress of a member, so that others can send what it lacks.
    *
    * @param executed the sequence number up to which it lacks nothing
-   * @param stalled whether it has made no progress for a while
+   * @param stalled whether it has made no progress since its last tick
    * @param proof of its last stable checkpoint
    */
   record Status(long view, long executed, boolean stalled, List<Checkpoint> proof)

@@ -11,15 +11,15 @@ final class Requests {
 
   private static final int MOST = 10_000;
 
-  /** A request is dropped after this number of status intervals, when its client has given up. */
-  private static final int MOST_STATUSES = 32;
+  /** A request is dropped after this number of ticks, when its client has given up. */
+  private static final int MOST_TICKS = 32;
 
   private final PbftState replica;
 
   /** The oldest first. */
   private final SequencedMap<ClientRequest.Id, Waiting> waiting = new LinkedHashMap<>();
 
-  private long statuses;
+  private long ticks;
 
   /** Whether all requests are known to have a pre-prepare, as in most steps of a primary. */
   private boolean allOrdered;
@@ -32,7 +32,7 @@ final class Requests {
   static final class Waiting {
     private final ClientRequest request;
 
-    /** The status interval of its last attempt. */
+    /** The tick at which it last arrived. */
     private long since;
 
     private boolean over;
@@ -56,7 +56,7 @@ final class Requests {
     if (earlier != null) {
       replica.outbox.reply(request.ticket(), earlier);
     } else if (request.signed() && waiting.size() < MOST) {
-      waiting.computeIfAbsent(request.id(), id -> new Waiting(request)).since = statuses;
+      waiting.computeIfAbsent(request.id(), id -> new Waiting(request)).since = ticks;
       allOrdered = false;
     }
   }
@@ -89,10 +89,10 @@ final class Requests {
     return batch;
   }
 
-  /** A status interval has passed. Drops requests whose clients have given up. */
+  /** Counts a tick of the status timer, and drops requests whose clients have given up. */
   void tick() {
-    statuses++;
-    waiting.values().forEach(each -> each.over = statuses - each.since > MOST_STATUSES);
+    ticks++;
+    waiting.values().forEach(each -> each.over = ticks - each.since > MOST_TICKS);
     waiting.values().removeIf(Waiting::isOver);
   }
 

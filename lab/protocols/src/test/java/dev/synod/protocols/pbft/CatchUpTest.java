@@ -81,6 +81,22 @@ class CatchUpTest {
   }
 
   @Test
+  void aProofOfALaterCheckpointDoesNotHideOneThatTheMemberHasReached() {
+    for (int sequence = 1; sequence <= Member.INTERVAL; sequence++) {
+      backup.commits(0, sequence, batch(sequence));
+    }
+    long digest = backup.sent(Checkpoint.class).getFirst().digest();
+    for (int signer : backup.others()) {
+      backup.hears(signer, new Checkpoint(2 * Member.INTERVAL, 99, by(signer)));
+    }
+    for (int signer : backup.others()) {
+      backup.hears(signer, new Checkpoint(Member.INTERVAL, digest, by(signer)));
+    }
+
+    assertThat(backup.stable()).isEqualTo(Member.INTERVAL);
+  }
+
+  @Test
   void aBackupThatIsOneCheckpointBehindAcceptsAllThatThePrimaryProposes() {
     Member primary = members.get(0);
     for (int sequence = 1; sequence <= 5 * Member.INTERVAL; sequence++) {

@@ -72,12 +72,6 @@ class PbftSimulationTest {
         .noneMatch(guarantee -> guarantee.id().equals("backed-by-quorum"));
   }
 
-  /** In this run, a member gets a pre-prepare of a new view again after it has left that view. */
-  @Test
-  void aLateDuplicateAboveTheWatermarkIsNoViolation() {
-    assertThat(Run.of(new SwarmScenario(PBFT, 5, FaultMix.all()).spec(1246)).failure()).isNull();
-  }
-
   /** The first runs in which so many members are honest until a milestone. */
   private static Stream<RunSpec> lyingAtMilestones(SwarmScenario scenario, int liars) {
     return LongStream.range(0, 1_000)

@@ -92,7 +92,16 @@ record DesignInvariants(DesignLoad load) {
 
     @Override
     public Verdict judge(History history, BooleanSupplier stop) {
-      return property.judge(new History(history.calls().stream().filter(this::has).toList()), stop);
+      return property.judge(part(history), stop);
+    }
+
+    @Override
+    public boolean isTestedBy(History history) {
+      return property.isTestedBy(part(history));
+    }
+
+    private History part(History history) {
+      return new History(history.calls().stream().filter(this::has).toList());
     }
 
     private boolean has(Call call) {
@@ -101,11 +110,19 @@ record DesignInvariants(DesignLoad load) {
     }
   }
 
-  /** What a number of runs have judged of an invariant, or why none has. */
-  Coverage coverage(Invariant invariant, long runs) {
+  /**
+   * What a number of runs have judged of an invariant, or why none has.
+   *
+   * @param failed whether a violation has ended the simulation
+   */
+  Coverage coverage(Invariant invariant, long runs, boolean failed) {
     InvariantLimits limits = limits(invariant);
     if (runs == 0) {
-      String reason = limits.obstacle().orElse("The simulation ended before a run had judged it.");
+      String unseen =
+          failed
+              ? "The simulation ended before a run had judged it."
+              : "No run had requests that compete under it.";
+      String reason = limits.obstacle().orElse(unseen);
       return new Coverage(load.subject().id(), invariant.id(), 0, reason);
     }
     List<String> sentences = new ArrayList<>();

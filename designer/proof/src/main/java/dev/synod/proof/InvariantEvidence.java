@@ -21,7 +21,8 @@ record InvariantEvidence(DesignInvariants invariants, List<Totals> campaigns) {
   EvidenceSet addedTo(Evidence found) {
     List<Coverage> coverage =
         invariants.load().subject().invariants().stream()
-            .map(each -> invariants.coverage(each, runs(each, found)))
+            .map(each ->
+                invariants.coverage(each, runs(each, found), found.counterexample() != null))
             .toList();
     List<String> unjudged =
         coverage.stream().filter(each -> !each.isJudged()).map(Coverage::invariant).toList();

@@ -84,7 +84,7 @@ class InvariantLimitsTest {
     boolean judged = scenario.guarantees().stream().map(Guarantee::id).anyMatch("rule"::equals);
     Invariant rule = subject.invariants().getFirst();
     return (judged ? "judged: " : "not judged: ")
-        + scenario.invariants().coverage(rule, judged ? 1 : 0).explanation();
+        + scenario.invariants().coverage(rule, judged ? 1 : 0, false).explanation();
   }
 
   @Test

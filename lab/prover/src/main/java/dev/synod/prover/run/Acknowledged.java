@@ -37,8 +37,13 @@ record Acknowledged(Call call, List<Operation> operations, List<Value> results) 
     return operations.getFirst().key();
   }
 
+  /** Whether it does more than read. */
+  boolean changes() {
+    return !operations.stream().allMatch(Operation.Read.class::isInstance);
+  }
+
   /** Whether it reads several keys at one instant, and changes none. */
   boolean isSnapshot() {
-    return operations.size() > 1 && operations.stream().allMatch(Operation.Read.class::isInstance);
+    return operations.size() > 1 && !changes();
   }
 }

@@ -52,6 +52,11 @@ public record EqualSum(Guarantee guarantee, String prefix) implements HistoryPro
     return new Verdict.Holds(new Verdict.Effort(history.size(), 0));
   }
 
+  @Override
+  public boolean isTestedBy(History history) {
+    return Acknowledged.in(history, prefix).stream().anyMatch(Acknowledged::changes);
+  }
+
   /** A number, or the sum of a list of numbers; 0 for a key that was never written. */
   private static long sum(Value value) {
     if (value instanceof Value.Sequence(List<Value> entries)) {

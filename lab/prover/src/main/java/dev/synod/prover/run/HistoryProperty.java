@@ -17,4 +17,9 @@ public interface HistoryProperty {
    * @param stop whether to give up, with an unknown verdict
    */
   Verdict judge(History history, BooleanSupplier stop);
+
+  /** Whether the history has requests that could have violated it. Only such runs count. */
+  default boolean isTestedBy(History history) {
+    return true;
+  }
 }

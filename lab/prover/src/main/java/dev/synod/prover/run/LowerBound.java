@@ -54,6 +54,15 @@ public record LowerBound(String id, long bound) implements HistoryProperty {
     return twice != null ? twice : new Verdict.Holds(new Verdict.Effort(history.size(), 0));
   }
 
+  /** It takes two attempts to decrement the same number. */
+  @Override
+  public boolean isTestedBy(History history) {
+    Set<String> keys = new HashSet<>();
+    return history.calls().stream()
+        .map(Call::operation)
+        .anyMatch(it -> it instanceof Operation.CompareAndSet && !keys.add(it.key()));
+  }
+
   /** Checks that no value of a number that only falls is taken twice. */
   private @Nullable Verdict takenTwice(History history, Set<String> raised) {
     Map<List<Object>, Call> takes = new HashMap<>();

@@ -55,6 +55,11 @@ public record NoOrphan(Guarantee guarantee, String prefix) implements HistoryPro
     return new Verdict.Holds(new Verdict.Effort(history.size(), 0));
   }
 
+  @Override
+  public boolean isTestedBy(History history) {
+    return Acknowledged.in(history, prefix).stream().anyMatch(Acknowledged::changes);
+  }
+
   private static boolean isOrphaned(List<Value> parentAndChildren) {
     return parentAndChildren.getFirst().equals(Refer.DELETED)
         && !parentAndChildren.getLast().equals(Value.NIL);

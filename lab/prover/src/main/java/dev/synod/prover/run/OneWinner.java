@@ -43,6 +43,12 @@ public record OneWinner(Guarantee guarantee, String prefix, String consequence)
     return new Verdict.Holds(new Verdict.Effort(history.size(), 0));
   }
 
+  @Override
+  public boolean isTestedBy(History history) {
+    return history.calls().stream()
+        .anyMatch(call -> nextState(call) != null && call.operation().key().startsWith(prefix));
+  }
+
   /** The state to which a call has moved its item; null if the client does not know of a move. */
   private static @Nullable Value nextState(Call call) {
     if (call.operation() instanceof Operation.Write write && call.outcome() instanceof Outcome.Ok) {

@@ -309,7 +309,9 @@ public final class Run {
       switch (property.judge(last ? Convergence.since(agreedNanos, history) : history, stop)) {
         case Verdict.Holds holds -> {
           effort = effort.plus(holds.effort());
-          held.add(property.guarantee().id());
+          if (property.isTestedBy(history)) {
+            held.add(property.guarantee().id());
+          }
         }
         case Verdict.Unknown unknown -> undecided = unknown;
         case Verdict.Violated(Witness witness) -> {

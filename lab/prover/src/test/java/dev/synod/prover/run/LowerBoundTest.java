@@ -43,6 +43,21 @@ class LowerBoundTest {
         .isInstanceOf(Verdict.Holds.class);
   }
 
+  @Test
+  void itIsTestedOnlyIfTwoClientsTakeFromTheSameStock() {
+    Call first = take(1, 5, 1, Value.TRUE);
+    Call elsewhere =
+        new Call(
+            2,
+            new Operation.CompareAndSet("other", Value.of(5), Value.of(4)),
+            new Outcome.Ok(Value.TRUE),
+            1,
+            2);
+
+    assertThat(STOCK.isTestedBy(new History(List.of(first, elsewhere)))).isFalse();
+    assertThat(STOCK.isTestedBy(new History(List.of(first, take(2, 5, 1, Value.FALSE))))).isTrue();
+  }
+
   private static Call take(int process, long left, long invoked, Value result) {
     return new Call(
         process,

@@ -199,10 +199,10 @@ record PbftLies(PbftConfig config, int tolerated) implements Lies {
     return new ViewChange(honest.view(), honest.stable(), honest.proof(), made, honest.signature());
   }
 
-  /** Orders a batch again after the next one, as if its clients had asked twice. */
+  /** Orders a batch again at the next number, as if its clients had asked twice. */
   private static PrePrepare repeated(PrePrepare honest) {
     return new PrePrepare(
-        honest.view(), honest.sequence() + 2, honest.digest(), honest.signature());
+        honest.view(), honest.sequence() + 1, honest.digest(), honest.signature());
   }
 
   /** Adds a write that the client did not request, at some sequence numbers. */

@@ -77,6 +77,7 @@ class PatternMutationTest {
     "saga, migration-skips-a-step, linearizable, one-end, 100",
     "saga, recovery-stops-at-first-failure, linearizable, progress, 100",
     "saga, compensates-forward, linearizable, reverse-order, 50",
+    "saga, compensation-not-forced, linearizable, one-end, 1000",
     "saga, crash-hides-the-last-step, linearizable, one-end, 100",
     "saga, failed-compensation-swallowed, linearizable, one-end, 100",
     "saga, interrupt-ends-compensation, linearizable, progress, 100",

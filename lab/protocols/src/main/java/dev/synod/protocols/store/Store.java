@@ -26,6 +26,11 @@ public final class Store {
   private long valuesDigest;
   private long sessionsDigest;
 
+  /** An empty store that remembers so many sessions, and so many answers of each. */
+  public Store(int sessions, int answers) {
+    this(new SessionLimits(sessions, answers));
+  }
+
   /** An empty store. */
   public Store(SessionLimits limits) {
     this.limits = limits;

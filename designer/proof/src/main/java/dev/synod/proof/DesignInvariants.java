@@ -113,13 +113,13 @@ record DesignInvariants(DesignLoad load) {
   /**
    * What a number of runs have judged of an invariant, or why none has.
    *
-   * @param failed whether a violation has ended the simulation
+   * @param endedEarly whether a violation or the user has ended the simulation
    */
-  Coverage coverage(Invariant invariant, long runs, boolean failed) {
+  Coverage coverage(Invariant invariant, long runs, boolean endedEarly) {
     InvariantLimits limits = limits(invariant);
     if (runs == 0) {
       String unseen =
-          failed
+          endedEarly
               ? "The simulation ended before a run had judged it."
               : "No run had requests that compete under it.";
       String reason = limits.obstacle().orElse(unseen);

@@ -19,10 +19,10 @@ record InvariantEvidence(DesignInvariants invariants, List<Totals> campaigns) {
 
   /** An invariant that no run has judged loses its finding, which would say that it holds. */
   EvidenceSet addedTo(Evidence found) {
+    boolean endedEarly = campaigns.stream().anyMatch(it -> it.failure() != null || !it.complete());
     List<Coverage> coverage =
         invariants.load().subject().invariants().stream()
-            .map(each ->
-                invariants.coverage(each, runs(each, found), found.counterexample() != null))
+            .map(each -> invariants.coverage(each, runs(each, found), endedEarly))
             .toList();
     List<String> unjudged =
         coverage.stream().filter(each -> !each.isJudged()).map(Coverage::invariant).toList();

@@ -21,6 +21,7 @@ import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,19 @@ class InvariantsSimulationTest {
     assertThat(evidence.holds()).isTrue();
     assertThat(evidence.seeds()).isEqualTo(6);
     assertThat(results.invariants()).extracting(Coverage::runs).containsExactly(6L, 2L);
+  }
+
+  @Test
+  void anInterruptedSimulationSaysThatItEndedBeforeItJudged() {
+    Design design = DESIGN.withClasses(List.of(under(STOCK, List.of("sum"))));
+    AtomicBoolean stop = new AtomicBoolean();
+    EvidenceSet results =
+        new DesignProof(design, "d.yaml", 0, 5, 1)
+            .evidence((each, done, of) -> stop.set(true), stop::get);
+
+    assertThat(results.invariants())
+        .extracting(Coverage::explanation)
+        .containsExactly("The simulation ended before a run had judged it.");
   }
 
   @Test

@@ -54,7 +54,7 @@ public record EqualSum(Guarantee guarantee, String prefix) implements HistoryPro
 
   @Override
   public boolean isTestedBy(History history) {
-    return Acknowledged.in(history, prefix).stream().anyMatch(Acknowledged::changes);
+    return Acknowledged.in(history, prefix).stream().filter(Acknowledged::changes).count() > 1;
   }
 
   /** A number, or the sum of a list of numbers; 0 for a key that was never written. */

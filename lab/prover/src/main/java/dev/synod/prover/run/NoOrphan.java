@@ -57,7 +57,7 @@ public record NoOrphan(Guarantee guarantee, String prefix) implements HistoryPro
 
   @Override
   public boolean isTestedBy(History history) {
-    return Acknowledged.in(history, prefix).stream().anyMatch(Acknowledged::changes);
+    return Acknowledged.in(history, prefix).stream().filter(Acknowledged::changes).count() > 1;
   }
 
   private static boolean isOrphaned(List<Value> parentAndChildren) {

@@ -46,7 +46,9 @@ public record OneWinner(Guarantee guarantee, String prefix, String consequence)
   @Override
   public boolean isTestedBy(History history) {
     return history.calls().stream()
-        .anyMatch(call -> nextState(call) != null && call.operation().key().startsWith(prefix));
+            .filter(call -> nextState(call) != null && call.operation().key().startsWith(prefix))
+            .count()
+        > 1;
   }
 
   /** The state to which a call has moved its item; null if the client does not know of a move. */

@@ -44,7 +44,7 @@ class LowerBoundTest {
   }
 
   @Test
-  void itIsTestedOnlyIfTwoClientsTakeFromTheSameStock() {
+  void itIsTestedOnlyByTwoTakesFromTheSameStock() {
     Call first = take(1, 5, 1, Value.TRUE);
     Call elsewhere =
         new Call(

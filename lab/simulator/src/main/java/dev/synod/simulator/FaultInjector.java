@@ -147,7 +147,7 @@ final class FaultInjector {
     switch (schedule.faults().get(index)) {
       case Fault.Partition partition -> mend(index);
       case Fault.OfMessages ofMessages -> world.links().endFault(ofMessages);
-      case MilestoneFault trigger -> {
+      case MilestoneFault fault -> {
         armed.removeIf(waiting -> waiting.index == index);
         mend(index);
         stopLying(index);
@@ -299,22 +299,22 @@ final class FaultInjector {
     if (armed.isEmpty()) {
       return;
     }
-    for (Iterator<Armed> triggers = armed.iterator(); triggers.hasNext(); ) {
-      Armed trigger = triggers.next();
-      if (trigger.isMetBy(machine.id(), milestone)) {
-        triggers.remove();
-        pulled(trigger, machine);
+    for (Iterator<Armed> each = armed.iterator(); each.hasNext(); ) {
+      Armed waiting = each.next();
+      if (waiting.isMetBy(machine.id(), milestone)) {
+        each.remove();
+        pulled(waiting, machine);
       }
     }
   }
 
-  private void pulled(Armed trigger, Machine machine) {
-    switch (trigger.fault) {
+  private void pulled(Armed waiting, Machine machine) {
+    switch (waiting.fault) {
       case MilestoneFault.CrashAt crash -> crash(crash, machine);
-      case MilestoneFault.PartitionAt partition -> cutOff(trigger.index, partition, machine.id());
+      case MilestoneFault.PartitionAt partition -> cutOff(waiting.index, partition, machine.id());
       case MilestoneFault.HoldAt hold -> holdBack(hold, machine.id());
       case MilestoneFault.PauseAt pause -> machine.pause(FaultKind.PAUSE_AT, pause.nanos());
-      case MilestoneFault.LieAt lie -> startLying(trigger.index, lie);
+      case MilestoneFault.LieAt lie -> startLying(waiting.index, lie);
     }
   }
 

@@ -92,6 +92,7 @@ final class PaxosLeader {
     state.outbox.setTimer(PaxosTimer.CHECK_QUORUM, state.config.electionNanos());
   }
 
+  /** The operator gets no answer, since the target may still become leader. */
   void transferTimedOut() {
     transfer.forget();
   }

@@ -26,7 +26,8 @@ public final class PbftFamily implements Family {
 
   /**
    * Users may set large windows, but seeds draw small ones beside the usual: requests then share
-   * batches, and short runs reach many checkpoints.
+   * batches, and short runs reach many checkpoints. Users cannot set fewer than four parallel
+   * batches, which is too few for the smallest batches that seeds draw.
    */
   @Override
   public Protocol configure(Deployment deployment, Choices choices) {

@@ -17,6 +17,7 @@ final class SlotLog {
   /** The latest slots, at the last bits of their numbers. */
   private final @Nullable Slot[] recent = new Slot[RECENT];
 
+  /** The number of the last slot, if there is one. */
   private long last;
 
   /** The slot of a sequence number; null if there is none. */
@@ -36,7 +37,7 @@ final class SlotLog {
       slot = new Slot(sequence);
       slots.add(index(sequence), slot);
       recent[(int) sequence & RECENT - 1] = slot;
-      last = Math.max(last, sequence);
+      last = slots.getLast().sequence;
     }
     return slot;
   }

@@ -5,8 +5,8 @@ package dev.synod.protocols.replication;
  *
  * @param size the maximum number of entries in a message, from 1. Too few: many messages; too many:
  *     a follower that catches up blocks the link.
- * @param pipeline the maximum number of such messages in flight to a follower, from 1. One means
- *     stop and wait: a batch per round trip.
+ * @param pipeline the maximum number of such messages in flight, from 1: to each follower in Raft,
+ *     in all in Paxos. One means stop and wait: a batch per round trip.
  * @param backlog the maximum number of commands that wait at the leader, from 1; it refuses further
  *     ones. Limits memory while no quorum answers.
  */

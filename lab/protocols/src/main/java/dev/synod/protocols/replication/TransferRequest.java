@@ -62,7 +62,7 @@ public final class TransferRequest {
     forget();
   }
 
-  /** Ends a transfer without an answer, since its target may still become leader. */
+  /** Ends a transfer without an answer. */
   public void forget() {
     target = null;
   }

@@ -3,7 +3,6 @@ package dev.synod.prover.pattern.lock;
 import static dev.synod.prover.pattern.lock.ScriptedHolders.RELEASED;
 import static dev.synod.prover.pattern.lock.ScriptedWaiters.WAITING;
 
-import dev.synod.patterns.lock.Purpose;
 import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.ScriptRun.Script;
 import dev.synod.prover.pattern.lock.LockClient.Kind;
@@ -14,19 +13,6 @@ import java.util.List;
 final class ScriptedLocks {
 
   private ScriptedLocks() {}
-
-  /** A holder, and a rival that wants what the holder excludes. */
-  record Rivals(ScriptRun run, Kind held, Kind wanted, LockClient holder, LockClient rival) {
-
-    static Rivals draw(ScriptRun run, List<Kind> kinds) {
-      Kind held = run.oneOf(kinds);
-      Kind wanted = run.oneOf(held.rivals());
-      run.describe(held + " against " + wanted);
-      Purpose purpose = run.coin() ? Purpose.EFFICIENCY : Purpose.GUARDED_CORRECTNESS;
-      LockClient holder = LockClient.of(run.client(), purpose);
-      return new Rivals(run, held, wanted, holder, LockClient.of(run.client(), purpose));
-    }
-  }
 
   /** The scripts for exclusive locks. */
   static List<Script> exclusive() {

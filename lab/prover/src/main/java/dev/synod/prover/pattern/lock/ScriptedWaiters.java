@@ -16,7 +16,6 @@ import dev.synod.prover.coordination.ScriptRun;
 import dev.synod.prover.coordination.ScriptRun.Task;
 import dev.synod.prover.coordination.ScriptedClient.Outage;
 import dev.synod.prover.pattern.lock.LockClient.Kind;
-import dev.synod.prover.pattern.lock.ScriptedLocks.Rivals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

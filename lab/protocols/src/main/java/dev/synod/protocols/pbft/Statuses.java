@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes up for lost messages (TOCS, section 5.2): members tell each other how far they are, and
- * send again what one of them lacks.
+ * Makes up for lost messages: members tell each other how far they are, and send again what one of
+ * them lacks.
  */
 final class Statuses {
 

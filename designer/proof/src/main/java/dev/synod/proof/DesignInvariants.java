@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The requests and checks that test the invariants of a data class. */
 record DesignInvariants(DesignLoad load) {
@@ -92,16 +93,12 @@ record DesignInvariants(DesignLoad load) {
 
     @Override
     public Verdict judge(History history, BooleanSupplier stop) {
-      return property.judge(part(history), stop);
+      return property.judge(new History(history.calls().stream().filter(this::has).toList()), stop);
     }
 
     @Override
-    public boolean isTestedBy(History history) {
-      return property.isTestedBy(part(history));
-    }
-
-    private History part(History history) {
-      return new History(history.calls().stream().filter(this::has).toList());
+    public boolean isTestedBy(Stream<Call> calls) {
+      return property.isTestedBy(calls.filter(this::has));
     }
 
     private boolean has(Call call) {

@@ -6,6 +6,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A call of which the client knows that all of its operations were executed.
@@ -17,12 +18,20 @@ record Acknowledged(Call call, List<Operation> operations, List<Value> results) 
 
   /** Those on keys with a prefix. A transaction that a condition cut short is not among them. */
   static List<Acknowledged> in(History history, String prefix) {
-    return history.calls().stream()
+    return among(history.calls().stream(), prefix).toList();
+  }
+
+  /** Whether at least two of those do more than read. */
+  static boolean hasTwoChanges(Stream<Call> calls, String prefix) {
+    return among(calls, prefix).filter(Acknowledged::changes).limit(2).count() == 2;
+  }
+
+  private static Stream<Acknowledged> among(Stream<Call> calls, String prefix) {
+    return calls
         .filter(call -> call.outcome() instanceof Outcome.Ok)
         .map(call -> of(call, ((Outcome.Ok) call.outcome()).result()))
         .filter(each -> each.operations.size() == each.results.size())
-        .filter(each -> each.key().startsWith(prefix))
-        .toList();
+        .filter(each -> each.key().startsWith(prefix));
   }
 
   private static Acknowledged of(Call call, Value result) {
@@ -37,8 +46,7 @@ record Acknowledged(Call call, List<Operation> operations, List<Value> results) 
     return operations.getFirst().key();
   }
 
-  /** Whether it does more than read. */
-  boolean changes() {
+  private boolean changes() {
     return !operations.stream().allMatch(Operation.Read.class::isInstance);
   }
 

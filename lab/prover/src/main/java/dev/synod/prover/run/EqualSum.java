@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The total of a ledger equals the sum of its entries, for the requests of {@link
@@ -53,8 +54,8 @@ public record EqualSum(Guarantee guarantee, String prefix) implements HistoryPro
   }
 
   @Override
-  public boolean isTestedBy(History history) {
-    return Acknowledged.in(history, prefix).stream().filter(Acknowledged::changes).count() > 1;
+  public boolean isTestedBy(Stream<Call> calls) {
+    return Acknowledged.hasTwoChanges(calls, prefix);
   }
 
   /** A number, or the sum of a list of numbers; 0 for a key that was never written. */

@@ -2,8 +2,10 @@ package dev.synod.prover.run;
 
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.core.guarantee.Verdict;
+import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** A guarantee that is checked on the clients' history. */
 public interface HistoryProperty {
@@ -18,8 +20,8 @@ public interface HistoryProperty {
    */
   Verdict judge(History history, BooleanSupplier stop);
 
-  /** Whether the history has requests that could have violated it. Only such runs count. */
-  default boolean isTestedBy(History history) {
+  /** Whether these calls of a history could have violated it. Only such runs count. */
+  default boolean isTestedBy(Stream<Call> calls) {
     return true;
   }
 }

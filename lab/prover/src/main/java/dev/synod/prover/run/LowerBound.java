@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +57,9 @@ public record LowerBound(String id, long bound) implements HistoryProperty {
 
   /** It takes two attempts to decrement the same number. */
   @Override
-  public boolean isTestedBy(History history) {
+  public boolean isTestedBy(Stream<Call> calls) {
     Set<String> keys = new HashSet<>();
-    return history.calls().stream()
+    return calls
         .map(Call::operation)
         .anyMatch(it -> it instanceof Operation.CompareAndSet && !keys.add(it.key()));
   }

@@ -56,8 +56,8 @@ public record NoOrphan(Guarantee guarantee, String prefix) implements HistoryPro
   }
 
   @Override
-  public boolean isTestedBy(History history) {
-    return Acknowledged.in(history, prefix).stream().filter(Acknowledged::changes).count() > 1;
+  public boolean isTestedBy(Stream<Call> calls) {
+    return Acknowledged.hasTwoChanges(calls, prefix);
   }
 
   private static boolean isOrphaned(List<Value> parentAndChildren) {

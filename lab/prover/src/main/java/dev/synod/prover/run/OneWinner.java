@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,8 @@ public record OneWinner(Guarantee guarantee, String prefix, String consequence)
   }
 
   @Override
-  public boolean isTestedBy(History history) {
-    return history.calls().stream()
+  public boolean isTestedBy(Stream<Call> calls) {
+    return calls
             .filter(call -> nextState(call) != null && call.operation().key().startsWith(prefix))
             .count()
         > 1;

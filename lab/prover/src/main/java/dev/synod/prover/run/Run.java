@@ -309,7 +309,7 @@ public final class Run {
       switch (property.judge(last ? Convergence.since(agreedNanos, history) : history, stop)) {
         case Verdict.Holds holds -> {
           effort = effort.plus(holds.effort());
-          if (property.isTestedBy(history)) {
+          if (property.isTestedBy(history.calls().stream())) {
             held.add(property.guarantee().id());
           }
         }

@@ -9,6 +9,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LowerBoundTest {
@@ -54,8 +55,8 @@ class LowerBoundTest {
             1,
             2);
 
-    assertThat(STOCK.isTestedBy(new History(List.of(first, elsewhere)))).isFalse();
-    assertThat(STOCK.isTestedBy(new History(List.of(first, take(2, 5, 1, Value.FALSE))))).isTrue();
+    assertThat(STOCK.isTestedBy(Stream.of(first, elsewhere))).isFalse();
+    assertThat(STOCK.isTestedBy(Stream.of(first, take(2, 5, 1, Value.FALSE)))).isTrue();
   }
 
   private static Call take(int process, long left, long invoked, Value result) {

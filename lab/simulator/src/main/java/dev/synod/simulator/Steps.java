@@ -133,11 +133,6 @@ public final class Steps {
 
   /** Counts a milestone. */
   void announce(String kind) {
-    long[] count = milestones.get(kind);
-    if (count == null) {
-      milestones.put(kind, new long[] {1});
-    } else {
-      count[0]++;
-    }
+    milestones.computeIfAbsent(kind, first -> new long[1])[0]++;
   }
 }

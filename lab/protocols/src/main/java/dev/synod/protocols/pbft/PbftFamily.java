@@ -26,8 +26,8 @@ public final class PbftFamily implements Family {
 
   /**
    * Users may set large windows, but seeds draw small ones beside the usual: requests then share
-   * batches, and short runs reach many checkpoints. Users cannot set fewer than four parallel
-   * batches, which is too few for the smallest batches that seeds draw.
+   * batches, and short runs reach many checkpoints. A number of parallel batches that a user sets
+   * does not follow the drawn size of batches, and may be too small for the load.
    */
   @Override
   public Protocol configure(Deployment deployment, Choices choices) {

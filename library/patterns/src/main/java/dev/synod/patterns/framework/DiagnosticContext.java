@@ -30,4 +30,14 @@ public interface DiagnosticContext {
   default Scope restore(String saga, Map<String, String> context) {
     return Scope.NONE;
   }
+
+  /** Returns the context of a thread that adds a task, with the most important entries first. */
+  default Map<String, String> captureForTask(String queue) {
+    return new LinkedHashMap<>();
+  }
+
+  /** Applies a task's context to its handler's thread, until the scope is closed. */
+  default Scope restoreForTask(String queue, Map<String, String> context) {
+    return Scope.NONE;
+  }
 }

@@ -36,6 +36,16 @@ record LoggingObserver(System.Logger log) implements Observer {
   }
 
   @Override
+  public void happened(TaskEvent event) {
+    switch (event) {
+      case TaskEvent.Succeeded succeeded -> log.log(Level.DEBUG, succeeded);
+      case TaskEvent.Failed failed -> log.log(Level.WARNING, failed.message(), failed.failure());
+      case TaskEvent.DeadLettered dead -> log.log(Level.ERROR, dead.message());
+      case TaskEvent.LeaseLost lost -> log.log(Level.WARNING, lost.message());
+    }
+  }
+
+  @Override
   public Span begin(Activity activity) {
     return switch (activity) {
       case Activity.Leadership leadership -> failure -> failed(leadership, failure);

@@ -39,6 +39,18 @@ public interface Observer {
   /** Receives the periodic report of unresolved idempotent requests, typically once a day. */
   default void happened(UnresolvedRequests event) {}
 
+  /** Receives an event from a task queue. */
+  default void happened(TaskEvent event) {}
+
+  /**
+   * Starts observing an attempt of a task. The returned span is ended in the same thread.
+   *
+   * @param attempt the number of the attempt, from 1
+   */
+  default Span beginTask(String queue, String id, int attempt) {
+    return failure -> {};
+  }
+
   /** Starts observing an activity. The returned span is ended in the same thread. */
   default Span begin(Activity activity) {
     return failure -> {};

@@ -1,5 +1,6 @@
 package dev.synod.patterns.observation;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Drops what an observer throws, so that it cannot change what it observes. */
@@ -42,14 +43,28 @@ record QuietObserver(Observer observer) implements Observer {
   }
 
   @Override
-  public Span begin(Activity activity) {
-    Span span = begun(activity);
-    return failure -> end(span, failure);
+  public void happened(TaskEvent event) {
+    try {
+      observer.happened(event);
+    } catch (RuntimeException dropped) {
+      // Exceptions of observers are dropped.
+    }
   }
 
-  private Span begun(Activity activity) {
+  @Override
+  public Span beginTask(String queue, String id, int attempt) {
+    return begun(() -> observer.beginTask(queue, id, attempt));
+  }
+
+  @Override
+  public Span begin(Activity activity) {
+    return begun(() -> observer.begin(activity));
+  }
+
+  private static Span begun(Supplier<Span> begin) {
     try {
-      return observer.begin(activity);
+      Span span = begin.get();
+      return failure -> end(span, failure);
     } catch (RuntimeException dropped) {
       return failure -> {};
     }

@@ -1,0 +1,51 @@
+package dev.synod.patterns.observation;
+
+/** An event in a task queue. */
+public sealed interface TaskEvent {
+  /** Returns the name of the queue. */
+  String queue();
+
+  /** Returns a description for logs. */
+  default String message() {
+    return switch (this) {
+      case Succeeded event -> "Task '%s' in queue '%s' succeeded".formatted(event.id(), queue());
+      case Failed event ->
+          "Attempt %d of task '%s' in queue '%s' failed"
+              .formatted(event.attempt(), event.id(), queue());
+      case DeadLettered event ->
+          "Task '%s' in queue '%s' is a dead letter%s: %s"
+              .formatted(
+                  event.id(),
+                  queue(),
+                  event.blocksKey() ? ", and blocks any later tasks of its key" : "",
+                  event.reason());
+      case LeaseLost event ->
+          "Task '%s' in queue '%s' was taken over by another worker".formatted(event.id(), queue());
+    };
+  }
+
+  /**
+   * A handler succeeded.
+   *
+   * @param nanos the duration of the attempt
+   */
+  record Succeeded(String queue, String id, long nanos) implements TaskEvent {}
+
+  /**
+   * An attempt failed.
+   *
+   * @param attempt the number of the attempt, from 1
+   */
+  record Failed(String queue, String id, int attempt, Throwable failure) implements TaskEvent {}
+
+  /**
+   * A task became a dead letter and requires operator action.
+   *
+   * @param blocksKey whether the later tasks of its key wait for that action
+   */
+  record DeadLettered(String queue, String id, boolean blocksKey, String reason)
+      implements TaskEvent {}
+
+  /** Another worker took over a task that this process had claimed, so it may run twice. */
+  record LeaseLost(String queue, String id) implements TaskEvent {}
+}

@@ -1,0 +1,117 @@
+package dev.synod.patterns.queue;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.store.StoreException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The task table in the application's database. The package documentation specifies the contract.
+ * Implementations are thread-safe, and report all database failures as {@link StoreException}.
+ *
+ * <p>Methods with a {@link Connection} parameter run in that connection's transaction, at any
+ * isolation level from READ COMMITTED up, and never commit, roll back or close it. With auto-commit
+ * enabled, their changes commit immediately. The other methods use their own transactions.
+ */
+public interface TaskStore extends AutoCloseable {
+  /**
+   * Adds tasks in the given order. A duplicate ID does not abort the transaction.
+   *
+   * @return for each task, whether it was added; false if its ID was already stored
+   */
+  List<Boolean> add(Connection connection, List<NewTask> tasks);
+
+  /**
+   * Cancels a task that is waiting or dead-lettered.
+   *
+   * @return false if the task does not exist, is leased, or has finished
+   */
+  boolean cancel(Connection connection, String queue, String id);
+
+  /**
+   * Reads a task. If {@link #add} has just reported a duplicate on this connection, the task is
+   * found even if it is newer than the transaction's snapshot.
+   */
+  Optional<StoredTask> find(Connection connection, String queue, String id);
+
+  /** Reads a committed task. */
+  Optional<StoredTask> find(String queue, String id);
+
+  /**
+   * Completes a claimed task together with the changes of its handler. At REPEATABLE READ and
+   * SERIALIZABLE, a renewal since the transaction's snapshot can cause a serialization failure.
+   *
+   * @return false if the token is no longer valid; the caller must then roll back
+   */
+  boolean complete(Connection connection, String queue, TaskLease lease);
+
+  /** Runs work in a new transaction, which commits if the work returns and rolls back otherwise. */
+  <R> R transaction(TransactionWork<R> work) throws Exception;
+
+  /**
+   * Applies a worker's settlements and renewals, and then claims due tasks, oldest first. After an
+   * exception, any part of the request may have been applied, and it is safe to repeat it.
+   */
+  Poll.Response poll(Poll request);
+
+  /**
+   * Calls a listener soon after a commit in any process makes a task of the queue claimable.
+   * Notifications can be lost or spurious. Stores without notifications never call the listener.
+   *
+   * @param listener must not block
+   */
+  default Scope watch(String queue, Runnable listener) {
+    return Scope.NONE;
+  }
+
+  /**
+   * Deletes completed and canceled tasks. Dead letters are never deleted.
+   *
+   * @param retention the minimum time since the task finished
+   * @return the number of tasks deleted, at most {@code limit}
+   */
+  int cleanUp(String queue, Duration retention, int limit);
+
+  /** Returns the names of the queues that have stored tasks, in ascending order. */
+  List<String> queues();
+
+  /** Summarizes a queue. The cost does not depend on the number of delayed or finished tasks. */
+  QueueStatistics statistics(String queue);
+
+  /**
+   * Lists the tasks in one state, by ascending sequence number.
+   *
+   * @param after the sequence number of the last task on the previous page, or 0
+   */
+  List<StoredTask> list(String queue, TaskState state, long after, int limit);
+
+  /**
+   * Applies an operator's decision to a task that is waiting or dead-lettered.
+   *
+   * @param seen the task as the operator saw it
+   * @param note who decided and why, stored as the task's {@link StoredTask#note}
+   * @return false if the task's state or token has changed since it was read
+   */
+  boolean resolve(StoredTask seen, Resolution resolution, String note);
+
+  /** Closes the resources that the store opened, but not those that were passed to it. */
+  @Override
+  void close();
+
+  /** An operator's decision. */
+  enum Resolution {
+    /** Makes the task due immediately, with no attempts counted. It keeps its sequence number. */
+    RETRY,
+    /** Cancels the task, which unblocks its key. */
+    CANCEL
+  }
+
+  /** Work in a database transaction. */
+  @FunctionalInterface
+  interface TransactionWork<R> {
+    /** Runs the work. It must not commit, roll back or close the connection. */
+    R run(Connection connection) throws Exception;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.store.StoreException;
+import java.time.Duration;
+
+/** Deletes the finished tasks of one queue in the background, in short transactions. */
+final class CleanUp {
+  private static final int BATCH = 1_000;
+  private static final long MIN_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final TaskRuntime runtime;
+  private final String queue;
+  private final Duration retention;
+  private final long intervalNanos;
+  private long dueAt;
+  private volatile boolean running;
+  private volatile boolean stopped;
+
+  CleanUp(TaskRuntime runtime, String queue, Duration retention) {
+    this.runtime = runtime;
+    this.queue = queue;
+    this.retention = retention;
+    this.intervalNanos = Math.clamp(retention.toNanos(), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
+    this.dueAt = runtime.host().nanoTime() + MIN_INTERVAL_NANOS;
+  }
+
+  void startIfDue() {
+    Host host = runtime.host();
+    if (!running && host.nanoTime() - dueAt >= 0) {
+      dueAt = host.nanoTime() + intervalNanos;
+      running = true;
+      host.start("clean up tasks " + queue, this::run);
+    }
+  }
+
+  private void run() {
+    try {
+      int deleted = BATCH;
+      while (deleted == BATCH && !stopped) {
+        deleted = runtime.store().cleanUp(queue, retention, BATCH);
+      }
+    } catch (StoreException failure) {
+      if (!failure.isClosed() && !stopped) {
+        runtime.host().report("cleanup of task queue '" + queue + "' failed", failure);
+      }
+    } finally {
+      running = false;
+    }
+  }
+
+  void stop() {
+    stopped = true;
+  }
+}

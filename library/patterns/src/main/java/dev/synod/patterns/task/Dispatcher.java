@@ -1,0 +1,210 @@
+package dev.synod.patterns.task;
+
+import static dev.synod.patterns.task.HeldTasks.earlier;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.observation.TaskEvent;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.store.StoreException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The thread that polls one queue for this process. */
+final class Dispatcher {
+  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
+  private static final Backoff AFTER_FAILURE =
+      new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+
+  /** How long interrupted handlers have to return their tasks during a shutdown. */
+  private static final long LINGER_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final Delivery<?> delivery;
+  private final TaskRuntime runtime;
+  private final Host host;
+  private final Host.Signal wake;
+  private final HeldTasks held;
+  private final CleanUp cleanUp;
+  private final SearchPosition position = new SearchPosition();
+  private final AtomicBoolean notified = new AtomicBoolean();
+  private final AtomicBoolean expecting = new AtomicBoolean();
+
+  private Host.@Nullable Task thread;
+  private volatile boolean stopping;
+  private volatile long stopDeadline;
+  private volatile boolean interruptedAny;
+  private long searchAt;
+  private long pauseNanos;
+  private int failures;
+
+  private Dispatcher(Delivery<?> delivery) {
+    this.delivery = delivery;
+    this.runtime = delivery.runtime();
+    this.host = runtime.host();
+    this.wake = host.signal();
+    this.held = new HeldTasks(delivery, wake::raise);
+    this.cleanUp = new CleanUp(runtime, delivery.queue(), delivery.options().retention());
+    this.searchAt = host.nanoTime();
+    this.pauseNanos = delivery.options().pollInterval().toNanos();
+  }
+
+  static Dispatcher start(Delivery<?> delivery) {
+    Dispatcher dispatcher = new Dispatcher(delivery);
+    dispatcher.thread = dispatcher.host.startWatch("tasks " + delivery.queue(), dispatcher::run);
+    return dispatcher;
+  }
+
+  /**
+   * Polls now, and then at growing intervals. The caller's transaction may not have committed yet,
+   * and not every store sends a notification when it does.
+   */
+  void expectWork() {
+    expecting.set(true);
+    notifyOfWork();
+  }
+
+  private void notifyOfWork() {
+    if (!notified.getAndSet(true)) {
+      wake.raise();
+    }
+  }
+
+  void stopBy(long deadline) {
+    stopDeadline = deadline;
+    stopping = true;
+    wake.raise();
+  }
+
+  /** Waits for the end after {@link #stopBy}, and returns whether no handler was interrupted. */
+  boolean awaitStop() throws InterruptedException {
+    return (thread == null || thread.joinUntil(stopDeadline + 2 * LINGER_NANOS)) && !interruptedAny;
+  }
+
+  private void run() {
+    Scope watch = runtime.store().watch(delivery.queue(), this::notifyOfWork);
+    try (watch) {
+      while (!hasStopped()) {
+        try {
+          poll();
+          cleanUp.startIfDue();
+          wake.awaitUntil(held.nextReport(nextWake()));
+        } catch (RuntimeException | Error failure) { // The cause may be fixed later.
+          if (failure instanceof StoreException store && store.isClosed()) {
+            return;
+          }
+          backOff(failure);
+        }
+      }
+    } catch (InterruptedException ended) {
+      // Only a shutdown of the process interrupts this thread.
+    } finally {
+      cleanUp.stop();
+    }
+  }
+
+  private boolean hasStopped() {
+    if (!stopping) {
+      return false;
+    }
+    held.returnReady();
+    long overdue = host.nanoTime() - stopDeadline;
+    if (overdue >= 0 && held.interruptAll()) {
+      interruptedAny = true;
+    }
+    return held.isIdle() || overdue >= LINGER_NANOS;
+  }
+
+  private long nextWake() {
+    if (!stopping) {
+      return searchAt;
+    }
+    long now = host.nanoTime();
+    return held.isIdle()
+        ? now
+        : now - stopDeadline < 0 ? stopDeadline : stopDeadline + LINGER_NANOS;
+  }
+
+  private void backOff(Throwable failure) throws InterruptedException {
+    // An outage is reported at growing intervals, so that it does not flood the log.
+    if (Integer.bitCount(++failures) == 1) {
+      host.report("polling task queue '" + delivery.queue() + "' failed; retrying", failure);
+    }
+    long pause = AFTER_FAILURE.pauseNanos(failures, host::randomLong);
+    searchAt = host.nanoTime() + Math.min(pause, delivery.options().lease().toNanos() / 6);
+    boolean wasStopping = stopping;
+    while (wake.awaitUntil(searchAt) && stopping == wasStopping) {
+      // Only a shutdown ends the pause early.
+    }
+  }
+
+  private void poll() {
+    HeldTasks.Report report = held.report();
+    long sent = host.nanoTime();
+    boolean hinted = notified.getAndSet(false);
+    boolean search = hinted || report.anyFinished() || sent - searchAt >= 0;
+    int limit = search && !stopping ? report.room() : 0;
+    if (search) {
+      // Without room, the next search follows the end of an attempt.
+      searchAt = sent + delivery.options().pollInterval().toNanos();
+    }
+    if (limit == 0 && report.settlements().isEmpty() && report.renewals().isEmpty()) {
+      return;
+    }
+    Duration lease = delivery.options().lease();
+    Poll request =
+        new Poll(
+            delivery.queue(),
+            report.settlements(),
+            report.renewals(),
+            lease,
+            limit,
+            position.from(sent));
+    Poll.Response response;
+    try {
+      response = runtime.store().poll(request);
+    } catch (RuntimeException | Error failure) {
+      held.restore(report);
+      throw failure;
+    }
+    held.accept(report, response, sent);
+    tell(request, response);
+    failures = 0;
+    if (limit > 0) {
+      schedule(request, response, sent);
+    }
+  }
+
+  private void schedule(Poll request, Poll.Response response, long sent) {
+    long now = host.nanoTime();
+    long interval = delivery.options().pollInterval().toNanos();
+    position.searched(request.from(), response.position(), sent, now);
+    pauseNanos =
+        expecting.getAndSet(false) ? FIRST_PAUSE_NANOS : Math.min(interval, 2 * pauseNanos);
+    searchAt = now + pauseNanos;
+    if (request.from() != 0) {
+      searchAt = earlier(searchAt, position.rewindAt());
+    }
+    if (response.claimed().size() == request.limit()) {
+      searchAt = now;
+    }
+    response.nextDue().ifPresent(due -> searchAt = earlier(searchAt, now + due.toNanos()));
+  }
+
+  private void tell(Poll request, Poll.Response response) {
+    String queue = delivery.queue();
+    // After a failed poll, a token can also be invalid because that poll was applied.
+    boolean certain = failures == 0;
+    for (Settlement settlement : request.settlements()) {
+      if (certain && response.lost().contains(settlement.lease())) {
+        if (settlement instanceof Settlement.Completed) {
+          runtime.observer().happened(new TaskEvent.LeaseLost(queue, settlement.lease().id()));
+        }
+      } else if (settlement instanceof Settlement.Dead(var lease, var blocks, var reason)) {
+        runtime.observer().happened(new TaskEvent.DeadLettered(queue, lease.id(), blocks, reason));
+      }
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.store.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The stored form of a payload.
+ *
+ * @param codec the ID of the codec that wrote the body
+ * @param context the logging and trace context of the thread that added the task
+ */
+record Envelope(String codec, int version, Map<String, String> context, Bytes body) {
+  /** The maximum size of a body. The rest of a stored payload is reserved for the other fields. */
+  static final int MAX_BODY_BYTES = 1_000_000;
+
+  private static final int FORMAT = 1;
+  private static final int MAX_CONTEXT_CHARS = 4_000;
+
+  /**
+   * Encodes a payload, and verifies that a worker can decode it.
+   *
+   * @throws IllegalArgumentException if the payload is too large or cannot be decoded
+   */
+  static <T> Envelope of(ResultCodec<T> codec, T payload, Map<String, String> context) {
+    Bytes body = codec.encode(payload);
+    if (body.size() > MAX_BODY_BYTES) {
+      throw new IllegalArgumentException(
+          "the payload has %d bytes, expected at most %d;".formatted(body.size(), MAX_BODY_BYTES)
+              + " store large data elsewhere and pass a reference");
+    }
+    Envelope envelope = new Envelope(codec.id(), codec.version(), within(context), body);
+    envelope.open(codec);
+    return envelope;
+  }
+
+  /** Keeps the entries that fit. The most important ones come first. */
+  private static Map<String, String> within(Map<String, String> context) {
+    Map<String, String> kept = new LinkedHashMap<>();
+    int left = MAX_CONTEXT_CHARS;
+    for (Map.Entry<String, String> entry : context.entrySet()) {
+      int size = 2 + entry.getKey().length() + entry.getValue().length();
+      if (size <= left) {
+        kept.put(entry.getKey(), entry.getValue());
+        left -= size;
+      }
+    }
+    return kept;
+  }
+
+  <T> T open(ResultCodec<T> reader) {
+    if (!codec.equals(reader.id()) || version > reader.version()) {
+      throw new IllegalArgumentException(
+          "the payload has format '%s' version %d, expected '%s' version %d or earlier"
+              .formatted(codec, version, reader.id(), reader.version()));
+    }
+    return reader.decode(body, version);
+  }
+
+  Bytes encode() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(body.size() + 32);
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeByte(FORMAT);
+      out.writeUTF(codec);
+      out.writeInt(version);
+      out.writeShort(context.size());
+      for (Map.Entry<String, String> entry : context.entrySet()) {
+        out.writeUTF(entry.getKey());
+        out.writeUTF(entry.getValue());
+      }
+      out.writeInt(body.size());
+      out.write(body.toArray());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("unexpected I/O error on a byte array", impossible);
+    }
+    return Bytes.of(bytes.toByteArray());
+  }
+
+  /**
+   * Reads a stored payload.
+   *
+   * @throws IllegalArgumentException if it is corrupt or has an unknown format
+   */
+  static Envelope decode(Bytes stored) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(stored.toArray()))) {
+      int format = in.readUnsignedByte();
+      if (format != FORMAT) {
+        throw new IllegalArgumentException(
+            "the stored payload has format %d, expected %d".formatted(format, FORMAT));
+      }
+      String codec = in.readUTF();
+      int version = in.readInt();
+      Map<String, String> context = new LinkedHashMap<>();
+      for (int left = in.readUnsignedShort(); left > 0; left--) {
+        context.put(in.readUTF(), in.readUTF());
+      }
+      if (in.readInt() != in.available()) {
+        throw new IOException("the length of the body does not match its header");
+      }
+      return new Envelope(codec, version, context, Bytes.of(in.readAllBytes()));
+    } catch (IOException broken) {
+      throw new IllegalArgumentException("the stored payload is truncated or corrupt", broken);
+    }
+  }
+}

@@ -1,0 +1,214 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.task.HeldTask.Interruption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * The tasks of one queue that this process has claimed, and the threads that run them.
+ *
+ * <p>A poll costs the same commit for one task as for a hundred, so fast handlers are given more
+ * tasks than can run at once. The surplus is what the handlers finish in {@link #PREFETCH_NANOS} at
+ * their recent speed. Slow handlers get none, which leaves the tasks to other processes. A
+ * prefetched task that does not start soon is returned to the queue.
+ */
+final class HeldTasks {
+  private static final long PREFETCH_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long MAX_WAIT_NANOS = Duration.ofMillis(250).toNanos();
+
+  private final Delivery<?> delivery;
+  private final Host host;
+  private final TaskOptions options;
+  private final Runnable onFinish;
+  private final long renewalNanos;
+  private final long waitNanos;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Deque<HeldTask> ready = new ArrayDeque<>();
+  private final List<HeldTask> running = new ArrayList<>();
+  private final List<Settlement> settlements = new ArrayList<>();
+
+  /** A moving average of the duration of an attempt. */
+  private long attemptNanos = 4 * PREFETCH_NANOS;
+
+  private boolean anyFinished;
+
+  /**
+   * What to send in the next poll.
+   *
+   * @param anyFinished whether an attempt has ended since the last report, which can make the next
+   *     task of its key claimable
+   * @param room the number of tasks to claim
+   */
+  record Report(
+      List<Settlement> settlements, List<TaskLease> renewals, boolean anyFinished, int room) {}
+
+  HeldTasks(Delivery<?> delivery, Runnable onFinish) {
+    this.delivery = delivery;
+    this.host = delivery.runtime().host();
+    this.options = delivery.options();
+    this.onFinish = onFinish;
+    this.renewalNanos = options.lease().toNanos() / 3;
+    this.waitNanos = Math.min(MAX_WAIT_NANOS, renewalNanos);
+  }
+
+  /** Enforces timeouts, and takes the settlements that have accumulated. */
+  Report report() {
+    return locked(() -> {
+      long now = host.nanoTime();
+      returnStale(now);
+      List<TaskLease> renewals = new ArrayList<>();
+      for (HeldTask held : running) {
+        if (now - held.startedAt >= options.timeout().toNanos()) {
+          held.interrupt(Interruption.TIMEOUT);
+        }
+        // A handler that ignores its interrupt loses the lease to another worker.
+        if (held.interruption() == Interruption.NONE && now - held.leasedAt >= renewalNanos) {
+          renewals.add(held.task().lease());
+        }
+      }
+      Report report = new Report(List.copyOf(settlements), renewals, anyFinished, room());
+      settlements.clear();
+      anyFinished = false;
+      return report;
+    });
+  }
+
+  private int room() {
+    long surplus = options.concurrency() * (PREFETCH_NANOS / Math.max(1, attemptNanos));
+    long room = options.concurrency() + surplus - running.size() - ready.size();
+    return Math.clamp(room, 0, Math.max(0, Poll.MAX_TASKS - ready.size()));
+  }
+
+  /** Puts back the settlements of a poll that failed. */
+  void restore(Report report) {
+    locked(() -> settlements.addAll(0, report.settlements()));
+  }
+
+  /** Applies the response to a poll that was sent at the given time, and starts handlers. */
+  void accept(Report report, Poll.Response response, long sent) {
+    locked(() -> {
+      for (HeldTask held : running) {
+        TaskLease lease = held.task().lease();
+        if (report.renewals().contains(lease)) {
+          held.leasedAt = sent;
+          if (response.lost().contains(lease)) {
+            held.interrupt(Interruption.LEASE_LOST);
+          }
+        }
+      }
+      for (ClaimedTask task : response.claimed()) {
+        ready.add(new HeldTask(task, sent));
+      }
+      startReady();
+      return true;
+    });
+  }
+
+  private void startReady() {
+    while (!ready.isEmpty() && running.size() < options.concurrency()) {
+      HeldTask held = ready.remove();
+      held.startedAt = host.nanoTime();
+      // After a pause, another worker may already have run this task and later ones of its key.
+      if (held.startedAt - held.leasedAt >= options.lease().toNanos()) {
+        giveBack(held);
+        continue;
+      }
+      // Each attempt has its own thread, so a late interrupt cannot reach the next task.
+      held.thread = host.start("task " + delivery.queue(), () -> run(held));
+      running.add(held);
+    }
+  }
+
+  private void run(HeldTask held) {
+    Optional<Settlement> settlement = Optional.empty();
+    try {
+      settlement = delivery.run(held);
+    } finally {
+      finish(held, settlement);
+      onFinish.run();
+    }
+  }
+
+  private void finish(HeldTask held, Optional<Settlement> settlement) {
+    locked(() -> {
+      running.remove(held);
+      settlement.ifPresent(settlements::add);
+      anyFinished = true;
+      long took = Math.min(host.nanoTime() - held.startedAt, 4 * PREFETCH_NANOS);
+      attemptNanos += (took - attemptNanos) / 4;
+      startReady();
+      return true;
+    });
+  }
+
+  private void returnStale(long now) {
+    while (!ready.isEmpty() && now - ready.getFirst().leasedAt >= waitNanos) {
+      giveBack(ready.remove());
+      attemptNanos = 4 * PREFETCH_NANOS;
+    }
+  }
+
+  private void giveBack(HeldTask held) {
+    settlements.add(new Settlement.Postponed(held.task().lease(), Duration.ZERO));
+  }
+
+  /** Returns the tasks that have not started to the queue. */
+  void returnReady() {
+    locked(() -> {
+      while (!ready.isEmpty()) {
+        giveBack(ready.remove());
+      }
+      return true;
+    });
+  }
+
+  /** Interrupts the running handlers, and returns whether there were any. */
+  boolean interruptAll() {
+    return locked(() -> {
+      running.forEach(held -> held.interrupt(Interruption.SHUTDOWN));
+      return !running.isEmpty();
+    });
+  }
+
+  boolean isIdle() {
+    return locked(() -> running.isEmpty() && ready.isEmpty() && settlements.isEmpty());
+  }
+
+  /** Returns when {@link #report} is next needed, or the given time if that is earlier. */
+  long nextReport(long latest) {
+    return locked(() -> {
+      long next = settlements.isEmpty() ? latest : host.nanoTime();
+      for (HeldTask held : running) {
+        if (held.interruption() == Interruption.NONE) {
+          next = earlier(next, held.leasedAt + renewalNanos);
+          next = earlier(next, held.startedAt + options.timeout().toNanos());
+        }
+      }
+      return ready.isEmpty() ? next : earlier(next, ready.getFirst().leasedAt + waitNanos);
+    });
+  }
+
+  static long earlier(long first, long second) {
+    return first - second < 0 ? first : second;
+  }
+
+  private <R> R locked(Supplier<R> work) {
+    lock.lock();
+    try {
+      return work.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

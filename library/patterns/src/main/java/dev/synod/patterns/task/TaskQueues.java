@@ -1,0 +1,155 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.TaskStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The task queues of one process. See the package documentation for guarantees. This class is
+ * thread-safe. Its threads do not keep the JVM running.
+ */
+public final class TaskQueues implements AutoCloseable {
+  private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
+
+  private final TaskRuntime runtime;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<String, Delivery<?>> deliveries = new ConcurrentSkipListMap<>();
+  private final Map<String, Dispatcher> dispatchers = new ConcurrentSkipListMap<>();
+  private boolean running;
+
+  /** Creates queues whose handlers do not run before {@link #start}. */
+  @Internal
+  public TaskQueues(TaskRuntime runtime) {
+    this.runtime = runtime;
+  }
+
+  /** Creates queues whose handlers run as soon as they are registered. Failures are logged. */
+  public static TaskQueues over(TaskStore store) {
+    return over(store, Observer.logging());
+  }
+
+  /** Creates queues that report their events to the given observer. */
+  public static TaskQueues over(TaskStore store, Observer observer) {
+    TaskTransactions transactions = TaskTransactions.explicit(store);
+    TaskQueues queues =
+        new TaskQueues(
+            new TaskRuntime(
+                store, transactions, new JvmHost(), observer, TaskRuntime.Settings.NONE));
+    queues.start();
+    return queues;
+  }
+
+  /**
+   * Returns a queue whose payloads are records. This process runs its tasks only after a call to
+   * {@link Tasks#handle}.
+   *
+   * @param name 1 to 100 letters, digits, dots, underscores, hyphens or slashes
+   * @param payload the record type; see {@link ResultCodec#of} for the supported component types
+   */
+  public <T extends Record> Tasks<T> of(String name, Class<T> payload) {
+    return of(name, ResultCodec.of(payload));
+  }
+
+  /** Returns a queue, and runs its tasks in this process with the given handler. */
+  public <T extends Record> Tasks<T> of(String name, Class<T> payload, TaskHandler<T> handler) {
+    return of(name, payload).handle(handler);
+  }
+
+  /** Returns a queue that serializes its payloads with the given codec. */
+  public <T> Tasks<T> of(String name, ResultCodec<T> codec) {
+    NewTask.checkQueue(name);
+    return new Tasks<>(this, name, codec, null, null, () -> Duration.ZERO);
+  }
+
+  /** Returns the store and the other parts that the queues share. */
+  @Internal
+  public TaskRuntime runtime() {
+    return runtime;
+  }
+
+  /** Returns the names of the queues that have a handler in this process, in ascending order. */
+  public List<String> handled() {
+    return List.copyOf(deliveries.keySet());
+  }
+
+  void register(Delivery<?> delivery) {
+    lock.lock();
+    try {
+      if (deliveries.putIfAbsent(delivery.queue(), delivery) != null) {
+        throw new IllegalStateException(
+            "queue '%s' already has a handler in this process".formatted(delivery.queue()));
+      }
+      if (running) {
+        start();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Tells the local worker of a queue that a task has been committed, or is about to be. */
+  void wake(String queue) {
+    Dispatcher dispatcher = dispatchers.get(queue);
+    if (dispatcher != null) {
+      dispatcher.expectWork();
+    }
+  }
+
+  /** Starts the handlers again after {@link #stop}. Has no effect if they are running. */
+  public void start() {
+    lock.lock();
+    try {
+      running = true;
+      deliveries.forEach((queue, delivery) -> {
+        if (!dispatchers.containsKey(queue)) {
+          dispatchers.put(queue, Dispatcher.start(delivery));
+        }
+      });
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Stops claiming tasks, and waits for the running ones. Handlers that are still running after the
+   * grace period are interrupted, and their tasks run again later. Tasks can still be added.
+   *
+   * @return whether all handlers finished within the grace period
+   */
+  public boolean stop(Duration grace) throws InterruptedException {
+    List<Dispatcher> stopping;
+    lock.lock();
+    try {
+      running = false;
+      stopping = List.copyOf(dispatchers.values());
+      dispatchers.clear();
+    } finally {
+      lock.unlock();
+    }
+    long deadline = runtime.host().nanoTime() + grace.toNanos();
+    stopping.forEach(dispatcher -> dispatcher.stopBy(deadline));
+    boolean finished = true;
+    for (Dispatcher dispatcher : stopping) {
+      finished &= dispatcher.awaitStop();
+    }
+    return finished;
+  }
+
+  /** Calls {@link #stop} with a grace period of 30 seconds. The store remains open. */
+  @Override
+  public void close() {
+    try {
+      stop(DEFAULT_GRACE);
+    } catch (InterruptedException interrupt) {
+      runtime.host().current().interrupt();
+    }
+  }
+}

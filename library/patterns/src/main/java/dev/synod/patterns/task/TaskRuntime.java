@@ -1,0 +1,34 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.queue.TaskStore;
+import java.util.Optional;
+
+/** What the queues of one process share. Frameworks and simulations supply their own parts. */
+@Internal
+public record TaskRuntime(
+    TaskStore store,
+    TaskTransactions transactions,
+    Host host,
+    Observer observer,
+    Settings settings) {
+  public TaskRuntime {
+    observer = observer.quiet();
+  }
+
+  /** Applies external configuration to the options of a handler. */
+  @FunctionalInterface
+  public interface Settings {
+    /** No external configuration. */
+    Settings NONE = (queue, declared) -> declared.orElse(TaskOptions.DEFAULT);
+
+    /**
+     * Returns the options to use.
+     *
+     * @param declared the options that the code passed with the handler, if any
+     */
+    TaskOptions options(String queue, Optional<TaskOptions> declared);
+  }
+}

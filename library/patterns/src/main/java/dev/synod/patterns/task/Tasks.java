@@ -1,0 +1,230 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.framework.DiagnosticContext;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.store.StoreException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One task queue. Instances are immutable and thread-safe; {@link #in}, {@link #inOrderOf}, {@link
+ * #after} and {@link #at} return views of the same queue.
+ *
+ * <p>With the Spring Boot starter, {@link #add} and {@link #cancel} join the current transaction,
+ * or commit immediately if there is none. Otherwise, call {@link #in} first. After a {@link
+ * StoreException}, roll the transaction back.
+ *
+ * @param <T> the payload type
+ */
+public final class Tasks<T> {
+  private final TaskQueues queues;
+  private final String name;
+  private final ResultCodec<T> codec;
+  private final @Nullable Connection connection;
+  private final @Nullable String key;
+  private final Supplier<Duration> delay;
+
+  Tasks(
+      TaskQueues queues,
+      String name,
+      ResultCodec<T> codec,
+      @Nullable Connection connection,
+      @Nullable String key,
+      Supplier<Duration> delay) {
+    this.queues = queues;
+    this.name = name;
+    this.codec = codec;
+    this.connection = connection;
+    this.key = key;
+    this.delay = delay;
+  }
+
+  /** Returns the name of the queue. */
+  public String name() {
+    return name;
+  }
+
+  /**
+   * Returns a view that uses the given connection's transaction. The view never commits, rolls back
+   * or closes the connection. With auto-commit enabled, each call commits immediately.
+   */
+  public Tasks<T> in(Connection transaction) {
+    Objects.requireNonNull(transaction, "the connection is null");
+    return new Tasks<>(queues, name, codec, transaction, key, delay);
+  }
+
+  /** Returns a view whose tasks run one at a time, after the earlier tasks with the same key. */
+  public Tasks<T> inOrderOf(String orderingKey) {
+    NewTask.checkText("key", Objects.requireNonNull(orderingKey, "the key is null"));
+    return new Tasks<>(queues, name, codec, connection, orderingKey, delay);
+  }
+
+  /**
+   * Returns a view whose tasks are due the given time after the call to {@link #add}. A delayed
+   * task with a key also delays the later tasks of that key.
+   *
+   * @param wait from zero to ten years
+   */
+  public Tasks<T> after(Duration wait) {
+    return new Tasks<>(queues, name, codec, connection, key, () -> wait);
+  }
+
+  /**
+   * Returns a view whose tasks are due at the given time by this process's clock, or immediately if
+   * it has passed.
+   *
+   * @see #after
+   */
+  public Tasks<T> at(Instant due) {
+    return new Tasks<>(queues, name, codec, connection, key, () -> until(due));
+  }
+
+  private Duration until(Instant due) {
+    Instant now =
+        queues
+            .runtime()
+            .host()
+            .timeOfDay()
+            .orElseThrow(
+                () -> new IllegalStateException("the host has no wall clock; use after()"));
+    return due.isAfter(now) ? Duration.between(now, due) : Duration.ZERO;
+  }
+
+  /**
+   * Adds a task, which exists only if the transaction commits. This takes one round trip. If
+   * another open transaction has added the same ID, the call waits for it.
+   *
+   * @param id unique within the queue: 1 to 600 bytes of UTF-8, without control characters
+   * @param payload at most 1,000,000 bytes when encoded
+   * @return false if a task with this ID is already stored; that task is not changed
+   * @throws IllegalArgumentException if a limit is exceeded, or the payload cannot be encoded and
+   *     decoded; nothing is sent to the database
+   */
+  public boolean add(String id, T payload) {
+    return add(List.of(prepare(id, payload, context()))) == 1;
+  }
+
+  /**
+   * Adds tasks in the map's order, in fewer round trips than {@link #add} takes.
+   *
+   * @param payloads the payloads by task ID
+   * @return the number of tasks whose IDs were new
+   */
+  public int addAll(SequencedMap<String, T> payloads) {
+    Map<String, String> context = context();
+    List<NewTask> tasks = new ArrayList<>();
+    payloads.forEach((id, payload) -> tasks.add(prepare(id, payload, context)));
+    return tasks.isEmpty() ? 0 : add(tasks);
+  }
+
+  private Map<String, String> context() {
+    return DiagnosticContext.INSTALLED.captureForTask(name);
+  }
+
+  private NewTask prepare(String id, T payload, Map<String, String> context) {
+    NewTask.checkText("ID", Objects.requireNonNull(id, "the task ID is null"));
+    Objects.requireNonNull(payload, "the payload is null");
+    Envelope envelope;
+    try {
+      envelope = Envelope.of(codec, payload, context);
+    } catch (RuntimeException invalid) {
+      throw new IllegalArgumentException(
+          "cannot add task '%s' to queue '%s': %s".formatted(id, name, invalid.getMessage()),
+          invalid);
+    }
+    return new NewTask(name, id, key, envelope.encode(), delay.get());
+  }
+
+  private int add(List<NewTask> tasks) {
+    List<Boolean> added = change(joined -> queues.runtime().store().add(joined, tasks));
+    return Collections.frequency(added, true);
+  }
+
+  /**
+   * Cancels a task that is waiting or dead-lettered, if the transaction commits. An earlier attempt
+   * may already have had an effect. The ID remains in use until the task's retention expires.
+   *
+   * @return false if the task does not exist, is running, or has finished
+   */
+  public boolean cancel(String id) {
+    NewTask.checkText("ID", id);
+    return change(joined -> queues.runtime().store().cancel(joined, name, id));
+  }
+
+  private <R> R change(Function<Connection, R> work) {
+    R result = inTransaction(work);
+    queues.runtime().transactions().afterCommit(() -> queues.wake(name));
+    return result;
+  }
+
+  private <R> R inTransaction(Function<Connection, R> work) {
+    return connection != null
+        ? work.apply(connection)
+        : queues.runtime().transactions().inCurrent(work);
+  }
+
+  /** Looks up a task in the same transaction that {@link #add} would use. */
+  public Optional<StoredTask> find(String id) {
+    NewTask.checkText("ID", id);
+    return inTransaction(joined -> queues.runtime().store().find(joined, name, id));
+  }
+
+  /**
+   * Decodes the payload of a task of this queue.
+   *
+   * @throws IllegalArgumentException if the payload is unreadable
+   */
+  public T payload(StoredTask task) {
+    return Envelope.decode(task.payload()).open(codec);
+  }
+
+  /**
+   * Runs the queue's tasks in this process, at least once each. A queue has at most one handler per
+   * process.
+   *
+   * @return this queue
+   */
+  public Tasks<T> handle(TaskHandler<T> handler) {
+    return handle(Optional.empty(), new Delivery.Plain<>(handler));
+  }
+
+  /** Like {@link #handle(TaskHandler)}, with the given options. */
+  public Tasks<T> handle(TaskOptions options, TaskHandler<T> handler) {
+    return handle(Optional.of(options), new Delivery.Plain<>(handler));
+  }
+
+  /**
+   * Runs the queue's tasks in this process, each in a transaction that also completes the task.
+   * Each running task occupies a pooled connection.
+   *
+   * @return this queue
+   */
+  public Tasks<T> handleInTransaction(TransactionalTaskHandler<T> handler) {
+    return handle(Optional.empty(), new Delivery.Transactional<>(handler));
+  }
+
+  /** Like {@link #handleInTransaction(TransactionalTaskHandler)}, with the given options. */
+  public Tasks<T> handleInTransaction(TaskOptions options, TransactionalTaskHandler<T> handler) {
+    return handle(Optional.of(options), new Delivery.Transactional<>(handler));
+  }
+
+  private Tasks<T> handle(Optional<TaskOptions> declared, Delivery.Handler<T> handler) {
+    TaskRuntime runtime = queues.runtime();
+    TaskOptions options = runtime.settings().options(name, declared);
+    queues.register(new Delivery<>(runtime, name, codec, options, handler));
+    return this;
+  }
+}

@@ -2,6 +2,7 @@ package dev.synod.spring.observation;
 
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.UnresolvedRequests;
 import org.slf4j.Logger;
@@ -47,6 +48,16 @@ final class LogObserver implements Observer {
           LOG.info("Taking over saga '{}' after its lease expired", saga);
       case TransactionEvent.StepFailed(String saga, String step, String reason) ->
           LOG.debug("Step '{}' of saga '{}' failed: {}", step, saga, reason);
+      default -> {} // ordinary events, which metrics count
+    }
+  }
+
+  @Override
+  public void happened(TaskEvent event) {
+    switch (event) {
+      case TaskEvent.Failed failed -> LOG.warn("{}", failed.message(), failed.failure());
+      case TaskEvent.DeadLettered dead -> LOG.error("{}", dead.message());
+      case TaskEvent.LeaseLost lost -> LOG.warn("{}", lost.message());
       default -> {} // ordinary events, which metrics count
     }
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.micrometer.ObservedSteps;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
@@ -58,12 +60,14 @@ class ObservationAutoConfigurationTest {
   @ExtendWith(OutputCaptureExtension.class)
   void theLogSaysWhatSomebodyHasToLookInto(CapturedOutput output) {
     Applications.withDatabase()
-        .run(application ->
-            application
-                .getBean(Leases.class)
-                .observer()
-                .happened(new TransactionEvent.SagaParked("checkout", "ship")));
-    assertThat(output).contains("Saga 'checkout' is parked at step 'ship'");
+        .run(application -> {
+          Observer observer = application.getBean(Leases.class).observer();
+          observer.happened(new TransactionEvent.SagaParked("checkout", "ship"));
+          observer.happened(new TaskEvent.DeadLettered("mail", "17", false, "no such address"));
+        });
+    assertThat(output)
+        .contains("Saga 'checkout' is parked at step 'ship'")
+        .contains("Task '17' in queue 'mail' is a dead letter: no such address");
   }
 
   @Test

@@ -9,7 +9,8 @@ import dev.synod.patterns.queue.TaskStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -21,8 +22,8 @@ public final class TaskQueues implements AutoCloseable {
 
   private final TaskRuntime runtime;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<String, Delivery<?>> deliveries = new ConcurrentSkipListMap<>();
-  private final Map<String, Dispatcher> dispatchers = new ConcurrentSkipListMap<>();
+  private final Map<String, Delivery<?>> deliveries = new TreeMap<>();
+  private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
   private boolean running;
 
   /** Creates queues whose handlers do not run before {@link #start}. */
@@ -77,7 +78,12 @@ public final class TaskQueues implements AutoCloseable {
 
   /** Returns the names of the queues that have a handler in this process, in ascending order. */
   public List<String> handled() {
-    return List.copyOf(deliveries.keySet());
+    lock.lock();
+    try {
+      return List.copyOf(deliveries.keySet());
+    } finally {
+      lock.unlock();
+    }
   }
 
   void register(Delivery<?> delivery) {
@@ -129,7 +135,7 @@ public final class TaskQueues implements AutoCloseable {
     lock.lock();
     try {
       running = false;
-      stopping = List.copyOf(dispatchers.values());
+      stopping = List.copyOf(new TreeMap<>(dispatchers).values());
       dispatchers.clear();
     } finally {
       lock.unlock();

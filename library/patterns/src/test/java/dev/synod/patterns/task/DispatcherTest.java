@@ -1,0 +1,172 @@
+package dev.synod.patterns.task;
+
+import static dev.synod.patterns.task.QueueWorld.add;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.QueueWorld.Mail;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** How workers claim tasks, keep their leases and stop. */
+class DispatcherTest {
+  private final QueueWorld world = new QueueWorld();
+
+  @Test
+  void aLongAttemptKeepsItsLease() {
+    world.host.run(() -> {
+      TaskHandler<Mail> slow =
+          (mail, task) -> {
+            world.record(mail, task);
+            world.work(Duration.ofMinutes(5));
+          };
+      world.mails().handle(slow);
+      add(world.mails().handle(slow), "a");
+      world.pass(301);
+      assertThat(world.handled).containsExactly("a");
+      assertThat(world.task("a").state()).isEqualTo(TaskState.COMPLETED);
+    });
+  }
+
+  @Test
+  void slowHandlersLeaveTheRemainingTasksToOtherProcesses() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails();
+      add(mails, "a", "b", "c", "d", "e");
+      mails.handle(
+          TaskOptions.DEFAULT.withConcurrency(2),
+          (mail, task) -> world.work(Duration.ofSeconds(9)));
+      world.pass(1);
+      assertThat(world.store.statistics("mail").running()).isEqualTo(2);
+      world.mails().handle(world::record);
+      world.pass(1);
+      assertThat(world.handled).containsExactlyInAnyOrder("c", "d", "e");
+    });
+  }
+
+  @Test
+  void fastHandlersShareOnePollAmongManyTasks() {
+    world.host.run(() -> {
+      AtomicInteger polls = new AtomicInteger();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            if (method.equals("poll")) {
+              polls.incrementAndGet();
+              world.host.sleep(Duration.ofMillis(1));
+            }
+            return request.call();
+          });
+      Tasks<Mail> mails = world.mails(queues);
+      for (int id = 0; id < 1_000; id++) {
+        add(mails, "task " + id);
+      }
+      mails.handle(world::record);
+      world.pass(1);
+      assertThat(world.handled).hasSize(1_000).doesNotHaveDuplicates();
+      assertThat(polls).hasValueLessThan(50);
+    });
+  }
+
+  @Test
+  void prefetchedTasksAreReturnedWhenHandlersSlowDown() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails();
+      for (int id = 0; id < 100; id++) {
+        add(mails, "task " + id);
+      }
+      mails.handle(
+          TaskOptions.DEFAULT.withConcurrency(1),
+          (mail, task) -> {
+            world.record(mail, task);
+            world.work(Duration.ofSeconds(world.handled.size() < 30 ? 0 : 20));
+          });
+      world.pass(1);
+      assertThat(world.store.statistics("mail").running()).isEqualTo(1);
+      assertThat(world.task("task 31").attempts()).isZero();
+    });
+  }
+
+  @Test
+  void aTaskThatCommitsBehindTheSearchPositionIsNotSkipped() {
+    world.host.run(() -> {
+      Tasks<Mail> mails =
+          world
+              .mails(
+                  world.process((method, request) -> {
+                    world.host.sleep(Duration.ofMillis(50));
+                    return request.call();
+                  }))
+              .handle(world::record);
+      Connection slow = world.store.connect();
+      add(mails.in(slow), "first");
+      add(mails, "second");
+      world.pass(1);
+      slow.commit();
+      world.pass(1);
+      assertThat(world.handled).containsExactly("second", "first");
+    });
+  }
+
+  @Test
+  void aCompletionSurvivesAnOutageOfTheStore() {
+    world.host.run(() -> {
+      AtomicBoolean down = new AtomicBoolean();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            if (down.get() && method.equals("poll")) {
+              throw new StoreException("down", true, null);
+            }
+            return request.call();
+          });
+      add(
+          world
+              .mails(queues)
+              .handle((mail, task) -> {
+                world.record(mail, task);
+                down.set(true);
+              }),
+          "a");
+      world.pass(40);
+      down.set(false);
+      world.pass(6);
+      assertThat(world.handled).containsExactly("a");
+      assertThat(world.task("a").state()).isEqualTo(TaskState.COMPLETED);
+    });
+  }
+
+  @Test
+  void stopWaitsForRunningTasksAndClaimsNoOthers() {
+    world.host.run(() -> {
+      TaskQueues queues = world.process();
+      Tasks<Mail> mails =
+          world
+              .mails(queues)
+              .inOrderOf("a")
+              .handle((mail, task) -> world.work(Duration.ofSeconds(5)));
+      add(mails, "a1", "a2");
+      world.pass(1);
+      assertThat(queues.stop(Duration.ofSeconds(30))).isTrue();
+      assertThat(world.task("a1").state()).isEqualTo(TaskState.COMPLETED);
+      assertThat(world.task("a2").attempts()).isZero();
+      queues.start();
+      world.pass(6);
+      assertThat(world.task("a2").state()).isEqualTo(TaskState.COMPLETED);
+    });
+  }
+
+  @Test
+  void aTaskThatOutlastsTheGracePeriodIsReturnedWithoutCountingTheAttempt() {
+    world.host.run(() -> {
+      TaskQueues queues = world.process();
+      add(world.mails(queues).handle((mail, task) -> world.work(Duration.ofMinutes(5))), "a");
+      world.pass(1);
+      assertThat(queues.stop(Duration.ofSeconds(2))).isFalse();
+      assertThat(world.task("a").state()).isEqualTo(TaskState.WAITING);
+      assertThat(world.task("a").attempts()).isZero();
+    });
+  }
+}

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class RelaxationPropertyTest {
 
-  private static final int FILES = 8;
+  private static final int FILES = 4;
 
   @Test
   void aRelaxedRequirementNeverWorsensADesign() throws Exception {

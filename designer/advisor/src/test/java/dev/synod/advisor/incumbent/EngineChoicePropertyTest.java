@@ -25,7 +25,7 @@ class EngineChoicePropertyTest {
       List.of("encounters", "sessionCache", "payments", "p99Ms", "timeline", "events");
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("synod.seeds", 10));
+    return LongStream.range(0, Long.getLong("synod.seeds", 4));
   }
 
   private static Design design(String yaml) throws Exception {

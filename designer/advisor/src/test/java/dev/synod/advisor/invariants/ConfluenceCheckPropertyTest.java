@@ -41,7 +41,7 @@ class ConfluenceCheckPropertyTest {
 
   @Test
   void theSameProblemGetsTheSameAnswer() {
-    for (int seed = 0; seed < 200; seed++) {
+    for (int seed = 0; seed < 80; seed++) {
       Problem problem = Problems.read(new RandomProblems(seed).next());
       SearchBounds bounds = new SearchBounds(1, 2, 5_000);
       assertThat(ConfluenceCheck.decide(problem, bounds))

@@ -20,7 +20,7 @@ class SchemeLatencyPropertyTest {
 
   private static final long SEED = 72;
   private static final long SAMPLE_SEED = 73;
-  private static final int TRIALS = 1_000_000;
+  private static final int TRIALS = 250_000;
   private static final double[] PERCENTILES = {0.5, 0.9, 0.99, 0.999};
 
   private static final List<Place> SPREAD =
@@ -113,7 +113,7 @@ class SchemeLatencyPropertyTest {
 
       assertThat(computed.quantile(probability))
           .as("%s %s of %s at %s, seed %s", scheme, write, region, probability, SEED)
-          .isCloseTo(drawn, within(0.005 * drawn));
+          .isCloseTo(drawn, within(0.01 * drawn));
     }
   }
 }

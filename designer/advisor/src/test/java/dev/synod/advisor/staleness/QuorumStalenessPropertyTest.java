@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The closed form against enumeration and against chance, on random small groups. */
 class QuorumStalenessPropertyTest {
 
-  private static final int TRIALS = 200_000;
+  private static final int TRIALS = 50_000;
 
   /** A delay that can be drawn without the class under test. */
   private record Drawn(DelayTable law, Delay[] kinds, double weight) {

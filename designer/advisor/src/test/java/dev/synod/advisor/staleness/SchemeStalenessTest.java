@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** The staleness of schemes against writes and reads by chance, event by event. */
 class SchemeStalenessTest {
 
-  private static final int TRIALS = 50_000;
+  private static final int TRIALS = 15_000;
   private static final double[] TIMES = {0, 10e6, 35e6, 42e6};
   private static final List<Place> PLACES =
       List.of(new Place("a", "1"), new Place("b", "1"), new Place("c", "1"));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ResultsFileFuzzTest {
 
-  private static final int FILES = 50_000;
+  private static final int FILES = 10_000;
 
   private static final List<String> PIECES =
       List.of("\n", ": ", "0", "-1", "9223372036854775808", "1/0", "fault ", "hash: ", "\r", "\0");

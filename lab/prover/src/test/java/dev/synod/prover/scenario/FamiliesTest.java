@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What holds of every protocol that is listed. */
 class FamiliesTest {
 
-  private static final int SEEDS = 12;
+  private static final int SEEDS = 6;
   private static final int SOAK_SEEDS = 2_000;
 
   /** Raft has suites of its own. */

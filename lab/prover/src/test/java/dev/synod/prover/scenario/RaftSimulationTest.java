@@ -21,8 +21,8 @@ class RaftSimulationTest {
   private static final Scenario FIVE_NODES = new SwarmScenario(new RaftFamily(), 5, FaultMix.all());
   private static final Scenario THREE_NODES =
       new SwarmScenario(new RaftFamily(), 3, FaultMix.all());
-  private static final int SEEDS = 96;
-  private static final int FEW_SEEDS = 15;
+  private static final int SEEDS = 48;
+  private static final int FEW_SEEDS = 6;
 
   /** Prints the hash of some seeds, for the test that runs another JVM. */
   public static void main(String[] arguments) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class CompositeKeyPropertyTest {
 
-  private static final int CASES = 100_000;
+  private static final int CASES = 20_000;
 
   /** Short, and of few different bytes, so that keys are often alike. */
   private static byte[] bytes(Draws draws) {

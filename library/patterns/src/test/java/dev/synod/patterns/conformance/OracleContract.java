@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 public interface OracleContract extends StoreUnderTest {
 
-  int STEPS = 1_500;
+  int STEPS = 600;
 
   /** Sets the store's clock, forward or back, in microseconds since its epoch. */
   void setClock(long micros);

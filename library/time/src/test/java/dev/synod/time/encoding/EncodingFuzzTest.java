@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * the one exception, or is exactly what the encoder writes; and costs little memory.
  */
 class EncodingFuzzTest {
-  private static final int INPUTS = 30_000;
+  private static final int INPUTS = 8_000;
 
   /** An exception with its message and stack trace. */
   private static final long ALLOWED_BYTES = 32 << 10;

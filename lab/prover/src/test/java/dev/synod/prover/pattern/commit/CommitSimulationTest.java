@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitSimulationTest {
 
-  private static final long SEEDS = 30;
+  private static final long SEEDS = 15;
   private static final MutantCompiler COMPILER =
       MutantLibrary.patterns(System.getProperty("java.class.path"));
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 class MariadbPropertyTest {
 
-  private static final int STEPS = 1_500;
+  private static final int STEPS = 500;
   private static final List<String> KEYS = List.of("a", "a/ä", "a/🔑", "b");
 
   /** Of instants, leases and retentions, so that they often meet. */

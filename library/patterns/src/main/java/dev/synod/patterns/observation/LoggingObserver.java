@@ -39,6 +39,7 @@ record LoggingObserver(System.Logger log) implements Observer {
   public void happened(TaskEvent event) {
     switch (event) {
       case TaskEvent.Succeeded succeeded -> log.log(Level.DEBUG, succeeded);
+      case TaskEvent.Postponed postponed -> log.log(Level.DEBUG, postponed);
       case TaskEvent.Failed failed -> log.log(Level.WARNING, failed.message(), failed.failure());
       case TaskEvent.DeadLettered dead -> log.log(Level.ERROR, dead.message());
       case TaskEvent.LeaseLost lost -> log.log(Level.WARNING, lost.message());

@@ -9,6 +9,8 @@ public sealed interface TaskEvent {
   default String message() {
     return switch (this) {
       case Succeeded event -> "Task '%s' in queue '%s' succeeded".formatted(event.id(), queue());
+      case Postponed event ->
+          "Task '%s' in queue '%s' was postponed".formatted(event.id(), queue());
       case Failed event ->
           "Attempt %d of task '%s' in queue '%s' failed"
               .formatted(event.attempt(), event.id(), queue());
@@ -32,11 +34,20 @@ public sealed interface TaskEvent {
   record Succeeded(String queue, String id, long nanos) implements TaskEvent {}
 
   /**
+   * An attempt ended without being counted, at the request of its handler or in a shutdown.
+   *
+   * @param nanos the duration of the attempt
+   */
+  record Postponed(String queue, String id, long nanos) implements TaskEvent {}
+
+  /**
    * An attempt failed.
    *
    * @param attempt the number of the attempt, from 1
+   * @param nanos the duration of the attempt
    */
-  record Failed(String queue, String id, int attempt, Throwable failure) implements TaskEvent {}
+  record Failed(String queue, String id, int attempt, Throwable failure, long nanos)
+      implements TaskEvent {}
 
   /**
    * A task became a dead letter and requires operator action.

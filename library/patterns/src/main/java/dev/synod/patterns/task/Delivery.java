@@ -63,37 +63,47 @@ record Delivery<T>(
     }
   }
 
+  /** Events are reported before the span ends, so that their log lines have its trace ID. */
   private Optional<Settlement> attempt(HeldTask held, T payload) {
     ClaimedTask claimed = held.task();
     TaskLease lease = claimed.lease();
     Observer observer = runtime.observer();
     Observer.Span span = observer.beginTask(queue, lease.id(), claimed.attempt());
     long began = runtime.host().nanoTime();
+    Throwable error = null;
     try {
       Optional<Settlement> settlement = call(claimed, payload);
-      span.end(null);
-      observer.happened(
-          new TaskEvent.Succeeded(queue, lease.id(), runtime.host().nanoTime() - began));
+      observer.happened(new TaskEvent.Succeeded(queue, lease.id(), since(began)));
       return settlement;
     } catch (TaskPostponedException postponed) {
-      span.end(null);
-      return Optional.of(new Settlement.Postponed(lease, postponed.delay()));
+      return Optional.of(postponed(lease, postponed.delay(), began));
     } catch (TakenOverException takenOver) {
-      span.end(takenOver);
+      error = takenOver;
       observer.happened(new TaskEvent.LeaseLost(queue, lease.id()));
       return Optional.empty();
     } catch (Throwable failure) { // An error in one handler must not stop the queue.
-      span.end(failure);
+      error = failure;
       return switch (held.interruption()) {
-        case NONE -> Optional.of(failed(claimed, failure));
-        case TIMEOUT -> Optional.of(failed(claimed, timeout(failure)));
-        case SHUTDOWN -> Optional.of(new Settlement.Postponed(lease, Duration.ZERO));
+        case NONE -> Optional.of(failed(claimed, failure, began));
+        case TIMEOUT -> Optional.of(failed(claimed, timeout(failure), began));
+        case SHUTDOWN -> Optional.of(postponed(lease, Duration.ZERO, began));
         case LEASE_LOST -> {
           observer.happened(new TaskEvent.LeaseLost(queue, lease.id()));
           yield Optional.empty();
         }
       };
+    } finally {
+      span.end(error);
     }
+  }
+
+  private long since(long began) {
+    return runtime.host().nanoTime() - began;
+  }
+
+  private Settlement postponed(TaskLease lease, Duration delay, long began) {
+    runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), since(began)));
+    return new Settlement.Postponed(lease, delay);
   }
 
   private Optional<Settlement> call(ClaimedTask claimed, T payload) throws Exception {
@@ -126,11 +136,12 @@ record Delivery<T>(
     return timeout;
   }
 
-  private Settlement failed(ClaimedTask claimed, Throwable failure) {
+  private Settlement failed(ClaimedTask claimed, Throwable failure, long began) {
     TaskLease lease = claimed.lease();
     runtime
         .observer()
-        .happened(new TaskEvent.Failed(queue, lease.id(), claimed.attempt(), failure));
+        .happened(
+            new TaskEvent.Failed(queue, lease.id(), claimed.attempt(), failure, since(began)));
     String reason = Failure.describe(failure);
     if (failure instanceof TaskRejectedException || claimed.attempt() >= options.attempts()) {
       return dead(lease, reason);
@@ -145,7 +156,7 @@ record Delivery<T>(
   }
 
   /** A reason that the database rejected would fail the whole poll, again and again. */
-  private static String storable(String reason) {
+  static String storable(String reason) {
     StringBuilder text = new StringBuilder();
     reason
         .substring(0, Math.min(reason.length(), MAX_REASON_CHARS))

@@ -1,0 +1,282 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskStore.Resolution;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Administrative operations for inspecting queues, and for retrying and canceling tasks. This class
+ * does not need the handlers or payload types. Each operator action is recorded in the task's note.
+ * Payloads can contain personal data, so only {@link #payload} returns them.
+ *
+ * <p>This class is thread-safe. Database failures are thrown as {@link
+ * dev.synod.patterns.store.StoreException}; an action that fails in this way may have been applied.
+ */
+public final class TaskOperator {
+
+  /** The maximum number of tasks that one call to {@link #list} examines. */
+  public static final int MAX_SCAN = 5_000;
+
+  /** The store returns tasks with their payloads of up to 1 MiB, so batches are small. */
+  private static final int BATCH = 50;
+
+  private final TaskStore store;
+  private final Host host;
+
+  /** Creates an operator that measures time with the given host. */
+  public TaskOperator(TaskStore store, Host host) {
+    this.store = store;
+    this.host = host;
+  }
+
+  /** Creates an operator for the tasks in a store. */
+  public static TaskOperator over(TaskStore store) {
+    return new TaskOperator(store, new JvmHost());
+  }
+
+  /**
+   * A task without its payload. The components are those of {@link StoredTask}.
+   *
+   * @param blocksKey whether the task is a dead letter that holds back the later tasks of its key
+   * @param note the last failure or operator action, or an empty string
+   */
+  public record Case(
+      String queue,
+      String id,
+      @Nullable String key,
+      long sequence,
+      TaskState state,
+      int attempts,
+      long fencingToken,
+      Duration age,
+      Duration dueIn,
+      boolean blocksKey,
+      String note) {
+
+    private static Case of(StoredTask task) {
+      return new Case(
+          task.queue(),
+          task.id(),
+          task.key(),
+          task.sequence(),
+          task.state(),
+          task.attempts(),
+          task.token(),
+          task.age(),
+          task.dueIn(),
+          TaskFilter.blocks(task),
+          task.note());
+    }
+
+    /** Returns an opaque value that changes when the task changes state or is claimed again. */
+    public String version() {
+      return sequence + "-" + fencingToken + "-" + word(state);
+    }
+  }
+
+  /**
+   * A page of tasks.
+   *
+   * @param cases the tasks, in the order in which they were added
+   * @param next the {@code after} argument for the next page, or empty on the last page
+   */
+  public record Page(List<Case> cases, OptionalLong next) {
+    public Page {
+      cases = List.copyOf(cases);
+    }
+  }
+
+  /**
+   * The result of an action on many tasks.
+   *
+   * @param applied the number of tasks that were retried or canceled
+   * @param changed the number of tasks that were skipped because they changed during the action
+   * @param isComplete false if the limit was reached while more tasks matched
+   */
+  public record Tally(long applied, long changed, boolean isComplete) {}
+
+  /** Returns the names of the queues that have stored tasks, in ascending order. */
+  public List<String> queues() {
+    return store.queues();
+  }
+
+  /** Summarizes a queue. The cost does not depend on the number of delayed or finished tasks. */
+  public QueueStatistics statistics(String queue) {
+    NewTask.checkQueue(queue);
+    return store.statistics(queue);
+  }
+
+  /**
+   * Lists tasks. A call examines at most {@link #MAX_SCAN} tasks, so with a selective filter a page
+   * can be short or empty although it is not the last.
+   *
+   * @param after the pagination cursor, or 0 for the first page
+   * @param most the page size, from 1 to {@link #MAX_SCAN}
+   */
+  public Page list(TaskFilter filter, long after, int most) {
+    if (most < 1 || most > MAX_SCAN) {
+      throw new IllegalArgumentException(
+          "the page size is %d, expected 1 to %d".formatted(most, MAX_SCAN));
+    }
+    List<Case> cases = new ArrayList<>();
+    long cursor = after;
+    for (int examined = 0; examined < MAX_SCAN; examined += BATCH) {
+      List<StoredTask> batch = store.list(filter.queue(), filter.state(), cursor, BATCH);
+      for (StoredTask task : batch) {
+        if (filter.matches(task)) {
+          if (cases.size() == most) {
+            return new Page(cases, OptionalLong.of(cursor));
+          }
+          cases.add(Case.of(task));
+        }
+        cursor = task.sequence();
+      }
+      if (batch.size() < BATCH) {
+        return new Page(cases, OptionalLong.empty());
+      }
+    }
+    return new Page(cases, OptionalLong.of(cursor));
+  }
+
+  /** Looks up a task in any state. */
+  public Optional<Case> find(String queue, String id) {
+    NewTask.checkQueue(queue);
+    NewTask.checkText("ID", id);
+    return store.find(queue, id).map(Case::of);
+  }
+
+  /**
+   * Returns the dead letter that holds back a waiting task, if there is one. This method scans the
+   * queue's dead letters.
+   */
+  public Optional<Case> blockerOf(Case task) {
+    if (task.key() == null || task.state() != TaskState.WAITING) {
+      return Optional.empty();
+    }
+    TaskFilter filter = TaskFilter.deadLetters(task.queue()).withKey(task.key()).blocking();
+    Page page = list(filter, 0, 1);
+    while (page.cases().isEmpty() && page.next().isPresent()) {
+      page = list(filter, page.next().getAsLong(), 1);
+    }
+    return page.cases().stream().findFirst();
+  }
+
+  /**
+   * Returns a task's payload for display. Records are shown with their component names. Data in
+   * other formats is shown as UTF-8 or, if it is not valid UTF-8, with escaped bytes.
+   *
+   * @return the payload, or empty if the task has been deleted
+   */
+  public Optional<String> payload(Case task) {
+    return store
+        .find(task.queue(), task.id())
+        .filter(stored -> stored.sequence() == task.sequence())
+        .map(stored -> PayloadText.of(stored.payload()));
+  }
+
+  /**
+   * Makes a dead letter or a waiting task due immediately, with a new set of attempts. The task
+   * still runs after the current head of its key.
+   *
+   * @param who the operator's name and reason; the note has at most 1,000 characters
+   * @return false if the task has changed since it was read, in which case nothing is changed
+   * @throws IllegalArgumentException if {@code who} is blank, or the task is running or finished
+   */
+  public boolean retry(Case task, String who) {
+    return resolve(task, Resolution.RETRY, who);
+  }
+
+  /**
+   * Cancels a dead letter or a waiting task, which unblocks its key. Earlier attempts may have had
+   * an effect. See {@link #retry} for the parameters, result and exceptions.
+   */
+  public boolean cancel(Case task, String who) {
+    return resolve(task, Resolution.CANCEL, who);
+  }
+
+  /**
+   * Retries the tasks that match a filter, oldest first and each in its own transaction. Tasks that
+   * are added during the call are not affected.
+   *
+   * @param most the maximum number of tasks to act on
+   * @see #retry
+   */
+  public Tally retryAll(TaskFilter filter, long most, String who) {
+    return resolveAll(filter, most, Resolution.RETRY, who);
+  }
+
+  /** Cancels the tasks that match a filter, in the same way as {@link #retryAll}. */
+  public Tally cancelAll(TaskFilter filter, long most, String who) {
+    return resolveAll(filter, most, Resolution.CANCEL, who);
+  }
+
+  private boolean resolve(Case task, Resolution resolution, String who) {
+    check(task.state(), resolution, who);
+    return store
+        .find(task.queue(), task.id())
+        .filter(stored -> Case.of(stored).version().equals(task.version()))
+        .map(stored -> apply(stored, resolution, who))
+        .orElse(false);
+  }
+
+  private Tally resolveAll(TaskFilter filter, long most, Resolution resolution, String who) {
+    check(filter.state(), resolution, who);
+    long began = host.nanoTime();
+    long applied = 0;
+    long changed = 0;
+    long cursor = 0;
+    while (true) {
+      Duration elapsed = Duration.ofNanos(host.nanoTime() - began);
+      List<StoredTask> batch = store.list(filter.queue(), filter.state(), cursor, BATCH);
+      // A task that is younger than this call was not meant, and producers could add them forever.
+      List<StoredTask> older = batch.stream().filter(t -> t.age().compareTo(elapsed) >= 0).toList();
+      for (StoredTask task : older.stream().filter(filter::matches).toList()) {
+        if (applied + changed >= most) {
+          return new Tally(applied, changed, false);
+        } else if (apply(task, resolution, who)) {
+          applied++;
+        } else {
+          changed++;
+        }
+      }
+      if (batch.size() < BATCH || older.isEmpty()) {
+        return new Tally(applied, changed, true);
+      }
+      cursor = batch.getLast().sequence();
+    }
+  }
+
+  private static void check(TaskState state, Resolution resolution, String who) {
+    if (who.isBlank()) {
+      throw new IllegalArgumentException(
+          "cannot %s a task: the operator's name is required".formatted(word(resolution)));
+    }
+    if (state != TaskState.DEAD && state != TaskState.WAITING) {
+      throw new IllegalArgumentException(
+          "cannot %s a %s task, only a dead letter or a waiting task"
+              .formatted(word(resolution), word(state)));
+    }
+  }
+
+  private boolean apply(StoredTask task, Resolution resolution, String who) {
+    String earlier = task.note().isEmpty() ? "" : "; earlier: " + task.note();
+    String note = word(resolution) + " by " + who.strip() + earlier;
+    return store.resolve(task, resolution, Delivery.storable(note));
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -31,7 +31,12 @@ final class CleanUp {
     if (!running && host.nanoTime() - dueAt >= 0) {
       dueAt = host.nanoTime() + intervalNanos;
       running = true;
-      host.start("clean up tasks " + queue, this::run);
+      try {
+        host.start("clean up tasks " + queue, this::run);
+      } catch (OutOfMemoryError noThread) {
+        running = false;
+        throw noThread;
+      }
     }
   }
 

@@ -84,10 +84,13 @@ final class Dispatcher {
   }
 
   private void run() {
-    Scope watch = runtime.store().watch(delivery.queue(), this::notifyOfWork);
-    try (watch) {
+    Scope watch = null;
+    try {
       while (!hasStopped()) {
         try {
+          if (watch == null) {
+            watch = runtime.store().watch(delivery.queue(), this::notifyOfWork);
+          }
           poll();
           cleanUp.startIfDue();
           wake.awaitUntil(held.nextReport(nextWake()));
@@ -102,6 +105,9 @@ final class Dispatcher {
       // Only a shutdown of the process interrupts this thread.
     } finally {
       cleanUp.stop();
+      if (watch != null) {
+        watch.close();
+      }
     }
   }
 

@@ -18,12 +18,12 @@ final class HeldTask {
   private volatile Interruption interruption = Interruption.NONE;
 
   /** When the request was sent that last extended the lease. */
-  long leasedAt;
+  volatile long leasedAt;
 
   long startedAt;
 
   /** The handler's thread, or null if the task has not started. */
-  Host.@Nullable Task thread;
+  volatile Host.@Nullable Task thread;
 
   HeldTask(ClaimedTask task, long leasedAt) {
     this.task = task;
@@ -38,11 +38,17 @@ final class HeldTask {
     return interruption;
   }
 
-  /** Interrupts the handler, unless it has already been interrupted. */
+  /**
+   * Interrupts the handler, or prevents its start, unless it has already been interrupted. Only the
+   * dispatcher calls this method.
+   */
   void interrupt(Interruption why) {
-    if (interruption == Interruption.NONE && thread != null) {
+    if (interruption == Interruption.NONE) {
       interruption = why;
-      thread.interrupt();
+      Host.Task started = thread;
+      if (started != null) {
+        started.interrupt();
+      }
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,10 +23,14 @@ import java.util.function.Supplier;
  * tasks than can run at once. The surplus is what the handlers finish in {@link #PREFETCH_NANOS} at
  * their recent speed. Slow handlers get none, which leaves the tasks to other processes. A
  * prefetched task that does not start soon is returned to the queue.
+ *
+ * <p>The host is never called under the lock, because a simulation can switch threads in any of its
+ * methods.
  */
 final class HeldTasks {
   private static final long PREFETCH_NANOS = Duration.ofMillis(20).toNanos();
   private static final long MAX_WAIT_NANOS = Duration.ofMillis(250).toNanos();
+  private static final Duration NO_THREAD_DELAY = Duration.ofMillis(250);
 
   private final Delivery<?> delivery;
   private final Host host;
@@ -64,14 +69,12 @@ final class HeldTasks {
 
   /** Enforces timeouts, and takes the settlements that have accumulated. */
   Report report() {
+    long now = host.nanoTime();
+    interrupt(Interruption.TIMEOUT, held -> now - held.startedAt >= options.timeout().toNanos());
     return locked(() -> {
-      long now = host.nanoTime();
       returnStale(now);
       List<TaskLease> renewals = new ArrayList<>();
       for (HeldTask held : running) {
-        if (now - held.startedAt >= options.timeout().toNanos()) {
-          held.interrupt(Interruption.TIMEOUT);
-        }
         // A handler that ignores its interrupt loses the lease to another worker.
         if (held.interruption() == Interruption.NONE && now - held.leasedAt >= renewalNanos) {
           renewals.add(held.task().lease());
@@ -90,84 +93,103 @@ final class HeldTasks {
     return Math.clamp(room, 0, Math.max(0, Poll.MAX_TASKS - ready.size()));
   }
 
-  /** Puts back the settlements of a poll that failed. */
+  /**
+   * Puts back the settlements of a poll that failed, and interrupts the handlers whose leases have
+   * expired. Workers that can reach the database may be running their tasks.
+   */
   void restore(Report report) {
     locked(() -> settlements.addAll(0, report.settlements()));
+    long now = host.nanoTime();
+    interrupt(Interruption.LEASE_LOST, held -> hasExpired(held, now));
+  }
+
+  private boolean hasExpired(HeldTask held, long now) {
+    return now - held.leasedAt >= options.lease().toNanos();
   }
 
   /** Applies the response to a poll that was sent at the given time, and starts handlers. */
   void accept(Report report, Poll.Response response, long sent) {
+    interrupt(Interruption.LEASE_LOST, held -> response.lost().contains(held.task().lease()));
     locked(() -> {
       for (HeldTask held : running) {
-        TaskLease lease = held.task().lease();
-        if (report.renewals().contains(lease)) {
+        if (report.renewals().contains(held.task().lease())) {
           held.leasedAt = sent;
-          if (response.lost().contains(lease)) {
-            held.interrupt(Interruption.LEASE_LOST);
-          }
         }
       }
       for (ClaimedTask task : response.claimed()) {
         ready.add(new HeldTask(task, sent));
       }
-      startReady();
       return true;
     });
+    startReady();
   }
 
   private void startReady() {
+    long now = host.nanoTime();
+    for (HeldTask held : locked(() -> takeReady(now))) {
+      try {
+        // Each attempt has its own thread, so a late interrupt cannot reach the next task.
+        host.start("task " + delivery.queue(), () -> run(held));
+      } catch (OutOfMemoryError noThread) {
+        Settlement later = new Settlement.Postponed(held.task().lease(), NO_THREAD_DELAY);
+        locked(() -> running.remove(held) && settlements.add(later));
+        host.report("cannot start a thread for task queue '" + delivery.queue() + "'", noThread);
+      }
+    }
+  }
+
+  private List<HeldTask> takeReady(long now) {
+    List<HeldTask> taken = new ArrayList<>();
     while (!ready.isEmpty() && running.size() < options.concurrency()) {
       HeldTask held = ready.remove();
-      held.startedAt = host.nanoTime();
-      // After a pause, another worker may already have run this task and later ones of its key.
-      if (held.startedAt - held.leasedAt >= options.lease().toNanos()) {
-        giveBack(held);
-        continue;
-      }
-      // Each attempt has its own thread, so a late interrupt cannot reach the next task.
-      held.thread = host.start("task " + delivery.queue(), () -> run(held));
+      held.startedAt = now;
       running.add(held);
+      taken.add(held);
     }
+    return taken;
   }
 
   private void run(HeldTask held) {
     Optional<Settlement> settlement = Optional.empty();
     try {
-      settlement = delivery.run(held);
+      held.thread = host.current();
+      // After a pause, another worker may already have run this task and later ones of its key.
+      boolean late = hasExpired(held, host.nanoTime()) || held.interruption() != Interruption.NONE;
+      settlement = late ? Optional.of(unstarted(held)) : delivery.run(held);
     } finally {
       finish(held, settlement);
+      startReady();
       onFinish.run();
     }
   }
 
   private void finish(HeldTask held, Optional<Settlement> settlement) {
+    long took = Math.min(host.nanoTime() - held.startedAt, 4 * PREFETCH_NANOS);
     locked(() -> {
       running.remove(held);
       settlement.ifPresent(settlements::add);
       anyFinished = true;
-      long took = Math.min(host.nanoTime() - held.startedAt, 4 * PREFETCH_NANOS);
       attemptNanos += (took - attemptNanos) / 4;
-      startReady();
       return true;
     });
   }
 
   private void returnStale(long now) {
     while (!ready.isEmpty() && now - ready.getFirst().leasedAt >= waitNanos) {
-      giveBack(ready.remove());
+      settlements.add(unstarted(ready.remove()));
       attemptNanos = 4 * PREFETCH_NANOS;
     }
   }
 
-  private void giveBack(HeldTask held) {
-    settlements.add(new Settlement.Postponed(held.task().lease(), Duration.ZERO));
+  private static Settlement unstarted(HeldTask held) {
+    return new Settlement.Postponed(held.task().lease(), Duration.ZERO);
   }
 
   /** Returns the tasks that have not started to the queue. */
   void returnReady() {
     locked(() -> {
       while (!ready.isEmpty()) {
-        giveBack(ready.remove());
+        settlements.add(unstarted(ready.remove()));
       }
       return true;
     });
@@ -175,10 +197,13 @@ final class HeldTasks {
 
   /** Interrupts the running handlers, and returns whether there were any. */
   boolean interruptAll() {
-    return locked(() -> {
-      running.forEach(held -> held.interrupt(Interruption.SHUTDOWN));
-      return !running.isEmpty();
-    });
+    return interrupt(Interruption.SHUTDOWN, held -> true);
+  }
+
+  private boolean interrupt(Interruption why, Predicate<HeldTask> which) {
+    List<HeldTask> found = locked(() -> running.stream().filter(which).toList());
+    found.forEach(held -> held.interrupt(why));
+    return !found.isEmpty();
   }
 
   boolean isIdle() {
@@ -187,8 +212,9 @@ final class HeldTasks {
 
   /** Returns when {@link #report} is next needed, or the given time if that is earlier. */
   long nextReport(long latest) {
+    long now = host.nanoTime();
     return locked(() -> {
-      long next = settlements.isEmpty() ? latest : host.nanoTime();
+      long next = settlements.isEmpty() ? latest : now;
       for (HeldTask held : running) {
         if (held.interruption() == Interruption.NONE) {
           next = earlier(next, held.leasedAt + renewalNanos);

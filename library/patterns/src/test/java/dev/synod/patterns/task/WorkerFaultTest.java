@@ -1,0 +1,111 @@
+package dev.synod.patterns.task;
+
+import static dev.synod.patterns.task.QueueWorld.add;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.QueueWorld.Mail;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** Workers that lack a thread or cannot reach the database. */
+class WorkerFaultTest {
+  private final QueueWorld world = new QueueWorld();
+
+  /** Returns a process in which the first thread with the given name cannot start. */
+  private TaskQueues lackingThread(String name) {
+    AtomicBoolean lacking = new AtomicBoolean(true);
+    InvocationHandler calls =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("start")
+              && arguments[0].equals(name)
+              && lacking.getAndSet(false)) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+          return method.getName().equals("report") ? null : method.invoke(world.host, arguments);
+        };
+    Host host =
+        (Host)
+            Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Host.class}, calls);
+    TaskTransactions transactions = TaskTransactions.explicit(world.store);
+    TaskQueues queues =
+        new TaskQueues(
+            new TaskRuntime(world.store, transactions, host, world, TaskRuntime.Settings.NONE));
+    queues.start();
+    return queues;
+  }
+
+  @Test
+  void aTaskThatGetsNoThreadIsReturnedWithoutCountingTheAttempt() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails(lackingThread("task mail"));
+      add(mails.handle(TaskOptions.DEFAULT.withAttempts(1), world::record), "a");
+      world.pass(2);
+      assertThat(world.handled).containsExactly("a");
+    });
+  }
+
+  @Test
+  void cleanupContinuesAfterItsThreadCouldNotStart() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails(lackingThread("clean up tasks mail"));
+      add(mails.handle(TaskOptions.DEFAULT.withRetention(Duration.ZERO), world::record), "a");
+      world.pass(5);
+      assertThat(world.handled).containsExactly("a");
+      assertThat(world.store.find("mail", "a")).isEmpty();
+    });
+  }
+
+  @Test
+  void aWorkerThatStartsDuringAnOutageRunsTasksAfterIt() {
+    world.host.run(() -> {
+      AtomicBoolean down = new AtomicBoolean(true);
+      TaskQueues queues =
+          world.process((method, request) -> {
+            if (down.getAndSet(false)) {
+              throw new StoreException("down", true, null);
+            }
+            return request.call();
+          });
+      world.mails(queues).handle(world::record);
+      world.pass(1);
+      add(world.mails(), "a");
+      world.pass(2);
+      assertThat(world.handled).containsExactly("a");
+    });
+  }
+
+  @Test
+  void aPartitionedWorkerInterruptsItsHandlerOnceTheLeaseHasExpired() {
+    world.host.run(() -> {
+      AtomicBoolean partitioned = new AtomicBoolean();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            if (partitioned.get() && method.equals("poll")) {
+              throw new StoreException("unreachable", true, null);
+            }
+            return request.call();
+          });
+      TaskHandler<Mail> slow =
+          (mail, task) -> {
+            partitioned.set(true);
+            try {
+              world.work(Duration.ofMinutes(5));
+            } finally {
+              world.record(mail, task);
+            }
+          };
+      add(world.mails(queues).handle(slow), "a");
+      world.pass(29);
+      assertThat(world.handled).isEmpty();
+      world.pass(7);
+      assertThat(world.handled).containsExactly("a");
+      assertThat(world.task("a").state()).isEqualTo(TaskState.RUNNING);
+    });
+  }
+}

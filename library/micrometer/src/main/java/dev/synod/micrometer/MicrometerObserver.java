@@ -3,6 +3,7 @@ package dev.synod.micrometer;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.TransactionEvent.Ending;
 import dev.synod.patterns.observation.UnresolvedRequests;
@@ -28,6 +29,9 @@ public final class MicrometerObserver implements Observer {
   private final MeterRegistry meters;
   private final ObservationRegistry observations;
   private final UnaryOperator<String> names;
+
+  /** Queues have their own limit, so that many lock names do not push them under "other". */
+  private final UnaryOperator<String> queues = new LimitedNames(NAMES);
 
   /**
    * Creates an observer that uses the first 100 names as tag values and groups all later names
@@ -115,6 +119,24 @@ public final class MicrometerObserver implements Observer {
     meters.counter("synod.idempotency.reminders").increment();
   }
 
+  @Override
+  public void happened(TaskEvent event) {
+    String queue = queues.apply(event.queue());
+    switch (event) {
+      case TaskEvent.Succeeded succeeded -> attempted(queue, "succeeded", succeeded.nanos());
+      case TaskEvent.Failed failed -> attempted(queue, "failed", failed.nanos());
+      case TaskEvent.Postponed postponed -> attempted(queue, "postponed", postponed.nanos());
+      case TaskEvent.DeadLettered dead ->
+          meters.counter("synod.task.dead.lettered", NAME, queue).increment();
+      case TaskEvent.LeaseLost lost ->
+          meters.counter("synod.task.lease.lost", NAME, queue).increment();
+    }
+  }
+
+  private void attempted(String queue, String outcome, long nanos) {
+    meters.timer("synod.task", NAME, queue, OUTCOME, outcome).record(Duration.ofNanos(nanos));
+  }
+
   private static String word(Ending ending) {
     return ending.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -146,8 +168,21 @@ public final class MicrometerObserver implements Observer {
   }
 
   @Override
+  public Span beginTask(String queue, String id, int attempt) {
+    return started(
+        Observation.createNotStarted("synod.task.attempt", observations)
+            .lowCardinalityKeyValue(NAME, queues.apply(queue))
+            .highCardinalityKeyValue("id", id)
+            .highCardinalityKeyValue("attempt", Integer.toString(attempt)));
+  }
+
+  @Override
   public Span begin(Activity activity) {
-    Observation observation = of(activity).start();
+    return started(of(activity));
+  }
+
+  private static Span started(Observation observation) {
+    observation.start();
     Observation.Scope scope = observation.openScope();
     return failure -> {
       scope.close();

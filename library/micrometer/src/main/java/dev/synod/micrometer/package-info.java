@@ -2,11 +2,11 @@
  * Micrometer metrics and observations for the patterns. Pass a {@link
  * dev.synod.micrometer.MicrometerObserver} to a pattern, register {@link
  * dev.synod.micrometer.MicrometerCalls} with {@code Calls}, and bind {@link
- * dev.synod.micrometer.LimitMetrics} to a registry.
+ * dev.synod.micrometer.LimitMetrics} and {@link dev.synod.micrometer.TaskMetrics} to a registry.
  *
  * <table>
- * <caption>Meters. The {@code name} tag identifies the resource, election, scope, saga, participant
- *     or service.</caption>
+ * <caption>Meters. The {@code name} tag identifies the resource, election, scope, saga, queue,
+ *     participant or service.</caption>
  * <tr><th>Meter</th><th>Type</th><th>Tags</th><th>Description</th></tr>
  * <tr><td>synod.lock.wait</td><td>timer</td><td>name, outcome</td><td>Time spent waiting for a
  *     lock: {@code acquired}, {@code timed-out}</td></tr>
@@ -32,6 +32,18 @@
  *     process</td></tr>
  * <tr><td>synod.saga.unreadable</td><td>counter</td><td>name</td><td>Reports of sagas that cannot
  *     be read or migrated</td></tr>
+ * <tr><td>synod.task</td><td>timer</td><td>name, outcome</td><td>Duration of attempts:
+ *     {@code succeeded}, {@code failed}, {@code postponed}</td></tr>
+ * <tr><td>synod.task.dead.lettered</td><td>counter</td><td>name</td><td>Tasks that this process
+ *     made dead letters</td></tr>
+ * <tr><td>synod.task.lease.lost</td><td>counter</td><td>name</td><td>Tasks that another worker took
+ *     over from this process</td></tr>
+ * <tr><td>synod.task.backlog</td><td>gauge</td><td>name</td><td>Tasks that are due or wait for a
+ *     retry or their key</td></tr>
+ * <tr><td>synod.task.oldest</td><td>gauge</td><td>name</td><td>Longest time for which a task in the
+ *     backlog has been due</td></tr>
+ * <tr><td>synod.task.running, synod.task.dead</td><td>gauge</td><td>name</td><td>Leased tasks and
+ *     dead letters, of all processes</td></tr>
  * <tr><td>synod.commit</td><td>timer</td><td>outcome</td><td>Duration of two-phase commit
  *     transactions: {@code committed}, {@code rolled-back}, {@code undecided},
  *     {@code heuristic}</td></tr>
@@ -64,21 +76,26 @@
  *   <li>Any {@code outcome=unknown}: an idempotent request needs reconciliation.
  *   <li>Any {@code synod.saga.parked}, {@code synod.saga.unreadable} or {@code
  *       finding=undecidable}: a saga or transaction requires operator action.
+ *   <li>{@code synod.task.dead} above zero: a task requires operator action, and may block its key.
+ *   <li>{@code synod.task.oldest} above the delay that the queue can tolerate: its workers are
+ *       stopped, too slow or failing.
+ *   <li>A task gauge that is NaN: the task table cannot be read.
  * </ul>
  *
  * <h2>Tracing</h2>
  *
  * <p>The observer creates the observations {@code synod.lock.waiting}, {@code synod.guarded.work},
- * {@code synod.leadership} and {@code synod.idempotent.action}. The name is a low-cardinality key
- * value, and the fencing token is a high-cardinality key value. {@link
- * dev.synod.micrometer.ObservedCalls} adds {@code synod.calling} for each call and {@code
- * synod.attempt} for each attempt. {@link dev.synod.micrometer.ObservedSteps} adds {@code
- * synod.saga.step}.
+ * {@code synod.leadership}, {@code synod.idempotent.action} and {@code synod.task.attempt}. The
+ * name is a low-cardinality key value. Fencing tokens, task IDs and attempt numbers are
+ * high-cardinality key values. {@link dev.synod.micrometer.ObservedCalls} adds {@code
+ * synod.calling} for each call and {@code synod.attempt} for each attempt. {@link
+ * dev.synod.micrometer.ObservedSteps} adds {@code synod.saga.step}.
  *
  * <h2>Tag cardinality</h2>
  *
  * <p>Each distinct name creates a meter that is never removed. By default, the first 100 names are
- * therefore used as tag values, and all later names are grouped under {@code other}.
+ * therefore used as tag values, and all later names are grouped under {@code other}. Queues have a
+ * separate limit of 100.
  */
 @NullMarked
 package dev.synod.micrometer;

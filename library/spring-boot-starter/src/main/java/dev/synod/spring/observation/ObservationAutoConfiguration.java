@@ -16,6 +16,9 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for logging, metrics, tracing and the store's health indicator. */
 @AutoConfiguration(
@@ -40,6 +43,17 @@ public final class ObservationAutoConfiguration {
       MeterRegistry meters, ObjectProvider<ObservationRegistry> observations) {
     return new MicrometerObserver(
         meters, observations.getIfAvailable(() -> ObservationRegistry.NOOP));
+  }
+
+  @Bean
+  @Lazy(false)
+  ContextPropagation.Settings synodContextPropagation(
+      ObjectProvider<ObservationRegistry> observations, Environment environment) {
+    return new ContextPropagation.Settings(
+        SingletonSupplier.of(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP))
+            ::obtain,
+        environment.getProperty("synod.saga.store-context", Boolean.class, true),
+        environment.getProperty("synod.tasks.store-context", Boolean.class, true));
   }
 
   /** For the definitions of sagas. */

@@ -10,24 +10,20 @@ import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.store.StepTables;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.StoreDescription;
-import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for sagas, including recovery and graceful shutdown. */
 @AutoConfiguration(after = StoreAutoConfiguration.class)
@@ -86,15 +82,6 @@ public final class SagaAutoConfiguration {
   @ConditionalOnBean(Sagas.class)
   GracefulShutdown synodSagaShutdown(List<Sagas<?>> all) {
     return new GracefulShutdown(all);
-  }
-
-  @Bean
-  @Lazy(false)
-  @ConditionalOnProperty(name = "synod.saga.store-context", matchIfMissing = true)
-  SagaContext.Settings synodSagaContext(ObjectProvider<ObservationRegistry> observations) {
-    return new SagaContext.Settings(
-        SingletonSupplier.of(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP))
-            ::obtain);
   }
 
   /** For applications with Spring JDBC. */

@@ -1,5 +1,7 @@
 package dev.synod.spring.saga;
 
+import static dev.synod.spring.Tracing.traceId;
+import static dev.synod.spring.Tracing.tracer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,18 +21,8 @@ import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
 import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
-import io.micrometer.tracing.handler.DefaultTracingObservationHandler;
-import io.micrometer.tracing.handler.PropagatingReceiverTracingObservationHandler;
-import io.micrometer.tracing.handler.PropagatingSenderTracingObservationHandler;
-import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
-import io.micrometer.tracing.otel.bridge.OtelPropagator;
-import io.micrometer.tracing.otel.bridge.OtelTracer;
-import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
-import io.opentelemetry.context.propagation.ContextPropagators;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -169,26 +161,6 @@ class SagaDeploymentTest {
         .run(second ->
             assertThat(seen.get())
                 .isEqualTo(stored ? "a=b ü, null, " + trace : "null, null, none"));
-  }
-
-  private static String traceId(Tracer tracer) {
-    return tracer.currentSpan() == null ? "none" : tracer.currentSpan().context().traceId();
-  }
-
-  private static Tracer tracer(ObservationRegistry observations) {
-    var otel = SdkTracerProvider.builder().build().get("test");
-    Tracer tracer = new OtelTracer(otel, new OtelCurrentTraceContext(), event -> {});
-    var propagator =
-        new OtelPropagator(
-            ContextPropagators.create(W3CTraceContextPropagator.getInstance()), otel);
-    observations
-        .observationConfig()
-        .observationHandler(
-            new ObservationHandler.FirstMatchingCompositeObservationHandler(
-                new PropagatingSenderTracingObservationHandler<>(tracer, propagator),
-                new PropagatingReceiverTracingObservationHandler<>(tracer, propagator),
-                new DefaultTracingObservationHandler(tracer)));
-    return tracer;
   }
 
   private static void dieInTheStep(DataSource database) {

@@ -1,0 +1,175 @@
+package dev.synod.micrometer;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.TaskQueues;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exports the backlog, its age, the running tasks and the dead letters of each queue as gauges.
+ * Register them with {@code new TaskMetrics(queues).bindTo(registry)}, and close this object at
+ * shutdown. The package documentation lists the meters.
+ *
+ * <p>A background thread reads the statistics at a fixed interval, so a scrape never waits for the
+ * database. The gauges are NaN after a failed read, and if the last read began more than three
+ * intervals ago. Every process reports the same totals, so aggregate them with {@code max}.
+ */
+public final class TaskMetrics implements MeterBinder, AutoCloseable {
+
+  /** The default time between two reads of the statistics. */
+  public static final Duration INTERVAL = Duration.ofSeconds(15);
+
+  private static final String NAME = "name";
+  private static final int STALE_INTERVALS = 3;
+  private static final QueueStatistics EMPTY = new QueueStatistics(0, Duration.ZERO, 0, 0);
+
+  private final TaskQueues queues;
+  private final TaskStore store;
+  private final Host host;
+  private final long intervalNanos;
+  private final Host.Signal wake;
+  private final UnaryOperator<String> tagOf = new LimitedNames(MicrometerObserver.NAMES);
+  private final Set<String> tags = new ConcurrentSkipListSet<>();
+  private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private volatile @Nullable Sample sample;
+  private volatile boolean closed;
+
+  private record Sample(long began, Map<String, QueueStatistics> byTag) {}
+
+  /** Creates gauges that are refreshed every 15 seconds. */
+  public TaskMetrics(TaskQueues queues) {
+    this(queues, INTERVAL);
+  }
+
+  /**
+   * Creates gauges with a custom refresh interval.
+   *
+   * @param interval from one second to one day; each refresh costs one query per queue, plus one
+   */
+  public TaskMetrics(TaskQueues queues, Duration interval) {
+    if (interval.toSeconds() < 1 || interval.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException(
+          "the refresh interval is %s, expected 1 second to 1 day".formatted(interval));
+    }
+    this.queues = queues;
+    this.store = queues.runtime().store();
+    this.host = queues.runtime().host();
+    this.intervalNanos = interval.toNanos();
+    this.wake = host.signal();
+  }
+
+  @Override
+  public void bindTo(MeterRegistry meters) {
+    registries.add(meters);
+    tags.forEach(tag -> register(meters, tag));
+    if (!started.getAndSet(true)) {
+      host.start("task metrics", this::run);
+    }
+  }
+
+  private void run() {
+    boolean failing = false;
+    try {
+      while (!closed) {
+        try {
+          refresh();
+          failing = false;
+        } catch (RuntimeException failure) {
+          sample = null;
+          if (closed || (failure instanceof StoreException known && known.isClosed())) {
+            return;
+          } else if (!failing) {
+            host.report("cannot read the statistics of the task queues; retrying", failure);
+          }
+          failing = true;
+        }
+        wake.awaitUntil(host.nanoTime() + intervalNanos);
+      }
+    } catch (InterruptedException ended) {
+      // Only a shutdown of the process interrupts this thread.
+    }
+  }
+
+  private void refresh() {
+    long began = host.nanoTime();
+    // Handled queues get their gauges first, so that an outage at startup shows as NaN.
+    queues.handled().forEach(this::track);
+    Map<String, QueueStatistics> byTag = new TreeMap<>();
+    for (String queue : store.queues()) {
+      byTag.merge(track(queue), store.statistics(queue), TaskMetrics::sum);
+    }
+    sample = new Sample(began, byTag);
+  }
+
+  private static QueueStatistics sum(QueueStatistics one, QueueStatistics other) {
+    return new QueueStatistics(
+        one.backlog() + other.backlog(),
+        Collections.max(List.of(one.oldest(), other.oldest())),
+        one.running() + other.running(),
+        one.dead() + other.dead());
+  }
+
+  private String track(String queue) {
+    String tag = tagOf.apply(queue);
+    if (tags.add(tag)) {
+      registries.forEach(meters -> register(meters, tag));
+    }
+    return tag;
+  }
+
+  private void register(MeterRegistry meters, String tag) {
+    Gauge.builder("synod.task.backlog", value(tag, QueueStatistics::backlog))
+        .tag(NAME, tag)
+        .register(meters);
+    Gauge.builder("synod.task.running", value(tag, QueueStatistics::running))
+        .tag(NAME, tag)
+        .register(meters);
+    Gauge.builder("synod.task.dead", value(tag, QueueStatistics::dead))
+        .tag(NAME, tag)
+        .register(meters);
+    TimeGauge.builder(
+            "synod.task.oldest",
+            value(tag, queue -> queue.oldest().toMillis()),
+            TimeUnit.MILLISECONDS)
+        .tag(NAME, tag)
+        .register(meters);
+  }
+
+  private Supplier<Number> value(String tag, ToDoubleFunction<QueueStatistics> part) {
+    return () -> {
+      Sample last = sample;
+      if (closed || last == null) {
+        return Double.NaN;
+      }
+      boolean stale = host.nanoTime() - last.began() > STALE_INTERVALS * intervalNanos;
+      return stale ? Double.NaN : part.applyAsDouble(last.byTag().getOrDefault(tag, EMPTY));
+    };
+  }
+
+  /** Stops the background thread. The gauges remain registered, with the value NaN. */
+  @Override
+  public void close() {
+    closed = true;
+    wake.raise();
+  }
+}

@@ -3,8 +3,10 @@ package dev.synod.patterns.saga;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.saga.Saga.Kind;
 import dev.synod.patterns.saga.Saga.Position;
-import dev.synod.patterns.saga.Saga.Step;
+import dev.synod.patterns.store.Bytes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -16,13 +18,14 @@ import java.util.function.Function;
 record Migration<S, T>(
     String steps, ResultCodec<S> codec, Function<Position<S>, Position<T>> function) {
 
-  private Position<T> position(Progress old) {
-    return function.apply(new Position<>(old.step(), codec.decode(old.data(), old.version())));
+  private Position<T> position(Progress old, Bytes data) {
+    String step = old.steps().get(old.index());
+    return function.apply(new Position<>(step, codec.decode(data, old.version())));
   }
 
   /** Migrates the data of a saga that has ended. */
   T data(Progress old) {
-    return position(old).data();
+    return position(old, old.data()).data();
   }
 
   /**
@@ -31,9 +34,8 @@ record Migration<S, T>(
    * @throws IllegalArgumentException if it cannot continue at that step
    */
   Progress apply(Progress old, Saga<T> saga) {
-    Position<T> next = position(old);
-    List<String> names = saga.steps().stream().map(Step::name).toList();
-    int index = names.indexOf(next.step());
+    Position<T> next = position(old, old.data());
+    int index = indexOf(next.step(), saga);
     Kind kind = old.kind(old.index());
     boolean fits =
         index >= 0
@@ -46,15 +48,62 @@ record Migration<S, T>(
               .formatted(old.step(), next.step()));
     }
     for (int done = 0; done <= old.index() && kind != Kind.RETRIABLE; done++) {
-      int here = names.indexOf(old.steps().get(done));
-      if (here < 0 || here > index || saga.steps().get(here).kind() != old.kind(done)) {
-        throw new IllegalArgumentException(
-            ("cannot migrate: step '%s' may have run, so the new definition needs a"
-                    + " step with that name at or before '%s' to compensate it")
-                .formatted(old.steps().get(done), next.step()));
+      for (String name : old.branches(done)) {
+        int here = indexOf(name, saga);
+        if (here < 0 || here > index || saga.steps().get(here).kind() != old.kind(done)) {
+          throw new IllegalArgumentException(
+              ("cannot migrate: step '%s' may have run, so the new definition needs a"
+                      + " step with that name at or before '%s' to compensate it")
+                  .formatted(name, next.step()));
+        }
       }
     }
-    return old.within(saga.definition(), index).with(saga.codec(), next.data());
+    checkPendingBranches(old, saga, index);
+    Progress migrated = old.within(saga.definition(), index).with(saga.codec(), next.data());
+    return saga.steps().get(index) instanceof Step.Group<T> group
+        ? migrated.with(groupProgress(old, saga, group))
+        : migrated;
+  }
+
+  /** The position of a step, of a group, or of the group with a branch; -1 if there is none. */
+  private static int indexOf(String name, Saga<?> saga) {
+    for (int index = 0; index < saga.steps().size(); index++) {
+      Step<?> step = saga.steps().get(index);
+      if (step.name().equals(name) || step.names().contains(name)) {
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  /** A saga must not complete without a branch that both definitions have. */
+  private static void checkPendingBranches(Progress old, Saga<?> saga, int index) {
+    List<String> branches = old.branches(old.index());
+    if (branches.size() == 1 || !old.phase().isForward()) {
+      return;
+    }
+    for (int pending : old.group().pending(branches.size())) {
+      int here = indexOf(branches.get(pending), saga);
+      if (here >= 0 && here < index) {
+        throw new IllegalArgumentException(
+            "cannot migrate: step '%s' has not finished, and continuing at '%s' would skip it"
+                .formatted(branches.get(pending), saga.steps().get(index).name()));
+      }
+    }
+  }
+
+  /** The branches of the new group that have finished under the earlier definition. */
+  private GroupProgress groupProgress(Progress old, Saga<T> saga, Step.Group<T> group) {
+    List<String> finished = new ArrayList<>();
+    for (int step = 0; step < old.index() && old.phase().isForward(); step++) {
+      finished.addAll(old.branches(step));
+    }
+    old.group().done().forEach(branch -> finished.add(old.branches(old.index()).get(branch)));
+    List<Integer> done =
+        finished.stream().map(group.names()::indexOf).filter(branch -> branch >= 0).toList();
+    Optional<Bytes> before =
+        old.group().before().map(data -> saga.codec().encode(position(old, data).data()));
+    return GroupProgress.NONE.finishing(done).from(before);
   }
 
   /**
@@ -64,13 +113,15 @@ record Migration<S, T>(
    * @throws IllegalArgumentException if the new definition cannot undo one of them
    */
   static void checkLaterSteps(Progress old, int last, Saga<?> saga) {
-    for (String name : old.steps().subList(old.index() + 1, last + 1)) {
-      if (saga.steps().stream()
-          .noneMatch(step -> step.name().equals(name) && step.kind() == Kind.COMPENSABLE)) {
-        throw new IllegalArgumentException(
-            ("cannot migrate: step '%s' may have run, so the new definition needs a"
-                    + " step with that name to compensate it")
-                .formatted(name));
+    for (int step = old.index() + 1; step <= last; step++) {
+      for (String name : old.branches(step)) {
+        int here = indexOf(name, saga);
+        if (here < 0 || saga.steps().get(here).kind() != Kind.COMPENSABLE) {
+          throw new IllegalArgumentException(
+              ("cannot migrate: step '%s' may have run, so the new definition needs a"
+                      + " step with that name to compensate it")
+                  .formatted(name));
+        }
       }
     }
   }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The progress of a saga: the value of its entry in the store.
@@ -26,7 +27,8 @@ import java.util.Map;
  * @param reason of the last failure, for logs; empty without one
  * @param texts the operators' interventions and further fields
  * @param version of the format of the data
- * @param data the data after the last successful step
+ * @param data the data after the last successful step or branch
+ * @param group the progress within the current step, if that is a parallel group
  */
 record Progress(
     String definition,
@@ -36,7 +38,8 @@ record Progress(
     String reason,
     StoredTexts texts,
     int version,
-    Bytes data) {
+    Bytes data,
+    GroupProgress group) {
 
   private static final int FORMAT = 1;
 
@@ -73,6 +76,10 @@ record Progress(
       return this == FORWARD || this == BACKWARD;
     }
 
+    boolean isForward() {
+      return this == FORWARD || this == PARKED_FORWARD;
+    }
+
     boolean isOver() {
       return this == COMPLETED || this == COMPENSATED;
     }
@@ -102,7 +109,8 @@ record Progress(
 
   /** The first step, without data. */
   static Progress sample(String definition, Phase phase) {
-    return new Progress(definition, phase, 0, "", "", StoredTexts.NONE, 0, Bytes.EMPTY);
+    return new Progress(
+        definition, phase, 0, "", "", StoredTexts.NONE, 0, Bytes.EMPTY, GroupProgress.NONE);
   }
 
   /** The progress of a new saga. */
@@ -136,12 +144,19 @@ record Progress(
     return texts.attempt();
   }
 
-  /** The name of the step. */
+  /** The name of the step. In a parallel group, it names the failed or the unfinished branches. */
   String step() {
-    return steps().get(index);
+    List<String> branches = branches(index);
+    List<String> current = group.current(branches.size()).stream().map(branches::get).toList();
+    return String.join(Step.Group.AND, current.isEmpty() ? branches : current);
   }
 
-  /** The names of all steps. */
+  /** The names of the branches of a step, or its own name if it is no group. */
+  List<String> branches(int step) {
+    return List.of(steps().get(step).split(Step.Group.AND, -1));
+  }
+
+  /** The names of all steps, with one name for each parallel group. */
   List<String> steps() {
     return Arrays.stream(definition.split(",", -1))
         .map(step -> step.replaceFirst("[!+]$", ""))
@@ -173,13 +188,49 @@ record Progress(
 
   /** The same progress in another definition. */
   Progress within(String another, int step) {
-    return new Progress(another, phase, step, cause, reason, texts, version, data);
+    return new Progress(
+        another, phase, step, cause, reason, texts, version, data, GroupProgress.NONE);
   }
 
-  /** The first attempt of a step. */
+  /** The first attempt of a step. Finished branches stay finished while the saga stays at them. */
   Progress at(Phase next, int step) {
+    boolean stays = step == index && !next.isOver() && next.isForward() == phase.isForward();
+    GroupProgress kept = stays ? group : GroupProgress.NONE;
     return new Progress(
-        definition, next, step, cause, reason, texts.with(Attempt.FIRST), version, data);
+        definition, next, step, cause, reason, texts.with(Attempt.FIRST), version, data, kept);
+  }
+
+  /** The progress of a running saga after its current step or compensation has succeeded. */
+  Progress advanced() {
+    int next = index + (phase.isForward() ? 1 : -1);
+    if (next >= 0 && next < steps().size()) {
+      return at(phase, next);
+    }
+    return at(phase.isForward() ? Phase.COMPLETED : Phase.COMPENSATED, index);
+  }
+
+  /** The progress of a running saga in which what {@link #step} names counts as done. */
+  Progress skipped() {
+    int branches = branches(index).size();
+    GroupProgress rest = group.finishing(group.current(branches));
+    return rest.pending(branches).isEmpty() ? advanced() : with(rest);
+  }
+
+  Progress with(GroupProgress other) {
+    return new Progress(definition, phase, index, cause, reason, texts, version, data, other);
+  }
+
+  /**
+   * This progress if the store has room for the data before the group. Otherwise, the group starts
+   * again from that data, which is safe because steps are idempotent.
+   */
+  Progress fitting(Limits limits) {
+    Bytes before = group.before().orElse(Bytes.EMPTY);
+    if (group.before().isEmpty() || data.size() + before.size() <= room(limits)) {
+      return this;
+    }
+    GroupProgress again = GroupProgress.NONE.failing(group.failed());
+    return new Progress(definition, phase, index, cause, reason, texts, version, before, again);
   }
 
   /** The next attempt of this step. */
@@ -193,11 +244,11 @@ record Progress(
   }
 
   private Progress with(StoredTexts others) {
-    return new Progress(definition, phase, index, cause, reason, others, version, data);
+    return new Progress(definition, phase, index, cause, reason, others, version, data, group);
   }
 
   Progress because(String why) {
-    return new Progress(definition, phase, index, cause, why, texts, version, data);
+    return new Progress(definition, phase, index, cause, why, texts, version, data, group);
   }
 
   /**
@@ -206,12 +257,27 @@ record Progress(
   Progress undoing(int step, String why) {
     Phase next = step < 0 ? Phase.COMPENSATED : Phase.BACKWARD;
     StoredTexts first = texts.with(Attempt.FIRST);
-    return new Progress(definition, next, Math.max(0, step), why, why, first, version, data);
+    return new Progress(
+        definition, next, Math.max(0, step), why, why, first, version, data, GroupProgress.NONE);
   }
 
   <T> Progress with(ResultCodec<T> codec, T result) {
     return new Progress(
-        definition, phase, index, cause, reason, texts, codec.version(), codec.encode(result));
+        definition,
+        phase,
+        index,
+        cause,
+        reason,
+        texts,
+        codec.version(),
+        codec.encode(result),
+        group);
+  }
+
+  /** The same progress with all its data in the current version of the codec. */
+  <T> Progress recoded(ResultCodec<T> codec) {
+    Optional<Bytes> before = group.before().map(old -> codec.encode(codec.decode(old, version)));
+    return with(codec, codec.decode(data, version)).with(group.from(before));
   }
 
   /**
@@ -220,11 +286,15 @@ record Progress(
    * @throws IllegalArgumentException if the data are too large
    */
   void check(Limits limits) {
-    int most = limits.valueBytes() - definition.length() - ROOM;
+    int most = room(limits);
     if (data.size() > most) {
       throw new IllegalArgumentException(
           "the saga data has %d bytes, expected at most %d".formatted(data.size(), most));
     }
+  }
+
+  private int room(Limits limits) {
+    return limits.valueBytes() - definition.length() - ROOM;
   }
 
   Progress after(String intervention) {
@@ -242,12 +312,16 @@ record Progress(
       out.writeUTF(reason);
       // The context may identify a user, and nothing needs it after the end.
       List<String> all = (phase.isOver() ? texts.with(Map.of()) : texts).all();
+      if (!group.equals(GroupProgress.NONE)) {
+        all.add(group.text(GroupProgress.position(index, phase.isForward())));
+      }
       out.writeShort(all.size());
       for (String text : all) {
         out.writeUTF(text);
       }
       out.writeInt(version);
       out.write(data.toArray());
+      out.write(group.before().orElse(Bytes.EMPTY).toArray());
     } catch (IOException impossible) {
       throw new UncheckedIOException("unexpected I/O error on a byte array", impossible);
     }
@@ -275,10 +349,12 @@ record Progress(
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         all.add(in.readUTF());
       }
-      StoredTexts texts = StoredTexts.of(all);
       int version = in.readInt();
-      Bytes data = Bytes.of(in.readAllBytes());
-      return new Progress(definition, phase, index, cause, reason, texts, version, data);
+      String position = phase.isOver() ? "" : GroupProgress.position(index, phase.isForward());
+      GroupProgress.Parsed rest = GroupProgress.parse(position, all, in.readAllBytes());
+      StoredTexts texts = StoredTexts.of(rest.texts());
+      return new Progress(
+          definition, phase, index, cause, reason, texts, version, rest.data(), rest.group());
     } catch (IOException | IllegalArgumentException broken) {
       throw new IllegalStateException(
           "saga '%s' (%s) is truncated or corrupt".formatted(key, value), broken);

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a saga: compensatable steps, followed by at most one pivot, followed by steps
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Saga<T> {
 
-  /** The maximum number of steps in a saga. */
+  /** The maximum number of steps in a saga. Each branch of a parallel group counts as one. */
   public static final int MAX_STEPS = 100;
 
   /**
@@ -32,8 +32,10 @@ public final class Saga<T> {
 
   private static final String WORD = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
   private static final Pattern NAME = Pattern.compile(WORD);
+  private static final String GROUP = "%1$s(&%1$s)*".formatted(WORD);
   private static final Pattern DEFINITION =
-      Pattern.compile("%1$s(,%1$s)*(,%1$s!)?(,%1$s[+])*|%1$s[!+](,%1$s[+])*".formatted(WORD));
+      Pattern.compile(
+          "%2$s(,%2$s)*(,%1$s!)?(,%2$s[+])*|(%1$s!|%2$s[+])(,%2$s[+])*".formatted(WORD, GROUP));
 
   private final String name;
   private final ResultCodec<T> codec;
@@ -66,14 +68,11 @@ public final class Saga<T> {
     }
   }
 
-  /** A step, with its compensation if it has one. */
-  record Step<T>(
-      String name, Kind kind, StepAction<T> action, @Nullable Compensation<T> compensation) {}
-
   /**
    * The position of a running saga.
    *
-   * @param step the step whose action or compensation may be in progress
+   * @param step the step whose action or compensation may be in progress; for a parallel group, the
+   *     names of all its branches, joined with {@code &}
    * @param data the saga's data after the last successful step
    */
   public record Position<T>(String step, T data) {}
@@ -125,7 +124,7 @@ public final class Saga<T> {
    * @throws IllegalArgumentException if the previous step has no compensation
    */
   public Saga<T> step(String step, StepAction<T> action, Compensation<T> compensation) {
-    return with(new Step<>(step, Kind.COMPENSABLE, action, compensation));
+    return with(new Step.Single<>(step, Kind.COMPENSABLE, action, compensation));
   }
 
   /**
@@ -136,22 +135,48 @@ public final class Saga<T> {
    * @throws IllegalArgumentException if the previous step has no compensation
    */
   public Saga<T> pivot(String step, StepAction<T> action) {
-    return with(new Step<>(step, Kind.PIVOT, action, null));
+    return with(new Step.Single<>(step, Kind.PIVOT, action, null));
   }
 
   /** Adds a step that is retried until it succeeds. */
   public Saga<T> then(String step, StepAction<T> action) {
-    return with(new Step<>(step, Kind.RETRIABLE, action, null));
+    return with(new Step.Single<>(step, Kind.RETRIABLE, action, null));
+  }
+
+  /**
+   * Adds a group of steps that run concurrently, each in its own thread and with its own {@link
+   * StepKey}. Each branch receives the data before the group. The saga continues with their merged
+   * results when all have succeeded.
+   *
+   * <pre>{@code
+   * .parallel(group -> group
+   *     .step("hotel", hotels::book, hotels::cancel)
+   *     .step("flight", flights::book, flights::cancel))
+   * }</pre>
+   *
+   * <p>A failure takes effect when the other branches have returned or timed out. Then all branches
+   * are compensated concurrently, or those that failed are retried.
+   *
+   * @param branches adds the branches to an empty group
+   * @throws IllegalArgumentException if the group is empty, is compensatable and follows a step
+   *     that is not, or lacks the {@linkplain ParallelSteps#mergeWith merge function} that a custom
+   *     codec requires
+   */
+  public Saga<T> parallel(UnaryOperator<ParallelSteps<T>> branches) {
+    return with(branches.apply(new ParallelSteps<>()).toStep(name, codec));
   }
 
   private Saga<T> with(Step<T> step) {
-    checked("step", step.name());
-    if (steps.size() == MAX_STEPS
-        || steps.stream().anyMatch(other -> other.name().equals(step.name()))) {
-      throw new IllegalArgumentException(
-          ("cannot add step '%s' to saga '%s': step names must be unique, and a"
-                  + " saga can have at most %d steps")
-              .formatted(step.name(), name, MAX_STEPS));
+    List<String> names = new ArrayList<>();
+    steps.forEach(other -> names.addAll(other.names()));
+    for (String added : step.names()) {
+      if (names.contains(checked("step", added)) || names.size() == MAX_STEPS) {
+        throw new IllegalArgumentException(
+            ("cannot add step '%s' to saga '%s': step names must be unique, and a"
+                    + " saga can have at most %d steps")
+                .formatted(added, name, MAX_STEPS));
+      }
+      names.add(added);
     }
     if (!steps.isEmpty()
         && steps.getLast().kind() != Kind.COMPENSABLE
@@ -172,7 +197,8 @@ public final class Saga<T> {
    * that do not meet this condition are left unchanged and reported to the observer.
    *
    * @param earlier the earlier definition's step names, separated by commas, with {@code !} after
-   *     the pivot and {@code +} after each step that is retried until it succeeds
+   *     the pivot and {@code +} after each step that is retried until it succeeds; the branches of
+   *     a parallel group are joined with {@code &}
    * @param data the earlier definition's data type
    * @param migration maps a position in the earlier definition to a step of the same kind in this
    *     definition

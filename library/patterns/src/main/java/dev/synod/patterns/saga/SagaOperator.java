@@ -46,7 +46,8 @@ public final class SagaOperator {
    * @param key the saga's store key, {@code saga/NAME/ID}
    * @param token the revision at which the saga was read; an operator action is rejected if the
    *     saga has changed since
-   * @param step the step that failed or is running
+   * @param step the step that failed or is running; in a parallel group, the branch that failed or
+   *     else the unfinished branches, joined with {@code &}
    * @param compensating whether the step is being compensated
    * @param reason the last failure or, if the saga is not parked, what it is waiting for
    * @param interventions earlier operator actions, oldest first
@@ -269,8 +270,9 @@ public final class SagaOperator {
   }
 
   /**
-   * Marks the failed step or compensation as done and resumes the saga after it. See {@link #retry}
-   * for the parameters, result and exceptions.
+   * Marks the failed step or compensation as done and resumes the saga after it. In a parallel
+   * group, this affects only the branches that {@link Case#step} names. See {@link #retry} for the
+   * parameters, result and exceptions.
    */
   public boolean skip(Case failed, String who) throws InterruptedException {
     return decide(
@@ -278,9 +280,8 @@ public final class SagaOperator {
         who,
         "skip",
         progress -> {
-          int next = progress.index() + (progress.phase() == Phase.FORWARD ? 1 : -1);
-          boolean goesOn = next >= 0 && next < progress.steps().size();
-          return goesOn ? progress.at(progress.phase(), next).postponed() : over(progress);
+          Progress next = progress.skipped();
+          return next.phase().isOver() ? next : next.postponed();
         });
   }
 

@@ -3,15 +3,12 @@ package dev.synod.patterns.saga;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
-import dev.synod.patterns.idempotency.Failure;
 import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.Keeper;
 import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.saga.Saga.Kind;
-import dev.synod.patterns.saga.Saga.Step;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Limits;
@@ -20,9 +17,11 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The execution of one saga by one process. Each write is conditional on the revision of the last
@@ -45,13 +44,16 @@ final class SagaRun<T> {
   private final Saga<T> saga;
   private final String id;
   private final Claim claim;
-  private final long began;
+  private final SagaEvents events;
   private final boolean takenOver;
   private Progress progress;
   private T data;
   private Entry entry;
   private Keeper keeper;
   private boolean alone;
+
+  /** The running branches, which a background thread awaits if the caller is interrupted. */
+  private @Nullable GroupAttempt<T> branches;
 
   /** The saga continues in another process, or later. */
   private static final class RunStoppedException extends Exception {
@@ -83,7 +85,7 @@ final class SagaRun<T> {
     this.saga = saga;
     this.id = id;
     this.claim = lease.claim();
-    this.began = leases.host().nanoTime();
+    this.events = new SagaEvents(leases, saga.name());
     this.progress = progress;
     this.data = data;
     this.takenOver = takenOver;
@@ -170,7 +172,31 @@ final class SagaRun<T> {
   }
 
   private void step() throws InterruptedException, RunStoppedException {
-    Step<T> step = saga.steps().get(progress.index());
+    switch (saga.steps().get(progress.index())) {
+      case Step.Single<T> single -> runSingle(single);
+      case Step.Group<T> group -> runGroup(group);
+    }
+  }
+
+  private void runGroup(Step.Group<T> group) throws InterruptedException, RunStoppedException {
+    if (branches == null) {
+      if (progress.version() != saga.codec().version()) {
+        progress = progress.recoded(saga.codec());
+      }
+      branches = new GroupAttempt<>(leases.host(), saga, group, id, progress);
+    }
+    GroupAttempt.Result result = branches.await(options.lease(), limits());
+    branches = null;
+    Progress reached = result.progress();
+    if (result.failures().isEmpty()) {
+      write(reached.advanced());
+    } else {
+      failed(group, reached, result.failures());
+    }
+    data = saga.codec().decode(progress.data(), progress.version());
+  }
+
+  private void runSingle(Step.Single<T> step) throws InterruptedException, RunStoppedException {
     StepKey key = progress.key(saga.name(), id, step.name());
     StepLimit limit =
         StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), keeper::stop);
@@ -181,20 +207,17 @@ final class SagaRun<T> {
         result = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
         next = succeeded(result);
       } else {
-        Compensation<T> compensation = step.compensation();
-        if (compensation != null) {
-          compensation.undo(data, key);
-        }
-        next = undone();
+        step.undo(data, key);
+        next = progress.advanced();
       }
     } catch (Throwable failure) { // errors too: the step may have had its effect
       if (limit.end()) {
         write(progress); // renews the lease, whose keeper the timeout has stopped
-        failed(step, tooLong(failure));
+        failed(step, StepFailure.timeout(step.name(), saga.stepTimeout(), failure));
       } else if (failure instanceof InterruptedException interrupt) {
         interrupted(step, interrupt);
       } else {
-        failed(step, failure);
+        failed(step, new StepFailure(step.name(), failure));
       }
       return;
     }
@@ -203,40 +226,24 @@ final class SagaRun<T> {
     data = result; // only after the write: outcomes must show only stored data
   }
 
-  private TimeoutException tooLong(Throwable failure) {
-    TimeoutException tooLong = new TimeoutException("timed out after " + saga.stepTimeout());
-    if (!(failure instanceof InterruptedException)) {
-      tooLong.initCause(failure);
-    }
-    return tooLong;
-  }
-
   /** Checks the data here, because data that cannot be stored are a failure of the step. */
   private Progress succeeded(T result) {
-    int next = progress.index() + 1;
     Progress done = progress.with(saga.codec(), result);
     done.check(limits());
-    return next == saga.steps().size()
-        ? done.at(Phase.COMPLETED, progress.index())
-        : done.at(Phase.FORWARD, next);
-  }
-
-  private Progress undone() {
-    return progress.index() == 0
-        ? progress.at(Phase.COMPENSATED, 0)
-        : progress.at(Phase.BACKWARD, progress.index() - 1);
+    return done.advanced();
   }
 
   /** Throws the interrupt to a waiting caller; the saga then continues in the background. */
   private void interrupted(Step<T> step, InterruptedException interrupt)
       throws InterruptedException, RunStoppedException {
+    StepFailure failure = new StepFailure(step.name(), interrupt);
     if (alone) {
-      failed(step, interrupt);
+      failed(step, failure);
       return;
     }
-    if (progress.phase() == Phase.FORWARD && turnsBack(step.kind(), interrupt)) {
+    if (progress.phase() == Phase.FORWARD && turnsBack(step.kind(), failure)) {
       try {
-        failed(step, interrupt);
+        failed(step, failure);
       } catch (RunStoppedException stopped) {
         leases.host().current().interrupt();
         throw stopped;
@@ -245,37 +252,41 @@ final class SagaRun<T> {
     throw interrupt;
   }
 
-  /** Starts to compensate, retries after a pause, or parks the saga for an operator. */
-  private void failed(Step<T> step, Throwable failure)
+  private void failed(Step<T> step, StepFailure failure)
       throws InterruptedException, RunStoppedException {
-    String reason = step.name() + ": " + reason(failure);
-    boolean forward = progress.phase() == Phase.FORWARD;
-    boolean turnsBack = forward && turnsBack(step.kind(), failure);
-    tell(
-        new TransactionEvent.StepFailed(saga.name(), step.name(), reason(failure)),
-        failure,
-        turnsBack);
-    int attempt = progress.attempt().number();
-    int most =
-        failure instanceof StepRefusedException
-            ? Math.min(MOST_REFUSALS, options.attempts())
-            : options.attempts();
-    if (turnsBack) {
-      write(progress.undoing(lastToUndo(step), reason));
-    } else if (attempt < most || (forward && step.kind() == Kind.COMPENSABLE)) {
-      pause(progress.because(reason));
-    } else {
-      Phase parked = forward ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
-      write(progress.because(reason).at(parked, progress.index()));
-    }
+    failed(step, progress, List.of(failure));
   }
 
-  /** A refusal that undoes the saga is an ordinary outcome, which needs no stack trace. */
-  private void tell(TransactionEvent.StepFailed event, Throwable failure, boolean turnsBack) {
-    if (turnsBack && failure instanceof StepRefusedException) {
-      leases.observer().happened(event);
+  /**
+   * Starts to compensate, retries after a pause, or parks the saga for an operator.
+   *
+   * @param reached the progress with the results of the branches that have succeeded
+   * @param failures one for each failed branch; the first one decides
+   */
+  private void failed(Step<T> step, Progress reached, List<StepFailure> failures)
+      throws InterruptedException, RunStoppedException {
+    StepFailure first = failures.getFirst();
+    String reason =
+        failures.stream()
+            .map(failure -> failure.step() + ": " + failure.reason())
+            .collect(Collectors.joining("; "));
+    boolean forward = progress.phase() == Phase.FORWARD;
+    boolean turnsBack = forward && turnsBack(step.kind(), first);
+    failures.forEach(failure -> events.failed(failure, turnsBack));
+    int attempt = progress.attempt().number();
+    int most =
+        first.isPermanent() ? Math.min(MOST_REFUSALS, options.attempts()) : options.attempts();
+    Progress kept = reached.fitting(limits());
+    if (turnsBack) {
+      write(reached.undoing(lastToUndo(step), reason));
+    } else if (attempt < most || (forward && step.kind() == Kind.COMPENSABLE)) {
+      if (!kept.group().equals(progress.group())) {
+        write(kept); // The branches that have succeeded need not run again after a crash.
+      }
+      pause(kept.because(reason));
     } else {
-      leases.observer().happened(event, failure);
+      Phase parked = forward ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
+      write(kept.because(reason).at(parked, progress.index()));
     }
   }
 
@@ -307,17 +318,10 @@ final class SagaRun<T> {
     host.signal().awaitUntil(host.nanoTime() + pause);
   }
 
-  private static String reason(Throwable failure) {
-    return failure instanceof StepRefusedException
-        ? String.valueOf(failure.getMessage())
-        : Failure.describe(failure);
-  }
-
-  private boolean turnsBack(Kind kind, Throwable failure) {
+  private boolean turnsBack(Kind kind, StepFailure failure) {
     return switch (kind) {
-      case COMPENSABLE ->
-          failure instanceof StepRefusedException || progress.attempt().number() >= saga.attempts();
-      case PIVOT -> failure instanceof StepRefusedException;
+      case COMPENSABLE -> failure.isPermanent() || progress.attempt().number() >= saga.attempts();
+      case PIVOT -> failure.isRefusal();
       case RETRIABLE -> false;
     };
   }
@@ -329,7 +333,7 @@ final class SagaRun<T> {
     if (next.phase().isUnderWay()) {
       keeper = leases.granted(claim, entry, sent).keep(loss -> {});
     } else {
-      tellTheEnd(next);
+      events.ended(next);
     }
   }
 
@@ -354,24 +358,6 @@ final class SagaRun<T> {
       case Result.Unknown(String reason) ->
           throw new RunStoppedException("the store did not respond in time: " + reason);
     }
-  }
-
-  private void tellTheEnd(Progress last) {
-    long nanos = leases.host().nanoTime() - began;
-    String name = saga.name();
-    leases
-        .observer()
-        .happened(
-            switch (last.phase()) {
-              case COMPLETED ->
-                  new TransactionEvent.SagaEnded(name, TransactionEvent.Ending.COMMITTED, nanos);
-              case COMPENSATED ->
-                  new TransactionEvent.SagaEnded(name, TransactionEvent.Ending.ROLLED_BACK, nanos);
-              case PARKED_FORWARD, PARKED_BACKWARD ->
-                  new TransactionEvent.SagaParked(name, last.step());
-              case FORWARD, BACKWARD ->
-                  throw new IllegalStateException("the saga is still running");
-            });
   }
 
   private Limits limits() {

@@ -1,0 +1,199 @@
+package dev.synod.patterns.saga;
+
+import dev.synod.patterns.framework.DiagnosticContext;
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.Limits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of the unfinished branches of a group, each in its own thread: of their actions, or
+ * of their compensations.
+ *
+ * <p>Every attempt of an action receives its own copy of the data before the group, so a
+ * participant sees the same request each time. A failure does not stop the other branches, because
+ * an interrupt would turn a known outcome into an unknown one. The attempt ends when all branches
+ * have returned. A branch that exceeds the step timeout is interrupted, and if it still has not
+ * returned after a grace period, it is abandoned like the step of a process that lost its lease.
+ *
+ * <p>Only one thread at a time may use an instance.
+ */
+final class GroupAttempt<T> {
+
+  private final Host host;
+  private final Saga<T> saga;
+  private final Step.Group<T> group;
+  private final Progress start;
+  private final Bytes input;
+  private final long deadline;
+  private final List<Branch> branches = new ArrayList<>();
+  private boolean expired;
+  private long abandonAt;
+
+  /**
+   * The end of an attempt.
+   *
+   * @param progress at the same position, with the results of the branches that have succeeded
+   * @param failures the one that decides what happens next comes first
+   */
+  record Result(Progress progress, List<StepFailure> failures) {}
+
+  private final class Branch {
+    final int index;
+    final Step.Single<T> step;
+    Host.@Nullable Task thread;
+    boolean late;
+    volatile @Nullable T result;
+    volatile @Nullable Throwable thrown;
+
+    Branch(int index) {
+      this.index = index;
+      this.step = group.branches().get(index);
+    }
+
+    void run(StepKey key, Map<String, String> context) {
+      try {
+        Scope restored = DiagnosticContext.INSTALLED.restore(saga.name(), context);
+        try (restored) {
+          T data = decode(input);
+          if (start.phase().isForward()) {
+            result =
+                Objects.requireNonNull(step.action().run(data, key), "the action returned null");
+          } else {
+            step.undo(data, key);
+            result = data;
+          }
+        }
+      } catch (Throwable failure) { // Errors count too: the step may have had its effect.
+        thrown = failure;
+      }
+    }
+
+    boolean joinUntil(long instant) throws InterruptedException {
+      return thread == null || thread.joinUntil(instant);
+    }
+
+    void interrupt() {
+      if (thread != null) {
+        thread.interrupt();
+      }
+    }
+
+    StepFailure failure() {
+      Throwable failure = Objects.requireNonNullElseGet(thrown, InterruptedException::new);
+      return late
+          ? StepFailure.timeout(step.name(), saga.stepTimeout(), failure)
+          : new StepFailure(step.name(), failure);
+    }
+  }
+
+  /** Starts the branches that have not finished. */
+  GroupAttempt(Host host, Saga<T> saga, Step.Group<T> group, String id, Progress start) {
+    this.host = host;
+    this.saga = saga;
+    this.group = group;
+    this.start = start;
+    this.input = start.group().before().orElse(start.data());
+    this.deadline = host.nanoTime() + saga.stepTimeout().toNanos();
+    Map<String, String> context = DiagnosticContext.INSTALLED.capture(saga.name());
+    for (int index : start.group().pending(group.branches().size())) {
+      Branch branch = new Branch(index);
+      StepKey key = start.key(saga.name(), id, branch.step.name());
+      branches.add(branch);
+      try {
+        branch.thread = host.start("step " + key, () -> branch.run(key, context));
+      } catch (RuntimeException | Error noThread) {
+        branch.thrown = noThread;
+      }
+    }
+  }
+
+  /**
+   * Waits until each branch has returned or was abandoned.
+   *
+   * @param grace how long a branch may take to return after its timeout
+   * @throws InterruptedException after passing the interrupt on to the branches; another thread
+   *     must then call this method again
+   */
+  Result await(Duration grace, Limits limits) throws InterruptedException {
+    try {
+      if (!expired) {
+        for (Branch branch : branches) {
+          branch.late = !branch.joinUntil(deadline);
+        }
+        expired = true;
+        abandonAt = host.nanoTime() + grace.toNanos();
+        branches.stream().filter(branch -> branch.late).forEach(Branch::interrupt);
+      }
+      for (Branch branch : branches) {
+        branch.joinUntil(abandonAt);
+      }
+    } catch (InterruptedException interrupt) {
+      branches.forEach(Branch::interrupt);
+      throw interrupt;
+    }
+    return result(limits);
+  }
+
+  private Result result(Limits limits) {
+    Progress progress = start;
+    List<StepFailure> failures = new ArrayList<>();
+    for (Branch branch : branches) {
+      T result = branch.result;
+      if (result == null) {
+        failures.add(branch.failure());
+        continue;
+      }
+      try {
+        Progress next = start.phase().isForward() ? merged(progress, result, limits) : progress;
+        progress = next.with(next.group().finishing(List.of(branch.index)));
+      } catch (Throwable conflict) { // The merge function and the codec are application code.
+        failures.add(new StepFailure(branch.step.name(), mergeFailure(progress, conflict)));
+      }
+    }
+    if (failures.isEmpty()) {
+      return new Result(progress, failures);
+    }
+    failures.sort(Comparator.comparing(failure -> !failure.isPermanent()));
+    GroupProgress marks =
+        progress
+            .group()
+            .failing(group.names().indexOf(failures.getFirst().step()))
+            .from(progress.data().equals(input) ? Optional.empty() : Optional.of(input));
+    return new Result(progress.with(marks), failures);
+  }
+
+  private Progress merged(Progress progress, T result, Limits limits) {
+    T merged = group.merge().merge(decode(input), decode(progress), result);
+    Progress next =
+        progress.with(saga.codec(), Objects.requireNonNull(merged, "the merge returned null"));
+    next.check(limits);
+    return next;
+  }
+
+  private Exception mergeFailure(Progress progress, Throwable conflict) {
+    List<String> others = progress.group().done().stream().map(group.names()::get).toList();
+    return new StepFailure.MergeFailedException(
+        "cannot merge the result%s: %s"
+            .formatted(
+                others.isEmpty() ? "" : " with that of " + String.join(", ", others),
+                Objects.requireNonNullElse(conflict.getMessage(), conflict.toString())),
+        conflict);
+  }
+
+  private T decode(Progress progress) {
+    return saga.codec().decode(progress.data(), progress.version());
+  }
+
+  private T decode(Bytes data) {
+    return saga.codec().decode(data, start.version());
+  }
+}

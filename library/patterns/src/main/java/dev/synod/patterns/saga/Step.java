@@ -1,0 +1,56 @@
+package dev.synod.patterns.saga;
+
+import dev.synod.patterns.saga.Saga.Kind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One position in the definition of a saga. */
+sealed interface Step<T> {
+
+  /** The name in the stored definition, without the mark of its kind. */
+  String name();
+
+  Kind kind();
+
+  /** The names that the application gave: one, or one for each branch. */
+  default List<String> names() {
+    return List.of(name());
+  }
+
+  /** An action, with its compensation if it has one. */
+  record Single<T>(
+      String name, Kind kind, StepAction<T> action, @Nullable Compensation<T> compensation)
+      implements Step<T> {
+
+    void undo(T data, StepKey key) throws Exception {
+      if (compensation != null) {
+        compensation.undo(data, key);
+      }
+    }
+  }
+
+  /** At least two branches of one kind, which run concurrently. */
+  record Group<T>(List<Single<T>> branches, ParallelSteps.Merge<T> merge) implements Step<T> {
+
+    /**
+     * Joins the names of the branches. No release before parallel steps accepts it in a name, so
+     * none has a definition or a migration for a saga with a group.
+     */
+    static final String AND = "&";
+
+    @Override
+    public String name() {
+      return String.join(AND, names());
+    }
+
+    @Override
+    public Kind kind() {
+      return branches.getFirst().kind();
+    }
+
+    @Override
+    public List<String> names() {
+      return branches.stream().map(Single::name).toList();
+    }
+  }
+}

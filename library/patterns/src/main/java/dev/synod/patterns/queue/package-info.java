@@ -7,7 +7,7 @@
  * <ol>
  *   <li>A task is identified by its queue and ID. Names, IDs and keys are compared byte by byte.
  *       Adding a task has no effect while a task with its ID is stored, in any state.
- *   <li>Adding a task waits only for an open transaction that added the same ID.
+ *   <li>Adding a task waits only for an open transaction that added or changed the same task.
  *   <li>Each task receives a sequence number when it is added. A task that is added after the call
  *       that added another one has returned gets a higher number.
  *   <li>At most one task of a key is the key's <i>head</i>. If a key has no head, the committed,

@@ -46,13 +46,17 @@ record BorrowedSessions(DataSource connections) implements Sessions {
    * commit.
    */
   private static void checkIdle(Connection connection) throws SQLException {
-    if (connection.isWrapperFor(JdbcConnection.class)
-        && connection.unwrap(JdbcConnection.class).getSession().hasPendingTransaction()) {
+    if (isInTransaction(connection)) {
       throw new StoreException(
           "The data source returned a connection with an open transaction; the store requires a"
               + " dedicated connection",
           false,
           null);
     }
+  }
+
+  static boolean isInTransaction(Connection connection) throws SQLException {
+    return connection.isWrapperFor(JdbcConnection.class)
+        && connection.unwrap(JdbcConnection.class).getSession().hasPendingTransaction();
   }
 }

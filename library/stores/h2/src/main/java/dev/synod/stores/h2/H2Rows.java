@@ -30,13 +30,14 @@ final class H2Rows {
    * The clock at the start of the statement: {@code current_timestamp} stands still in the caller's
    * transaction, and if that is long, leases would end too early.
    */
-  private static final H2Rows JOINED =
-      new H2Rows(
-          "(select cast(extract(epoch from executing_statement_start) * 1000000 as bigint)"
-              + " from information_schema.sessions where session_id = session_id())");
+  static final String STATEMENT_START =
+      "(select cast(extract(epoch from executing_statement_start) * 1000000 as bigint)"
+          + " from information_schema.sessions where session_id = session_id())";
+
+  private static final H2Rows JOINED = new H2Rows(STATEMENT_START);
 
   private static final int GENERAL_ERROR = 50000;
-  private static final int READ_ATTEMPTS = 5;
+  static final int READ_ATTEMPTS = 5;
 
   private static final String COLUMNS =
       "entry_key, entry_value, revision, nonce_high, nonce_low, released, lease_end, retention";

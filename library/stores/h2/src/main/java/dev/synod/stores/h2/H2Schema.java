@@ -20,8 +20,10 @@ final class H2Schema {
   private static final String SETTINGS =
       "select database_path() is null as in_memory,"
           + " (select max(cast(setting_value as int)) from information_schema.settings"
-          + " where setting_name = 'WRITE_DELAY') as write_delay,"
-          + " (select count(*) from synod_floor) as floors,"
+          + " where setting_name = 'WRITE_DELAY') as write_delay";
+
+  private static final String TABLES =
+      ", (select count(*) from synod_floor) as floors,"
           + " (select count(*) from synod_entry where false) as entries";
 
   /** The defect came with 2.5.250, and 2.6.260 is the first version without it. */
@@ -42,8 +44,13 @@ final class H2Schema {
     return create(connection, Schema.DEFAULT);
   }
 
-  /** Creates what is missing. DDL locks a table exclusively, even if it changes nothing. */
+  /** Creates what is missing of the coordination store. */
   static boolean create(Connection connection, Schema schema) throws SQLException {
+    return create(connection, schema, script());
+  }
+
+  /** Creates what is missing. DDL locks a table exclusively, even if it changes nothing. */
+  static boolean create(Connection connection, Schema schema, String script) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       String name = schema.name().map(given -> "'" + given + "'").orElse("current_schema");
       List<String> found = column(statement, OBJECTS.replace(":schema", name));
@@ -51,7 +58,7 @@ final class H2Schema {
       if (schema.name().isPresent() && column(statement, schemas).isEmpty()) {
         statement.execute("create schema if not exists \"" + schema.name().get() + "\"");
       }
-      for (String sql : SchemaScript.statements(script())) {
+      for (String sql : SchemaScript.statements(script)) {
         Matcher object = OBJECT.matcher(sql);
         if (object.lookingAt()
             ? !found.contains(object.group(1))
@@ -81,7 +88,7 @@ final class H2Schema {
   static void check(DataSource connections, Durability durability) throws SQLException {
     try (Connection connection = connections.getConnection();
         Statement statement = connection.createStatement();
-        ResultSet settings = statement.executeQuery(SETTINGS)) {
+        ResultSet settings = statement.executeQuery(SETTINGS + TABLES)) {
       settings.next();
       boolean inMemory = settings.getBoolean("in_memory");
       if (inMemory != (durability == Durability.MEMORY)) {
@@ -89,19 +96,35 @@ final class H2Schema {
             "Durability %s does not match a database %s"
                 .formatted(durability, inMemory ? "in memory" : "in a file"));
       }
-      String writeDelay = settings.getString("write_delay");
-      if (!inMemory && !"0".equals(writeDelay)) {
-        throw new IllegalArgumentException(
-            ("The database has WRITE_DELAY=%s, so it acknowledges commits before"
-                    + " writing them. Set WRITE_DELAY=0.")
-                .formatted(writeDelay));
-      }
+      checkWriteDelay(settings);
       if (durability == Durability.POWER_LOSS) {
         checkForcing(connection);
       }
       if (!inMemory) {
         checkVersion(connection);
       }
+    }
+  }
+
+  /** Checks that acknowledged commits survive a crash of the process, unless they are in memory. */
+  static void checkCommits(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet settings = statement.executeQuery(SETTINGS)) {
+      settings.next();
+      checkWriteDelay(settings);
+      if (!settings.getBoolean("in_memory")) {
+        checkVersion(connection);
+      }
+    }
+  }
+
+  private static void checkWriteDelay(ResultSet settings) throws SQLException {
+    String writeDelay = settings.getString("write_delay");
+    if (!settings.getBoolean("in_memory") && !"0".equals(writeDelay)) {
+      throw new IllegalArgumentException(
+          ("The database has WRITE_DELAY=%s, so it acknowledges commits before"
+                  + " writing them. Set WRITE_DELAY=0.")
+              .formatted(writeDelay));
     }
   }
 

@@ -163,39 +163,9 @@ public final class JdbcStore
     }
   }
 
-  private interface Attempt<T> {
-    T run() throws SQLException;
-  }
-
-  /**
-   * Retries lost races. In the caller's transaction it tries only once, since a lost race has
-   * aborted the transaction.
-   *
-   * <p>An interrupt must not end a call: it would end the wait for a pooled connection, and on a
-   * virtual thread it closes the connection that waits for the server. So the interrupt is
-   * deferred, and an interrupted call is repeated.
-   */
   private <T> T attempts(Attempt<T> attempt) throws SQLException {
     checkOpen();
-    int most = joined == null ? dialect.errors().attempts() : 1;
-    boolean interrupted = Thread.interrupted();
-    try {
-      for (int number = 1; ; number++) {
-        try {
-          return attempt.run();
-        } catch (SQLException failure) {
-          boolean cutShort = Thread.interrupted();
-          interrupted |= cutShort;
-          if (number >= most || !(cutShort || dialect.errors().lostRace().test(failure))) {
-            throw failure;
-          }
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return attempt.repeat(dialect.errors(), joined != null);
   }
 
   @Override

@@ -31,13 +31,13 @@ public final class Schema {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,62}");
 
   /**
-   * An unqualified table or routine of the store. Strings, variables, new indexes and the table of
-   * the saga participants are not matched.
+   * An unqualified table or routine of the store. Strings, variables, indexes and the table of the
+   * saga participants are not matched.
    */
   private static final Pattern OBJECT =
       Pattern.compile(
           "(?:(?<=to_regprocedure\\(')|(?<![\\w@.'\"`-]))(?<!index if not exists )(?<!  index )"
-              + "synod_(?!step)\\w+");
+              + "(?<!use index \\()synod_(?!step)\\w+");
 
   private final @Nullable String name;
 

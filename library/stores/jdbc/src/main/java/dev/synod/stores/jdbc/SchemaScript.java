@@ -37,9 +37,14 @@ public final class SchemaScript {
 
   /** Reads the script from the package of the given class. */
   public static String beside(Class<?> schema) {
-    try (InputStream script = schema.getResourceAsStream(NAME)) {
+    return beside(schema, NAME);
+  }
+
+  /** Reads the script with the given file name from the package of the given class. */
+  public static String beside(Class<?> schema, String name) {
+    try (InputStream script = schema.getResourceAsStream(name)) {
       if (script == null) {
-        throw new IllegalStateException(NAME + " was not found in the package of " + schema);
+        throw new IllegalStateException(name + " was not found in the package of " + schema);
       }
       return new String(script.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException failure) {

@@ -1,0 +1,268 @@
+package dev.synod.stores.h2;
+
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.Dialect.Action;
+import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.TaskCalls;
+import dev.synod.stores.jdbc.TaskTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/**
+ * Task queues in the application's H2 database, which can be in memory, in a file or on a server.
+ *
+ * <p>Tasks are as durable as the application's own rows. The package documentation lists the known
+ * issues of H2. Open a file with {@code WRITE_DELAY=0} and the {@code async:} file system: workers
+ * interrupt their handlers after a timeout, and with the default file system an interrupt can close
+ * the database for all threads. H2 sends no notifications, so workers in other processes find a
+ * task at their next poll.
+ */
+public final class H2Tasks implements TaskStore {
+  private static final String DUPLICATE_KEY = "23505";
+
+  /** For the caller's transaction, in which {@code current_timestamp} stands still. */
+  private static final TaskTable JOINED =
+      new TaskTable("@synod_now", H2Poll.TABLE.payload(), H2Poll.TABLE.hint());
+
+  private static final String BY_ID = "where task_id = ? and queue = ?";
+
+  /** The condition spares most duplicates an error, which H2 would write to its trace file. */
+  private static final String ADD =
+      "insert into synod_task (task_id, queue, task_key, line_key, payload, note, added_at, since,"
+          + " due_at, wake_at) select ?1, ?2, ?3, ?3, ?4, X'', @synod_now, @synod_now + ?5,"
+          + " @synod_now + ?5, @synod_now + ?5"
+          + " where not exists (select 1 from synod_task where task_id = ?1 and queue = ?2)";
+
+  private static final String TABLES = "select 1 from synod_task t, synod_task_queue q where false";
+
+  private final TaskCalls calls;
+
+  private H2Tasks(DataSource connections, Schema schema) {
+    this.calls =
+        new TaskCalls(connections, schema, H2Dialect.ERRORS, BorrowedSessions::isInTransaction);
+  }
+
+  /**
+   * Opens the task tables in the default schema. They must exist; see {@link #createSchema}.
+   *
+   * @throws IllegalArgumentException if the database is in a file, and its version or write delay
+   *     can lose acknowledged commits
+   * @throws StoreException if the tables are missing or the database does not respond
+   */
+  public static H2Tasks over(DataSource connections) {
+    return over(connections, Schema.DEFAULT);
+  }
+
+  /**
+   * Opens the task tables in the given schema.
+   *
+   * @see #over(DataSource)
+   */
+  public static H2Tasks over(DataSource connections, Schema schema) {
+    H2Tasks tasks = new H2Tasks(connections, schema);
+    tasks.own(
+        "read the task tables (create them with H2Tasks.createSchema or the migration in"
+            + " db/synod/tasks/h2, and grant access to them)",
+        connection -> Sql.numbers(connection, TABLES));
+    tasks.own(
+        "check its settings",
+        connection -> {
+          H2Schema.checkCommits(connection);
+          return true;
+        });
+    return tasks;
+  }
+
+  /**
+   * Creates the task tables in the default schema, if they do not exist.
+   *
+   * @throws StoreException if they cannot be created
+   */
+  public static void createSchema(DataSource connections) {
+    createSchema(connections, Schema.DEFAULT);
+  }
+
+  /**
+   * Creates the given schema and the task tables. If they exist, this method runs no DDL.
+   *
+   * @throws StoreException if they cannot be created
+   */
+  public static void createSchema(DataSource connections, Schema schema) {
+    String script = SchemaScript.beside(H2Tasks.class, "/db/synod/tasks/h2/R__synod_tasks.sql");
+    new H2Tasks(connections, schema)
+        .own("create the task tables", connection -> H2Schema.create(connection, schema, script));
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return joined(
+        "add tasks",
+        connection,
+        session -> {
+          List<Boolean> added = new ArrayList<>();
+          for (NewTask task : tasks) {
+            added.add(add(session, task));
+          }
+          return added;
+        });
+  }
+
+  private static boolean add(Connection connection, NewTask task) throws SQLException {
+    byte[] payload = task.payload().toArray();
+    long delay = TaskTable.micros(task.delay());
+    try {
+      return Sql.update(connection, ADD, task.id(), task.queue(), task.key(), payload, delay) > 0;
+    } catch (SQLException failure) {
+      if (isDuplicate(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  static boolean isDuplicate(SQLException failure) {
+    return DUPLICATE_KEY.equals(failure.getSQLState());
+  }
+
+  @Override
+  public boolean cancel(Connection connection, String queue, String id) {
+    return joined(
+        "cancel a task",
+        connection,
+        session -> {
+          List<Long> found = Sql.numbers(session, "select seq from synod_task " + BY_ID, id, queue);
+          return !found.isEmpty()
+              && Sql.update(session, JOINED.cancellation(), found.getFirst()) > 0;
+        });
+  }
+
+  /**
+   * {@inheritDoc} Above READ COMMITTED, a task that is not in the transaction's snapshot is looked
+   * up on a second connection.
+   */
+  @Override
+  public Optional<StoredTask> find(Connection connection, String queue, String id) {
+    return joined(
+        "read a task",
+        connection,
+        session -> {
+          Optional<StoredTask> found =
+              JOINED.select(session, BY_ID, id, queue).stream().findFirst();
+          boolean current =
+              found.isPresent()
+                  || session.getAutoCommit()
+                  || session.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
+          return current ? found : find(queue, id);
+        });
+  }
+
+  @Override
+  public Optional<StoredTask> find(String queue, String id) {
+    return own("read a task", session -> H2Poll.TABLE.select(session, BY_ID, id, queue)).stream()
+        .findFirst();
+  }
+
+  @Override
+  public boolean complete(Connection connection, String queue, TaskLease lease) {
+    return joined(
+        "complete a task",
+        connection,
+        session ->
+            Sql.update(session, JOINED.completion(), lease.sequence(), lease.token(), queue) > 0);
+  }
+
+  @Override
+  public <R> R transaction(TransactionWork<R> work) throws Exception {
+    return calls.transaction(work);
+  }
+
+  @Override
+  public Poll.Response poll(Poll request) {
+    return own("poll for tasks", session -> new H2Poll(session, request.queue()).poll(request));
+  }
+
+  @Override
+  public int cleanUp(String queue, Duration retention, int limit) {
+    return own("delete tasks", session -> new H2Poll(session, queue).cleanUp(retention, limit));
+  }
+
+  @Override
+  public List<String> queues() {
+    return own("list the queues", H2Poll.TABLE::queues);
+  }
+
+  @Override
+  public QueueStatistics statistics(String queue) {
+    return own("count tasks", session -> H2Poll.TABLE.statistics(session, queue));
+  }
+
+  @Override
+  public List<StoredTask> list(String queue, TaskState state, long after, int limit) {
+    return own("list tasks", session -> H2Poll.TABLE.list(session, queue, state, after, limit));
+  }
+
+  @Override
+  public boolean resolve(StoredTask seen, Resolution resolution, String note) {
+    return own("resolve a task", session -> H2Poll.TABLE.resolve(session, seen, resolution, note));
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+
+  private <T> T joined(String what, Connection connection, Action<T> action) {
+    return calls.joined(
+        what,
+        connection,
+        session -> {
+          readClock(session);
+          return action.run(session);
+        });
+  }
+
+  private static void readClock(Connection connection) throws SQLException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Sql.update(connection, "set @synod_now = " + H2Rows.STATEMENT_START);
+        return;
+      } catch (SQLException failure) {
+        if (attempt == H2Rows.READ_ATTEMPTS || !H2Rows.isRaceOfSessions(failure)) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /** A poll must see what was committed before it got its lock, so it runs at READ COMMITTED. */
+  private <T> T own(String what, Action<T> action) {
+    return calls.own(
+        what,
+        connection -> {
+          int isolation = connection.getTransactionIsolation();
+          if (isolation == Connection.TRANSACTION_READ_COMMITTED) {
+            return action.run(connection);
+          }
+          connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+          try {
+            return action.run(connection);
+          } finally {
+            connection.setTransactionIsolation(isolation);
+          }
+        });
+  }
+}

@@ -1,7 +1,9 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.host.VirtualHost;
+import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.store.CoordinationStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class Travel {
   /** The effects in their order. A minus marks a compensation, here and in the other fields. */
   final List<String> effects = new ArrayList<>();
 
+  final List<TransactionEvent> events = new ArrayList<>();
   final List<String> calls = new ArrayList<>();
   final Map<String, List<Trip>> inputs = new TreeMap<>();
   final Map<String, Shop.Hook> hooks = new TreeMap<>();
@@ -42,7 +45,20 @@ final class Travel {
   }
 
   <T> Sagas<T> sagas(CoordinationStore store, Saga<T> definition) {
-    return new Sagas<>(Leases.over(store, host), Shop.OPTIONS, definition, List.of());
+    return new Sagas<>(
+ new Leases(store, host, shop.leases(events::add).observer(), LeaseOptions.DEFAULT), Shop.OPTIONS, definition, List.of());
+  }
+
+  SagaOperator.Case parked() {
+    return shop.operator().parked().getFirst();
+  }
+
+  /** Lets a process take over when the lease has expired, and returns the outcome. */
+  SagaOutcome<Trip> recovered(Saga<Trip> definition) throws InterruptedException {
+    shop.sleepPastLease();
+    Sagas<Trip> sagas = sagas(shop.memory, definition);
+    sagas.recover();
+    return sagas.find("1").orElseThrow();
   }
 
   Duration elapsed() {

@@ -103,7 +103,7 @@ final class GroupAttempt<T> {
     this.start = start;
     this.input = start.group().before().orElse(start.data());
     this.deadline = host.nanoTime() + saga.stepTimeout().toNanos();
-    Map<String, String> context = DiagnosticContext.INSTALLED.capture(saga.name());
+    Map<String, String> context = start.texts().context();
     for (int index : start.group().pending(group.branches().size())) {
       Branch branch = new Branch(index);
       StepKey key = start.key(saga.name(), id, branch.step.name());

@@ -27,8 +27,13 @@ class ParallelRecoveryTest {
   /** The writes are the start, and one after each of the four steps. */
   @ParameterizedTest
   @CsvSource({
-    "2, true, 1, false", "3, false, 1, false", "3, true, 1, true", "5, false, 1, true",
-    "2, true, 3, true", "3, false, 3, true", "4, true, 3, true"
+    "2, true, 1, false",
+    "3, false, 1, false",
+    "3, true, 1, true",
+    "5, false, 1, true",
+    "2, true, 3, true",
+    "3, false, 3, true",
+    "4, true, 3, true"
   })
   void aCrashLeavesEachEffectOnceOrCompensated(
       int write, boolean takesEffect, int attempts, boolean completes) {

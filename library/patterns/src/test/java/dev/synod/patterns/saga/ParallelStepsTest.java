@@ -1,4 +1,5 @@
 package dev.synod.patterns.saga;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -131,7 +132,9 @@ class ParallelStepsTest {
         });
     travel.host.run(() ->
         assertThat(
-                travel.sagas(travel.shop.memory, travel.saga.withForwardRecovery(2)).run("1", large))
+                travel
+                    .sagas(travel.shop.memory, travel.saga.withForwardRecovery(2))
+                    .run("1", large))
             .isEqualTo(new SagaOutcome.Completed<>(Travel.BOOKED)));
     assertThat(travel.inputs.get("hotel")).hasSize(2).allMatch(large::equals);
   }

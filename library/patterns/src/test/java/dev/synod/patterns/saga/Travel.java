@@ -46,7 +46,10 @@ final class Travel {
 
   <T> Sagas<T> sagas(CoordinationStore store, Saga<T> definition) {
     return new Sagas<>(
- new Leases(store, host, shop.leases(events::add).observer(), LeaseOptions.DEFAULT), Shop.OPTIONS, definition, List.of());
+        new Leases(store, host, shop.leases(events::add).observer(), LeaseOptions.DEFAULT),
+        Shop.OPTIONS,
+        definition,
+        List.of());
   }
 
   SagaOperator.Case parked() {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -161,6 +162,32 @@ class SagaDeploymentTest {
         .run(second ->
             assertThat(seen.get())
                 .isEqualTo(stored ? "a=b ü, null, " + trace : "null, null, none"));
+  }
+
+  @Test
+  void parallelStepsHaveTheMdcAndTraceOfTheRequest() {
+    ObservationRegistry observations = ObservationRegistry.create();
+    Tracer tracer = tracer(observations);
+    List<String> seen = new CopyOnWriteArrayList<>();
+    StepAction<Order> look =
+        (order, key) -> {
+          seen.add(MDC.get("request") + ", " + traceId(tracer));
+          return order;
+        };
+    Saga<Order> saga =
+        Saga.of("checkout", Order.class).parallel(group -> group.then("a", look).then("b", look));
+
+    with(Applications.withDatabase().withBean(ObservationRegistry.class, () -> observations), saga)
+        .run(application ->
+            Observation.createNotStarted("request", observations)
+                .observeChecked(() -> {
+                  @SuppressWarnings("unchecked") // It is the only bean of this type.
+                  Sagas<Order> sagas = application.getBean(Sagas.class);
+                  try (MDC.MDCCloseable request = MDC.putCloseable("request", "r1")) {
+                    sagas.run("17", new Order("hat"));
+                  }
+                  assertThat(seen).hasSize(2).containsOnly("r1, " + traceId(tracer));
+                }));
   }
 
   private static void dieInTheStep(DataSource database) {

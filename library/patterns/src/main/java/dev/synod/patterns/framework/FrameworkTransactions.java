@@ -43,6 +43,11 @@ public interface FrameworkTransactions {
    */
   default void stepRecorded() {}
 
+  /** Returns whether the framework gives task queues to the sagas that it manages. */
+  default boolean providesTaskQueues() {
+    return false;
+  }
+
   /** The connections enlisted in a transaction that a pattern manages. Not thread-safe. */
   interface Enlistment extends Scope {
 

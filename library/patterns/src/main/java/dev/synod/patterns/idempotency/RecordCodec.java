@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordCodec<R extends Record> implements ResultCodec<R> {
 
-  private static final int VERSION = 1;
+  static final int VERSION = 1;
   private static final int MOST_DEPTH = 20;
 
   /** Types that are written as the text that {@code toString} gives. */
@@ -73,6 +73,16 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
     texts.put(URI.class, URI::create);
     texts.put(Currency.class, Currency::getInstance);
     return texts;
+  }
+
+  /** Parses a value of a type that is stored as text, given the simple name of the type. */
+  static Object parse(String type, String text) {
+    for (Map.Entry<Class<?>, Function<String, Object>> known : TEXTS.entrySet()) {
+      if (known.getKey().getSimpleName().equals(type)) {
+        return known.getValue().apply(text);
+      }
+    }
+    throw new IllegalArgumentException("unknown type " + type);
   }
 
   /** Refuses types that could not be read again, before a result is stored. */

@@ -1,9 +1,11 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.store.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,6 +19,9 @@ record Definitions<T>(List<Saga<T>> all) {
   Definitions {
     all = List.copyOf(all);
   }
+
+  /** A saga in the definition with which it continues. */
+  record Resolved<T>(Saga<T> saga, Progress progress, T data) {}
 
   /**
    * Checks and joins definitions.
@@ -33,12 +38,59 @@ record Definitions<T>(List<Saga<T>> all) {
                     + " and the name '%s'")
                 .formatted(one.name(), one.steps().size(), newest.name()));
       }
+      one.waits().checkWindow(one.compensationWindow());
     }
     return new Definitions<>(all);
   }
 
   Saga<T> newest() {
     return all.getFirst();
+  }
+
+  /** Whether a saga that these definitions can continue has a step that waits. */
+  boolean anyWait() {
+    return all.stream().anyMatch(Saga::needsQueues);
+  }
+
+  /** The names of the signals of all definitions. */
+  List<String> signals() {
+    return all.stream()
+        .map(saga -> Progress.sample(saga.definition(), Progress.Phase.FORWARD))
+        .flatMap(progress -> progress.waits().signals().stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The signal with a name, preferably from a definition that expects this payload.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  Wait.Signal<T, ?> signal(String name, Record payload) {
+    Objects.requireNonNull(payload, "the payload is null");
+    List<Wait.Signal<T, ?>> named = new ArrayList<>();
+    all.forEach(saga -> saga.waits().signal(name).ifPresent(named::add));
+    if (named.isEmpty()) {
+      throw new IllegalArgumentException(
+          "saga '%s' has no signal '%s', expected one of %s"
+              .formatted(newest().name(), name, signals()));
+    }
+    return named.stream()
+        .filter(signal -> signal.type().isInstance(payload))
+        .findFirst()
+        .orElse(named.getFirst());
+  }
+
+  /**
+   * Finds the definition of a saga on which no process is working, and migrates it if necessary.
+   *
+   * @throws RuntimeException if this process cannot continue the saga
+   */
+  Resolved<T> resolve(Progress found) {
+    Saga<T> saga =
+        next(found).orElseThrow(() -> new IllegalStateException(unknownSteps(found).orElse("")));
+    Progress progress = migration(found).map(known -> known.apply(found, saga)).orElse(found);
+    return new Resolved<>(saga, progress, saga.codec().decode(progress.data(), progress.version()));
   }
 
   /** Whether both have one name, and neither can continue the other's new sagas. */
@@ -76,11 +128,25 @@ record Definitions<T>(List<Saga<T>> all) {
           new SagaOutcome.Parked<>(progress.step(), progress.reason());
       case FORWARD, BACKWARD ->
           new SagaOutcome.UnderWay<>(
-              unknownSteps(progress)
+              progress
+                  .waits()
+                  .visible()
+                  .map(SagaWait::describe)
+                  .or(() -> unknownSteps(progress))
                   .orElse(
                       progress.attempt().failed()
                           ? SagaRun.AGAIN + progress.reason()
                           : "running in another process, or awaiting recovery"));
+    };
+  }
+
+  /** The outcome of a saga that has a start but no entry. */
+  Optional<SagaOutcome<T>> outcome(StoredTask start) {
+    return switch (start.state()) {
+      case WAITING, RUNNING -> Optional.of(new SagaOutcome.UnderWay<>("waiting for a worker"));
+      case DEAD ->
+          Optional.of(new SagaOutcome.Parked<>(newest().steps().getFirst().name(), start.note()));
+      case COMPLETED, CANCELED -> Optional.empty();
     };
   }
 

@@ -48,7 +48,7 @@ record Migration<S, T>(
               .formatted(old.step(), next.step()));
     }
     for (int done = 0; done <= old.index() && kind != Kind.RETRIABLE; done++) {
-      for (String name : old.branches(done)) {
+      for (String name : effects(old, done)) {
         int here = indexOf(name, saga);
         if (here < 0 || here > index || saga.steps().get(here).kind() != old.kind(done)) {
           throw new IllegalArgumentException(
@@ -60,9 +60,32 @@ record Migration<S, T>(
     }
     checkPendingBranches(old, saga, index);
     Progress migrated = old.within(saga.definition(), index).with(saga.codec(), next.data());
+    checkWait(old, migrated);
     return saga.steps().get(index) instanceof Step.Group<T> group
         ? migrated.with(groupProgress(old, saga, group))
         : migrated;
+  }
+
+  /** The names of the actions of a step. A wait has none, so a definition can drop it. */
+  private static List<String> effects(Progress old, int step) {
+    return old.waits().isWait(step) ? List.of() : old.branches(step);
+  }
+
+  /** The timer and the signal of a wait that has begun must mean the same after the migration. */
+  private static void checkWait(Progress old, Progress migrated) {
+    boolean same =
+        migrated.waits().isAtWait()
+            && migrated.waits().signal(migrated.index()).equals(old.waits().signal(old.index()));
+    if (old.waits().current().isPresent() && !same) {
+      throw new IllegalArgumentException(
+          "cannot migrate from the wait '%s' to '%s': expected %s"
+              .formatted(
+                  old.step(),
+                  migrated.step(),
+                  old.waits().signal(old.index()).isPresent()
+                      ? "a wait for the same signal"
+                      : "a sleep"));
+    }
   }
 
   /** The position of a step, of a group, or of the group with a branch; -1 if there is none. */
@@ -114,7 +137,7 @@ record Migration<S, T>(
    */
   static void checkLaterSteps(Progress old, int last, Saga<?> saga) {
     for (int step = old.index() + 1; step <= last; step++) {
-      for (String name : old.branches(step)) {
+      for (String name : effects(old, step)) {
         int here = indexOf(name, saga);
         if (here < 0 || saga.steps().get(here).kind() != Kind.COMPENSABLE) {
           throw new IllegalArgumentException(

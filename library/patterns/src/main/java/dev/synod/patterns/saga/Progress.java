@@ -159,7 +159,7 @@ record Progress(
   /** The names of all steps, with one name for each parallel group. */
   List<String> steps() {
     return Arrays.stream(definition.split(",", -1))
-        .map(step -> step.replaceFirst("[!+]$", ""))
+        .map(step -> step.replaceFirst("[?~]?[!+]?$", ""))
         .toList();
   }
 
@@ -177,10 +177,24 @@ record Progress(
     return phase.isUnderWay() && kind(index) == Kind.COMPENSABLE;
   }
 
-  /** The last step before the first one without a compensation. */
+  WaitProgress waits() {
+    return new WaitProgress(this);
+  }
+
+  /** Whether it needs a process: it has not ended, is not parked, and does not wait. */
+  boolean isRunnable() {
+    return phase.isUnderWay() && waits().current().isEmpty();
+  }
+
+  /**
+   * The last step before the first one without a compensation. No step beyond a wait can have run,
+   * because the end of a wait is always synced.
+   */
   int lastToUndo() {
     int last = index;
-    while (last + 1 < steps().size() && kind(last + 1) == Kind.COMPENSABLE) {
+    while (last + 1 < steps().size()
+        && kind(last + 1) == Kind.COMPENSABLE
+        && !waits().isWait(last)) {
       last++;
     }
     return last;
@@ -243,7 +257,7 @@ record Progress(
     return with(texts.with(new Attempt(attempt().number(), true)));
   }
 
-  private Progress with(StoredTexts others) {
+  Progress with(StoredTexts others) {
     return new Progress(definition, phase, index, cause, reason, others, version, data, group);
   }
 
@@ -294,7 +308,7 @@ record Progress(
   }
 
   private int room(Limits limits) {
-    return limits.valueBytes() - definition.length() - ROOM;
+    return limits.valueBytes() - definition.length() - ROOM - StoredWaits.room(waits().count());
   }
 
   Progress after(String intervention) {

@@ -2,9 +2,11 @@ package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.ResultCodec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -30,9 +32,12 @@ public final class Saga<T> {
 
   private static final Duration LONGEST_STEP = Duration.ofDays(1);
 
+  /** What {@link StepGuard} remembers, less a month for retries and operators. */
+  private static final Duration DEFAULT_WINDOW = StepGuard.KEPT.minusDays(30);
+
   private static final String WORD = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
   private static final Pattern NAME = Pattern.compile(WORD);
-  private static final String GROUP = "%1$s(&%1$s)*".formatted(WORD);
+  private static final String GROUP = "%1$s((&%1$s)*|(#[0-9]+)?[?]|~)".formatted(WORD);
   private static final Pattern DEFINITION =
       Pattern.compile(
           "%2$s(,%2$s)*(,%1$s!)?(,%2$s[+])*|(%1$s!|%2$s[+])(,%2$s[+])*".formatted(WORD, GROUP));
@@ -43,6 +48,7 @@ public final class Saga<T> {
   private final List<Migration<?, T>> migrations;
   private final Duration stepTimeout;
   private final int attempts;
+  private final Duration window;
 
   /** How a failed step is handled. */
   enum Kind {
@@ -83,13 +89,15 @@ public final class Saga<T> {
       List<Step<T>> steps,
       List<Migration<?, T>> migrations,
       Duration stepTimeout,
-      int attempts) {
+      int attempts,
+      Duration window) {
     this.name = name;
     this.codec = codec;
     this.steps = List.copyOf(steps);
     this.migrations = List.copyOf(migrations);
     this.stepTimeout = stepTimeout;
     this.attempts = attempts;
+    this.window = window;
   }
 
   /**
@@ -104,7 +112,8 @@ public final class Saga<T> {
 
   /** Creates an empty saga definition that serializes its data with the given codec. */
   public static <T> Saga<T> of(String name, ResultCodec<T> codec) {
-    return new Saga<>(checked("saga", name), codec, List.of(), List.of(), LONGEST_STEP, 1);
+    return new Saga<>(
+        checked("saga", name), codec, List.of(), List.of(), LONGEST_STEP, 1, DEFAULT_WINDOW);
   }
 
   private static String checked(String what, String name) {
@@ -166,11 +175,74 @@ public final class Saga<T> {
     return with(branches.apply(new ParallelSteps<>()).toStep(name, codec));
   }
 
+  /**
+   * Adds a step that waits for a {@linkplain Sagas#signal(String, String, Record) signal}, and
+   * compensates the saga after the timeout. If a function of a wait throws an exception, the saga
+   * is parked. These functions can be called more than once, so they must have no side effects.
+   *
+   * @param signal the name of the signal and of the step
+   * @param timeout from zero to ten years; see {@link #withCompensationWindow}
+   * @param merge returns the data with the signal's payload
+   * @throws IllegalArgumentException if the previous step has no compensation
+   */
+  public <P extends Record> Saga<T> await(
+      String signal, Class<P> payload, Duration timeout, BiFunction<T, P, T> merge) {
+    return with(signal, Wait.forSignal(signal, payload, new Wait.After<>(timeout), merge));
+  }
+
+  /** Like {@link #await(String, Class, Duration, BiFunction)}, until a time in the data. */
+  public <P extends Record> Saga<T> await(
+      String signal, Class<P> payload, Function<T, Instant> deadline, BiFunction<T, P, T> merge) {
+    return with(signal, Wait.forSignal(signal, payload, new Wait.At<>(deadline), merge));
+  }
+
+  /**
+   * Adds a step that waits for a signal, and continues without it after the timeout. A later step
+   * can wait for the same signal again, and is skipped if the signal has been received.
+   *
+   * @param onTimeout returns the data with which the saga continues after the timeout
+   */
+  public <P extends Record> Saga<T> await(
+      String signal,
+      Class<P> payload,
+      Duration timeout,
+      BiFunction<T, P, T> merge,
+      UnaryOperator<T> onTimeout) {
+    Wait<T> wait = Wait.forSignal(signal, payload, new Wait.After<>(timeout), merge);
+    return with(signal, wait.orElse(onTimeout));
+  }
+
+  /** Adds a step that waits for a signal until a time in the data, and then continues. */
+  public <P extends Record> Saga<T> await(
+      String signal,
+      Class<P> payload,
+      Function<T, Instant> deadline,
+      BiFunction<T, P, T> merge,
+      UnaryOperator<T> onTimeout) {
+    Wait<T> wait = Wait.forSignal(signal, payload, new Wait.At<>(deadline), merge);
+    return with(signal, wait.orElse(onTimeout));
+  }
+
+  /** Adds a step that sleeps for up to ten years; see {@link #withCompensationWindow}. */
+  public Saga<T> sleep(String step, Duration duration) {
+    return with(step, Wait.sleep(new Wait.After<>(duration)));
+  }
+
+  /** Adds a step that sleeps until a time in the data, or not at all if that time has passed. */
+  public Saga<T> sleep(String step, Function<T, Instant> until) {
+    return with(step, Wait.sleep(new Wait.At<>(until)));
+  }
+
+  private Saga<T> with(String step, Wait<T> wait) {
+    return with(waits().next(checked("step", step), wait));
+  }
+
   private Saga<T> with(Step<T> step) {
     List<String> names = new ArrayList<>();
     steps.forEach(other -> names.addAll(other.names()));
     for (String added : step.names()) {
-      if (names.contains(checked("step", added)) || names.size() == MAX_STEPS) {
+      String unique = step instanceof Step.Pause ? added : checked("step", added);
+      if (names.contains(unique) || names.size() == MAX_STEPS) {
         throw new IllegalArgumentException(
             ("cannot add step '%s' to saga '%s': step names must be unique, and a"
                     + " saga can have at most %d steps")
@@ -188,7 +260,7 @@ public final class Saga<T> {
     }
     List<Step<T>> longer = new ArrayList<>(steps);
     longer.add(step);
-    return new Saga<>(name, codec, longer, migrations, stepTimeout, attempts);
+    return new Saga<>(name, codec, longer, migrations, stepTimeout, attempts, window);
   }
 
   /**
@@ -198,7 +270,8 @@ public final class Saga<T> {
    *
    * @param earlier the earlier definition's step names, separated by commas, with {@code !} after
    *     the pivot and {@code +} after each step that is retried until it succeeds; the branches of
-   *     a parallel group are joined with {@code &}
+   *     a parallel group are joined with {@code &}, and the name of a wait is followed by {@code ?}
+   *     if it awaits a signal and by {@code ~} if it sleeps
    * @param data the earlier definition's data type
    * @param migration maps a position in the earlier definition to a step of the same kind in this
    *     definition
@@ -213,7 +286,7 @@ public final class Saga<T> {
     }
     List<Migration<?, T>> more = new ArrayList<>(migrations);
     more.add(new Migration<>(earlier, ResultCodec.of(data), migration));
-    return new Saga<>(name, codec, steps, more, stepTimeout, attempts);
+    return new Saga<>(name, codec, steps, more, stepTimeout, attempts, window);
   }
 
   /**
@@ -229,7 +302,7 @@ public final class Saga<T> {
           "saga '%s': the step timeout must be positive and at most %s, but was %s"
               .formatted(name, LONGEST_STEP, limit));
     }
-    return new Saga<>(name, codec, steps, migrations, limit, attempts);
+    return new Saga<>(name, codec, steps, migrations, limit, attempts, window);
   }
 
   /**
@@ -246,7 +319,34 @@ public final class Saga<T> {
       throw new IllegalArgumentException(
           "saga '%s': attempts must be at least 1, but was %d".formatted(name, most));
     }
-    return new Saga<>(name, codec, steps, migrations, stepTimeout, most);
+    return new Saga<>(name, codec, steps, migrations, stepTimeout, most, window);
+  }
+
+  /**
+   * Sets the maximum total duration of the waits between the first step and the pivot, which
+   * defaults to 60 days. Raise it only if the participants can compensate a step that long after
+   * its action; {@link StepGuard} forgets a step after 90 days.
+   */
+  public Saga<T> withCompensationWindow(Duration most) {
+    if (most.isNegative()) {
+      throw new IllegalArgumentException(
+          "saga '%s': the compensation window must not be negative".formatted(name));
+    }
+    return new Saga<>(name, codec, steps, migrations, stepTimeout, attempts, most);
+  }
+
+  Duration compensationWindow() {
+    return window;
+  }
+
+  WaitSteps<T> waits() {
+    return new WaitSteps<>(name, steps);
+  }
+
+  /** Whether this definition, or one that it replaces, has a step that waits. */
+  boolean needsQueues() {
+    return WaitProgress.anyIn(definition())
+        || migrations.stream().map(Migration::steps).anyMatch(WaitProgress::anyIn);
   }
 
   String name() {
@@ -272,9 +372,7 @@ public final class Saga<T> {
 
   /** The stored form of the steps. Only a process with the same steps continues a running saga. */
   String definition() {
-    return steps.stream()
-        .map(step -> step.name() + step.kind().mark())
-        .collect(Collectors.joining(","));
+    return steps.stream().map(Step::stored).collect(Collectors.joining(","));
   }
 
   /** The migration from the definition of a running saga, if there is one. */

@@ -5,16 +5,20 @@ import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
-import dev.synod.patterns.store.KeyScan;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.TaskQueues;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Administrative operations for listing and resolving unfinished sagas. This class does not need
@@ -25,14 +29,26 @@ public final class SagaOperator {
   static final String PREFIX = "saga/";
 
   private static final String CANCEL = "cancel";
+  private static final String RETRY = "retry";
 
   private final Leases leases;
   private final SagaOptions options;
+  private final @Nullable TaskQueues queues;
 
   /** Creates an operator for the sagas in a store. */
   public SagaOperator(Leases leases, SagaOptions options) {
+    this(leases, options, null);
+  }
+
+  private SagaOperator(Leases leases, SagaOptions options, @Nullable TaskQueues queues) {
     this.leases = leases;
     this.options = options;
+    this.queues = queues;
+  }
+
+  /** Returns an operator that can also {@linkplain #signal send signals}. */
+  public SagaOperator withQueues(TaskQueues others) {
+    return new SagaOperator(leases, options, others);
   }
 
   /** Creates an operator with the default options. */
@@ -88,19 +104,19 @@ public final class SagaOperator {
    * @throws IllegalStateException if the store does not support key scans
    */
   public Page list(String after, int most) {
-    return list(after, most, SagaOperator::isParked);
+    return list(after, most, SagaCases::isParked);
   }
 
   /**
-   * Lists all unfinished sagas, including those that are running, waiting to retry, or not running
-   * in any process.
+   * Lists all unfinished sagas, including those that are running, waiting, or not running in any
+   * process.
    *
    * @param after the pagination cursor, or an empty string for the first page
    * @param most the page size, from 1 to the store's limit
    * @throws IllegalStateException if the store does not support key scans
    */
   public Page listOpen(String after, int most) {
-    return list(after, most, SagaOperator::isOpen);
+    return list(after, most, SagaCases::isOpen);
   }
 
   /**
@@ -127,7 +143,7 @@ public final class SagaOperator {
    * @throws IllegalStateException if the store does not support key scans
    */
   public Page listCancellable(String after, int most) {
-    return list(after, most, SagaOperator::isCancellable);
+    return list(after, most, SagaCases::isCancellable);
   }
 
   /**
@@ -152,43 +168,64 @@ public final class SagaOperator {
    * @see #listOpen
    */
   public Summary summarize(String after, int most) {
-    return scan(after, most, SagaOperator::isOpen);
+    return SagaCases.scan(leases, after, most, SagaCases::isOpen).summary();
+  }
+
+  /**
+   * A page of unfinished sagas, with what they wait for.
+   *
+   * @param waits the waits of the sagas in the page that await a signal or sleep, by key
+   */
+  public record Overview(Summary summary, Map<String, SagaWait> waits) {
+    public Overview {
+      waits = Collections.unmodifiableMap(new LinkedHashMap<>(waits));
+    }
+  }
+
+  /** Lists the sagas that await a signal or sleep. See {@link #listOpen} for the parameters. */
+  public Overview listWaiting(String after, int most) {
+    return SagaCases.scan(leases, after, most, SagaCases::isWaiting);
+  }
+
+  /** Like {@link #summarize}, but leaves out the sagas that await a signal or sleep. */
+  public Summary summarizeActive(String after, int most) {
+    Predicate<Progress> active = saga -> SagaCases.isOpen(saga) && !SagaCases.isWaiting(saga);
+    return SagaCases.scan(leases, after, most, active).summary();
+  }
+
+  /**
+   * Returns what a saga waits for, or empty if it does not wait or has changed since it was read.
+   */
+  public Optional<SagaWait> waitOf(Case open) throws InterruptedException {
+    return unchanged(open).flatMap(SagaCases::progress).flatMap(saga -> saga.waits().visible());
+  }
+
+  /**
+   * Sends the signal that a saga waits for.
+   *
+   * @param fields the payload's values by {@linkplain SignalField#name field name}
+   * @param who the operator's name and reason, which are recorded with the saga
+   * @return the result, or empty if the saga has changed since it was read and nothing was sent
+   * @throws IllegalArgumentException if {@code who} is blank, the saga does not wait for a signal,
+   *     or a field is unknown, missing or invalid
+   * @throws IllegalStateException if this operator has no {@linkplain #withQueues queues}
+   */
+  public Optional<SignalResult> signal(Case open, Map<String, String> fields, String who)
+      throws InterruptedException {
+    requireName(open, who, "signal");
+    if (queues == null) {
+      throw new IllegalStateException("sending a signal requires task queues; call withQueues()");
+    }
+    SagaAddress saga = SagaAddress.of(open.key());
+    SagaQueue queue = new SagaQueue(queues, saga.name());
+    return unchanged(open)
+        .flatMap(SagaCases::progress)
+        .map(progress -> saga.signal(progress, fields, who))
+        .map(signal -> queue.committed(tasks -> SagaQueue.signal(tasks, signal)));
   }
 
   private Page list(String after, int most, Predicate<Progress> which) {
-    return scan(after, most, which).page();
-  }
-
-  private Summary scan(String after, int most, Predicate<Progress> which) {
-    KeyScan scan =
-        leases
-            .store()
-            .keyScan()
-            .orElseThrow(() -> new IllegalStateException("this store does not support key scans"));
-    List<Case> cases = new ArrayList<>();
-    List<String> unreadable = new ArrayList<>();
-    List<String> parked = new ArrayList<>();
-    List<String> cancellable = new ArrayList<>();
-    Predicate<Entry> selection =
-        entry -> {
-          try {
-            Progress progress = progress(entry).filter(which).orElse(null);
-            if (progress == null) {
-              return false;
-            }
-            if (isParked(progress)) {
-              parked.add(entry.key());
-            }
-            if (isCancellable(progress)) {
-              cancellable.add(entry.key());
-            }
-            return cases.add(toCase(entry, progress));
-          } catch (IllegalStateException broken) {
-            return unreadable.add(entry.key());
-          }
-        };
-    Optional<String> next = scan.select(PREFIX, after, most, selection);
-    return new Summary(new Page(cases, unreadable, next), parked, cancellable);
+    return SagaCases.scan(leases, after, most, which).summary().page();
   }
 
   /**
@@ -198,7 +235,7 @@ public final class SagaOperator {
    * @return the saga, or empty if it does not exist or is not parked
    */
   public Optional<Case> find(String key) throws InterruptedException {
-    return find(key, SagaOperator::isParked);
+    return find(key, SagaCases::isParked);
   }
 
   /**
@@ -208,53 +245,16 @@ public final class SagaOperator {
    * @return the saga, or empty if it does not exist or has finished
    */
   public Optional<Case> findOpen(String key) throws InterruptedException {
-    return find(key, SagaOperator::isOpen);
+    return find(key, SagaCases::isOpen);
   }
 
   private Optional<Case> find(String key, Predicate<Progress> which) throws InterruptedException {
     return leases
         .read(key, leases.deadline())
-        .flatMap(entry -> progress(entry).filter(which).map(progress -> toCase(entry, progress)));
-  }
-
-  private static boolean isOpen(Progress progress) {
-    return !progress.phase().isOver();
-  }
-
-  private static boolean isCancellable(Progress progress) {
-    return (progress.phase() == Phase.FORWARD || progress.phase() == Phase.PARKED_FORWARD)
-        && progress.kind(progress.index()) == Saga.Kind.COMPENSABLE;
-  }
-
-  private static boolean isParked(Progress progress) {
-    return !progress.phase().isUnderWay() && !progress.phase().isOver();
-  }
-
-  private static boolean isAtWork(Entry entry, Progress progress) {
-    return entry.held() && progress.phase().isUnderWay() && !progress.attempt().failed();
-  }
-
-  private static Optional<Progress> progress(Entry entry) {
-    return entry.released()
-        ? Optional.empty()
-        : Optional.of(Progress.decode(entry.key(), entry.value()));
-  }
-
-  private static Case toCase(Entry entry, Progress progress) {
-    return new Case(
-        entry.key(),
-        entry.revision(),
-        progress.step(),
-        progress.phase() == Phase.PARKED_BACKWARD || progress.phase() == Phase.BACKWARD,
-        isParked(progress) ? progress.reason() : waitsFor(entry, progress),
-        progress.interventions());
-  }
-
-  private static String waitsFor(Entry entry, Progress progress) {
-    if (!entry.held()) {
-      return "not running in any process; steps: " + progress.definition();
-    }
-    return isAtWork(entry, progress) ? "running" : SagaRun.AGAIN + progress.reason();
+        .flatMap(entry ->
+            SagaCases.progress(entry)
+                .filter(which)
+                .map(progress -> SagaCases.toCase(entry, progress)));
   }
 
   /**
@@ -263,16 +263,17 @@ public final class SagaOperator {
    *
    * @param who the operator's name and reason, truncated to 500 characters when stored
    * @return false if the saga has changed since it was read, in which case nothing is changed
-   * @throws IllegalArgumentException if {@code who} is blank, or a process is running the saga
+   * @throws IllegalArgumentException if {@code who} is blank, a process is running the saga, or the
+   *     saga awaits a signal or sleeps
    */
   public boolean retry(Case failed, String who) throws InterruptedException {
-    return decide(failed, who, "retry", Progress::postponed);
+    return decide(failed, who, RETRY, Progress::postponed);
   }
 
   /**
-   * Marks the failed step or compensation as done and resumes the saga after it. In a parallel
-   * group, this affects only the branches that {@link Case#step} names. See {@link #retry} for the
-   * parameters, result and exceptions.
+   * Marks the failed step, compensation or wait as done and resumes the saga after it. In a
+   * parallel group, this affects only the branches that {@link Case#step} names. See {@link #retry}
+   * for the parameters, result and exceptions.
    */
   public boolean skip(Case failed, String who) throws InterruptedException {
     return decide(
@@ -307,7 +308,7 @@ public final class SagaOperator {
         who,
         CANCEL,
         progress -> {
-          if (!isCancellable(progress)) {
+          if (!SagaCases.isCancellable(progress)) {
             throw new IllegalArgumentException(
                 "cannot cancel '%s' at step '%s': the saga %s"
                     .formatted(
@@ -317,7 +318,7 @@ public final class SagaOperator {
                             ? "is already compensating"
                             : "can no longer be compensated"));
           }
-          return progress.undoing(Sagas.lastToUndo(leases, progress), "cancelled by " + who);
+          return progress.undoing(SagaRunner.lastToUndo(leases, progress), "cancelled by " + who);
         });
   }
 
@@ -330,29 +331,47 @@ public final class SagaOperator {
     Progress from(Progress underWay);
   }
 
-  private boolean decide(Case open, String who, String verb, Decision decision)
-      throws InterruptedException {
+  private static void requireName(Case open, String who, String verb) {
     if (who.isBlank()) {
       throw new IllegalArgumentException(
           "cannot %s '%s': the operator's name is required".formatted(verb, open.key()));
     }
-    Optional<Entry> entry = leases.read(open.key(), leases.deadline());
-    if (entry.isEmpty() || entry.get().revision() != open.token()) {
+  }
+
+  private Optional<Entry> unchanged(Case open) throws InterruptedException {
+    return leases.read(open.key(), leases.deadline()).filter(e -> e.revision() == open.token());
+  }
+
+  private boolean decide(Case open, String who, String verb, Decision decision)
+      throws InterruptedException {
+    requireName(open, who, verb);
+    Optional<Entry> entry = unchanged(open);
+    if (entry.isEmpty()) {
       return false;
     }
     Progress progress = Progress.decode(open.key(), entry.get().value());
-    if (!verb.equals(CANCEL) && isAtWork(entry.get(), progress)) {
+    if (!verb.equals(CANCEL) && SagaCases.isAtWork(entry.get(), progress)) {
       throw new IllegalArgumentException(
           "cannot %s '%s': a process is currently running the saga".formatted(verb, open.key()));
     }
+    if (verb.equals(RETRY) && SagaCases.isWaiting(progress)) {
+      throw new IllegalArgumentException(
+          "cannot retry '%s': the saga has not failed, but is waiting".formatted(open.key()));
+    }
     Phase phase = open.compensating() ? Phase.BACKWARD : Phase.FORWARD;
     String intervention = "%s %s: %s".formatted(verb, open.step(), who);
-    return written(open, decision.from(progress.at(phase, progress.index())).after(intervention));
+    Progress next = decision.from(progress.at(phase, progress.index())).after(intervention);
+    boolean written = written(open, next);
+    if (written && queues != null) {
+      SagaAddress saga = SagaAddress.of(open.key());
+      new SagaQueue(queues, saga.name()).tidy(saga.id(), progress, next);
+    }
+    return written;
   }
 
   private boolean written(Case open, Progress next) throws InterruptedException {
     Limits limits = leases.store().capabilities().limits();
-    Mutation.Put usual = Sagas.put(limits, options, next);
+    Mutation.Put usual = SagaRunner.put(limits, options, next);
     Mutation.Put put =
         next.phase().isUnderWay()
             ? new Mutation.Put(usual.value(), limits.leastLease(), usual.retention())

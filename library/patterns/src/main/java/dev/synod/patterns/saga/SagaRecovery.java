@@ -38,7 +38,7 @@ public final class SagaRecovery implements AutoCloseable {
       new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final Leases leases;
-  private final Sagas<?> sagas;
+  private final SagaRunner<?> sagas;
   private final OrderedScan scan;
   private final Host.Signal wake;
   private final Deque<Running> atWork = new ArrayDeque<>();
@@ -63,7 +63,7 @@ public final class SagaRecovery implements AutoCloseable {
    *
    * @throws IllegalStateException if the store has no ordered scan
    */
-  SagaRecovery(Leases leases, Sagas<?> sagas) {
+  SagaRecovery(Leases leases, SagaRunner<?> sagas) {
     this.leases = leases;
     this.sagas = sagas;
     this.scan =

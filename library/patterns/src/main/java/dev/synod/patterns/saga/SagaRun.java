@@ -37,7 +37,7 @@ final class SagaRun<T> {
   /** After this many refusals of a step that must succeed, the saga is parked for an operator. */
   private static final int MOST_REFUSALS = 10;
 
-  private final Sagas<T> sagas;
+  private final SagaRunner<T> runner;
   private final Leases leases;
   private final Leases hasty;
   private final SagaOptions options;
@@ -71,17 +71,17 @@ final class SagaRun<T> {
    * @param takenOver whether another process may have gone further
    */
   SagaRun(
-      Sagas<T> sagas,
+      SagaRunner<T> runner,
       Saga<T> saga,
       String id,
       Lease lease,
       Progress progress,
       T data,
       boolean takenOver) {
-    this.sagas = sagas;
-    this.leases = sagas.leases();
-    this.hasty = Sagas.mayLoseProgress(leases) ? leases.unforced() : leases;
-    this.options = sagas.options();
+    this.runner = runner;
+    this.leases = runner.leases();
+    this.hasty = SagaRunner.mayLoseProgress(leases) ? leases.unforced() : leases;
+    this.options = runner.options();
     this.saga = saga;
     this.id = id;
     this.claim = lease.claim();
@@ -126,11 +126,11 @@ final class SagaRun<T> {
    * @throws Error if no thread can start; another process takes over when the lease ends
    */
   Host.Task start() {
-    sagas.running.incrementAndGet();
+    runner.running.incrementAndGet();
     try {
       return leases.host().start("saga " + entry.key(), this::runAlone);
     } catch (RuntimeException | Error noThread) {
-      sagas.running.decrementAndGet();
+      runner.running.decrementAndGet();
       keeper.stop();
       throw noThread;
     }
@@ -138,7 +138,7 @@ final class SagaRun<T> {
 
   /** Runs the saga in the calling thread, which is a background thread. */
   void resume() {
-    sagas.running.incrementAndGet();
+    runner.running.incrementAndGet();
     runAlone();
   }
 
@@ -156,7 +156,7 @@ final class SagaRun<T> {
         leases.host().report("saga '" + saga.name() + "' was left to recovery", failure);
       }
     } finally {
-      sagas.running.decrementAndGet();
+      runner.running.decrementAndGet();
       context.close();
     }
   }
@@ -175,6 +175,26 @@ final class SagaRun<T> {
     switch (saga.steps().get(progress.index())) {
       case Step.Single<T> single -> runSingle(single);
       case Step.Group<T> group -> runGroup(group);
+      case Step.Pause<T> pause -> runWait();
+    }
+  }
+
+  private void runWait() throws RunStoppedException {
+    Progress next;
+    try {
+      boolean forward = progress.phase() == Phase.FORWARD;
+      next = forward ? runner.waitAt(saga, id, progress).arrive() : progress.advanced();
+    } catch (StoreException failure) {
+      if (!failure.isClosed()) {
+        leases.host().report("saga '" + entry.key() + "' was left to recovery", failure);
+      }
+      throw new RunStoppedException("could not begin to wait: " + failure.getMessage());
+    }
+    write(next);
+    data = saga.codec().decode(next.data(), next.version());
+    Optional<SagaWait> wait = next.waits().visible();
+    if (wait.isPresent()) {
+      throw new RunStoppedException(wait.get().describe());
     }
   }
 
@@ -297,7 +317,7 @@ final class SagaRun<T> {
   private int lastToUndo(Step<T> step) {
     return step.kind() == Kind.PIVOT
         ? progress.index() - 1
-        : takenOver ? Sagas.lastToUndo(leases, progress) : progress.index();
+        : takenOver ? SagaRunner.lastToUndo(leases, progress) : progress.index();
   }
 
   /**
@@ -311,7 +331,7 @@ final class SagaRun<T> {
       Progress later = failed.postponed();
       Duration retention = limits().greatestRetention();
       write(later, new Mutation.Put(later.encode(), Duration.ofNanos(pause), retention));
-      sagas.resumeIn(pause, entry.key());
+      runner.resumeIn(pause, entry.key());
       throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
@@ -329,12 +349,14 @@ final class SagaRun<T> {
   /** Writes the progress, if this process wrote the last one, and renews its lease. */
   private void write(Progress next) throws RunStoppedException {
     long sent = leases.host().nanoTime();
-    write(next, Sagas.put(limits(), options, next));
-    if (next.phase().isUnderWay()) {
+    Progress before = progress;
+    write(next, SagaRunner.put(limits(), options, next));
+    if (next.isRunnable()) {
       keeper = leases.granted(claim, entry, sent).keep(loss -> {});
-    } else {
+    } else if (!next.phase().isUnderWay()) {
       events.ended(next);
     }
+    runner.queue().ifPresent(queue -> queue.tidy(id, before, next));
   }
 
   private void write(Progress next, Mutation.Put put) throws RunStoppedException {
@@ -346,6 +368,10 @@ final class SagaRun<T> {
     Leases writing = progress.canBeUndone() && next.canBeUndone() ? hasty : leases;
     if (next.phase() != progress.phase()) {
       // If the decision to compensate were lost, a takeover could go forward beside this process.
+      writing = leases;
+    }
+    if (progress.waits().isAtWait()) {
+      // A lost wait would have no valid timer, and a lost signal would not be delivered again.
       writing = leases;
     }
     switch (writing.settle(operation, leases.deadline())) {

@@ -4,30 +4,18 @@ import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.FrameworkTransactions;
 import dev.synod.patterns.framework.Scope;
-import dev.synod.patterns.host.Host;
 import dev.synod.patterns.lease.ChangeSignal;
-import dev.synod.patterns.lease.Claim;
-import dev.synod.patterns.lease.ClaimResult;
-import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.lock.Purpose;
-import dev.synod.patterns.observation.TransactionEvent;
-import dev.synod.patterns.saga.Progress.Phase;
-import dev.synod.patterns.store.Capabilities;
-import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
-import dev.synod.patterns.store.Limits;
-import dev.synod.patterns.store.Mutation;
-import dev.synod.patterns.store.Nonce;
-import dev.synod.patterns.store.Operation;
-import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.Tasks;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs the sagas of one definition and recovers sagas whose processes have crashed. See the package
@@ -38,19 +26,46 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Sagas<T> {
 
   private final Leases leases;
-  private final SagaOptions options;
   private final Definitions<T> definitions;
-
-  /** The sagas that threads of this process are executing. */
-  final AtomicInteger running = new AtomicInteger();
+  private final SagaRunner<T> runner;
+  private final boolean producer;
 
   /**
    * Creates an instance with the default options.
    *
-   * @throws IllegalArgumentException if the store can lose acknowledged writes
+   * @throws IllegalArgumentException if the store can lose acknowledged writes, or the saga waits
    */
   public static <T> Sagas<T> over(CoordinationStore store, Saga<T> saga) {
     return new Sagas<>(Leases.over(store), SagaOptions.DEFAULT, saga, List.of());
+  }
+
+  /**
+   * Creates an instance that can also start sagas in the background, and run sagas that wait. While
+   * the queues are running, it handles the queue {@code saga/NAME} and recovers sagas whose
+   * processes have crashed. Stopping the queues waits for running sagas.
+   *
+   * @throws IllegalArgumentException if the store can lose acknowledged writes, or does not support
+   *     the expiry scans that recovery requires
+   */
+  public static <T> Sagas<T> over(CoordinationStore store, TaskQueues queues, Saga<T> saga) {
+    return new Sagas<>(Leases.over(store), SagaOptions.DEFAULT, queues, saga, List.of());
+  }
+
+  /**
+   * Creates an instance that only starts, signals and looks up sagas, which other processes run. It
+   * never calls the functions of the definition, whose steps must have the same names and kinds as
+   * in those processes.
+   */
+  public static <T> Sagas<T> producer(CoordinationStore store, TaskQueues queues, Saga<T> saga) {
+    return producer(Leases.over(store), SagaOptions.DEFAULT, queues, saga);
+  }
+
+  /** Like {@link #producer(CoordinationStore, TaskQueues, Saga)}, with the given options. */
+  public static <T> Sagas<T> producer(
+      Leases leases, SagaOptions options, TaskQueues queues, Saga<T> saga) {
+    Sagas<T> sagas = new Sagas<>(leases, options, Definitions.of(saga, List.of()), true);
+    sagas.runner.use(new SagaQueue(queues, saga.name()));
+    return sagas;
   }
 
   /**
@@ -60,41 +75,87 @@ public final class Sagas<T> {
    * @param earlier earlier definitions with the same name, used to finish the sagas that started
    *     with them
    * @throws IllegalArgumentException if the store can lose acknowledged writes and the options do
-   *     not allow that, the options exceed the store's limits, a definition has no steps, or the
-   *     definitions have different names
+   *     not allow that, the options exceed the store's limits, a definition has no steps, the
+   *     definitions have different names, or one of them waits
    */
   public Sagas(Leases leases, SagaOptions options, Saga<T> saga, List<Saga<T>> earlier) {
-    if (!options.anyStore() && !Purpose.CORRECTNESS.accepts(leases.store().capabilities())) {
-      throw new IllegalArgumentException(
-          ("sagas cannot use a store with %s replication and %s durability,"
-                      + " because it can lose an unfinished saga.")
-                  .formatted(
-                      leases.store().capabilities().replication(),
-                      leases.store().capabilities().durability())
-              + " Use POWER_LOSS durability with SINGLE_NODE or LINEARIZABLE replication.");
+    this(leases, options, Definitions.of(saga, earlier), false);
+    if (needsQueues() && !FrameworkTransactions.INSTALLED.providesTaskQueues()) {
+      throw new IllegalArgumentException(noQueues("has a step that waits"));
     }
-    this.leases = leases;
-    this.options = options;
-    this.definitions = Definitions.of(saga, earlier);
-    checkOptions();
-  }
-
-  /** Checks the options now, and not only at the end of the first saga. */
-  private void checkOptions() {
-    Limits limits = limits();
-    for (Phase phase : List.of(Phase.FORWARD, Phase.COMPLETED)) {
-      Mutation.Put put = put(limits, options, Progress.sample(name(), phase));
-      limits.check(new Operation(prefix(), new Nonce(0, 0), Guard.absent(), put));
-    }
-  }
-
-  private Limits limits() {
-    return leases.store().capabilities().limits();
   }
 
   /**
-   * Runs a saga until it is completed, compensated or parked. This takes one round trip to start
-   * the saga and one per step.
+   * Creates an instance with task queues and the given options.
+   *
+   * @see #over(CoordinationStore, TaskQueues, Saga)
+   * @see #Sagas(Leases, SagaOptions, Saga, List)
+   */
+  public Sagas(
+      Leases leases, SagaOptions options, TaskQueues queues, Saga<T> saga, List<Saga<T>> earlier) {
+    this(leases, options, Definitions.of(saga, earlier), false);
+    if (leases.store().orderedScan().isEmpty()) {
+      throw new IllegalArgumentException(
+          "saga '%s' could not be recovered after a crash, because its store has no expiry scans"
+              .formatted(name()));
+    }
+    useQueues(queues);
+    queues.accompany(new SagaSupervision(runner));
+  }
+
+  private Sagas(Leases leases, SagaOptions options, Definitions<T> definitions, boolean producer) {
+    this.leases = leases;
+    this.definitions = definitions;
+    this.runner = new SagaRunner<>(leases, options, definitions);
+    this.producer = producer;
+  }
+
+  /** Gives queues to an instance that has none. The framework that calls this runs recovery. */
+  @Internal
+  public void useQueues(TaskQueues queues) {
+    if (runner.queue().isEmpty()) {
+      SagaQueue queue = new SagaQueue(queues, name());
+      SagaWorker<T> worker = new SagaWorker<>(runner, queue);
+      runner.use(queue);
+      queue.tasks().handle(worker.options(), worker);
+    }
+  }
+
+  /** Returns whether a definition has a step that waits. */
+  @Internal
+  public boolean needsQueues() {
+    return definitions.anyWait();
+  }
+
+  /** Returns whether this instance was created by {@link #producer}. */
+  @Internal
+  public boolean isProducer() {
+    return producer;
+  }
+
+  private String noQueues(String why) {
+    return ("saga '%s' %s, which requires task queues; use Sagas.over(store, queues, saga),"
+            + " or declare the instance as a Spring bean")
+        .formatted(name(), why);
+  }
+
+  private SagaQueue queue(String why) {
+    return runner.queue().orElseThrow(() -> new IllegalStateException(noQueues(why)));
+  }
+
+  private SagaRunner<T> worker() {
+    if (producer) {
+      throw new IllegalStateException("a producer cannot run saga '%s'".formatted(name()));
+    }
+    if (needsQueues()) {
+      queue("has a step that waits");
+    }
+    return runner;
+  }
+
+  /**
+   * Runs a saga until it is completed, compensated, parked or waiting. This takes one round trip to
+   * start the saga and one per step.
    *
    * <p>If a saga with this ID is still retained, it is not restarted, and its outcome is returned.
    * If its process has crashed, this process takes over.
@@ -109,83 +170,93 @@ public final class Sagas<T> {
    */
   public SagaOutcome<T> run(String id, T data) throws InterruptedException {
     Scope outside = FrameworkTransactions.INSTALLED.leave("Sagas.run");
-    running.incrementAndGet();
+    runner.running.incrementAndGet();
     try (outside) {
       return runOrJoin(id, data);
     } finally {
-      running.decrementAndGet();
+      runner.running.decrementAndGet();
     }
+  }
+
+  private SagaOutcome<T> runOrJoin(String id, T data) throws InterruptedException {
+    var first = new Definitions.Resolved<>(definitions.newest(), beginning(id, data), data);
+    SagaRunner.Reuse reuse =
+        () ->
+            runner
+                .leftover(id, Duration.ZERO)
+                .ifPresent(reason -> {
+                  throw new IllegalStateException(reason);
+                });
+    return switch (worker().begin(id, first, reuse)) {
+      case SagaRunner.Begun<T>(SagaRun<T> run) -> run.run();
+      case SagaRunner.Existing<T>(Entry entry) -> {
+        Optional<SagaRun<T>> takenOver = runner.takeOver(entry);
+        yield takenOver.isPresent() ? takenOver.get().run() : definitions.outcome(entry);
+      }
+    };
+  }
+
+  private Progress beginning(String id, T data) {
+    Progress begin = Progress.begin(definitions.newest(), data);
+    runner.checkId(id);
+    begin.check(runner.limits());
+    return begin.in(DiagnosticContext.INSTALLED.capture(name()));
+  }
+
+  /**
+   * Starts a saga in the background if the current Spring transaction commits, or immediately if
+   * there is none. See {@link #start(Connection, String, Object)}.
+   */
+  public boolean start(String id, T data) {
+    return start(queue("is started in the background").tasks(), id, data);
+  }
+
+  /**
+   * Starts a saga in the background if the connection's transaction commits. This takes one round
+   * trip on that connection. While a saga with this ID is retained, no second one begins.
+   *
+   * @return false if a start with this ID is already stored
+   * @throws IllegalArgumentException if the ID or the data exceeds the store's limits
+   * @throws IllegalStateException if this instance has no task queues
+   */
+  public boolean start(Connection connection, String id, T data) {
+    return start(queue("is started in the background").tasks().in(connection), id, data);
+  }
+
+  private boolean start(Tasks<SagaMessage> transaction, String id, T data) {
+    Progress begin = beginning(id, data);
+    definitions.resolve(begin); // A worker must be able to read the data.
+    return SagaQueue.start(transaction, new SagaMessage.Start(id, begin.encode()));
+  }
+
+  /**
+   * Sends a signal in the current Spring transaction, or immediately if there is none. See {@link
+   * #signal(Connection, String, String, Record)}.
+   */
+  public SignalResult signal(String id, String name, Record payload) {
+    return signal(queue("is sent a signal").tasks(), id, name, payload);
+  }
+
+  /**
+   * Sends a signal to a saga if the connection's transaction commits. The signal is kept until the
+   * saga waits for it, and may precede the start. This takes one round trip on that connection, or
+   * two if the signal is not accepted.
+   *
+   * @throws IllegalArgumentException if no definition awaits a signal with this name and payload
+   *     type
+   */
+  public SignalResult signal(Connection connection, String id, String name, Record payload) {
+    return signal(queue("is sent a signal").tasks().in(connection), id, name, payload);
+  }
+
+  private SignalResult signal(Tasks<SagaMessage> tasks, String id, String name, Record payload) {
+    runner.checkId(id);
+    return SagaQueue.signal(tasks, definitions.signal(name, payload).message(id, payload));
   }
 
   /** Returns the number of sagas running in this process, which a graceful shutdown can poll. */
   public int running() {
-    return running.get();
-  }
-
-  private SagaOutcome<T> runOrJoin(String id, T data) throws InterruptedException {
-    if (id.isEmpty()) {
-      throw new IllegalArgumentException("saga '%s': the ID must not be empty".formatted(name()));
-    }
-    Saga<T> saga = definitions.newest();
-    Progress begin = Progress.begin(saga, data).in(DiagnosticContext.INSTALLED.capture(name()));
-    begin.check(limits());
-    Guard guard = Guard.absent();
-    while (true) {
-      switch (leases.claim(claim(id, begin, guard), leases.deadline())) {
-        case ClaimResult.Granted(Lease lease) -> {
-          return new SagaRun<>(this, saga, id, lease, begin, data, false).run();
-        }
-        case ClaimResult.Refused(Optional<Entry> found, long sent) -> {
-          if (found.isPresent() && !Progress.isForgotten(found.get())) {
-            Optional<SagaRun<T>> takenOver = takeOver(found.get());
-            return takenOver.isPresent() ? takenOver.get().run() : definitions.outcome(found.get());
-          }
-          // The id is free: the entry is from an abandoned start or an expired saga, or was deleted
-          // meanwhile.
-          long before = found.map(Entry::revision).orElse(0L);
-          begin = begin.following(before);
-          guard = new Guard.Revision(before);
-        }
-        case ClaimResult.Unknown(String reason) ->
-            throw new StoreException(
-                "saga '%s': the store did not respond in time: %s".formatted(id, reason),
-                true,
-                null);
-      }
-    }
-  }
-
-  private Claim claim(String id, Progress progress, Guard guard) {
-    Mutation.Put put = put(limits(), options, progress);
-    return new Claim(name(), key(id), put.value(), guard, put.lease(), put.retention());
-  }
-
-  /**
-   * The mutation that writes an entry. The store may delete only sagas that have ended, and only
-   * after participants have forgotten their steps. Parked sagas stay held, so that no process takes
-   * them over.
-   */
-  static Mutation.Put put(Limits limits, SagaOptions options, Progress progress) {
-    Duration lease =
-        progress.phase().isOver()
-            ? options.retention()
-            : progress.phase().isUnderWay() ? options.lease() : limits.greatestLease();
-    Duration longest = limits.greatestRetention();
-    boolean isShorter = progress.phase().isOver() && StepGuard.KEPT.compareTo(longest) < 0;
-    Duration retention = isShorter ? StepGuard.KEPT : longest;
-    return new Mutation.Put(progress.encode(), lease, retention);
-  }
-
-  Leases leases() {
-    return leases;
-  }
-
-  SagaOptions options() {
-    return options;
-  }
-
-  private String key(String id) {
-    return prefix() + id;
+    return runner.running.get();
   }
 
   /** Returns whether two instances use the same name and store for unrelated definitions. */
@@ -200,37 +271,29 @@ public final class Sagas<T> {
     return definitions.newest().name();
   }
 
-  /** The prefix of the keys of all sagas. */
-  String prefix() {
-    return SagaOperator.PREFIX + name() + "/";
-  }
-
   /**
-   * Looks up the outcome of a saga, in one round trip.
+   * Looks up the outcome of a saga, in one round trip if the saga has begun.
    *
    * @return the outcome, or empty if there is no saga with this ID or its retention has expired
    */
   public Optional<SagaOutcome<T>> find(String id) throws InterruptedException {
-    return leases
-        .read(key(id), leases.deadline())
-        .filter(entry -> !Progress.isForgotten(entry))
-        .map(definitions::outcome);
+    return look(id, false);
   }
 
-  /**
-   * Drops the data of a saga whose retention is over.
-   *
-   * @return false if the retention is not over, or the store did not apply the change; the next
-   *     recovery tries again
-   * @throws IllegalStateException if the saga cannot be read
-   */
-  boolean forget(Entry entry) {
-    if (entry.released() || !Progress.isForgotten(entry)) {
-      return false;
+  private Optional<SagaOutcome<T>> look(String id, boolean takeOver) throws InterruptedException {
+    Optional<Entry> entry = runner.read(id);
+    Optional<StoredTask> start =
+        entry.isEmpty() ? runner.queue().flatMap(queue -> queue.findStart(id)) : Optional.empty();
+    if (start.isPresent()) {
+      entry = runner.read(id); // The saga may have begun since the first read.
     }
-    Guard guard = new Guard.Revision(entry.revision());
-    Operation release = new Operation(entry.key(), leases.nonce(), guard, new Mutation.Release());
-    return leases.unforced().store().apply(release) instanceof Result.Applied;
+    if (entry.isEmpty()) {
+      return start.flatMap(definitions::outcome);
+    }
+    if (takeOver) {
+      worker().takeOver(entry.get()).ifPresent(SagaRun::start);
+    }
+    return entry.map(definitions::outcome);
   }
 
   /**
@@ -243,125 +306,17 @@ public final class Sagas<T> {
    */
   public Optional<SagaOutcome<T>> await(String id, Duration atMost) throws InterruptedException {
     long deadline = leases.deadlineIn(atMost);
-    try (ChangeSignal changes = ChangeSignal.of(leases, key(id))) {
+    try (ChangeSignal changes = ChangeSignal.of(leases, runner.key(id))) {
       for (int looks = 1; ; looks++) {
-        Optional<Entry> entry =
-            leases.read(key(id), leases.deadline()).filter(found -> !Progress.isForgotten(found));
-        if (entry.isEmpty()) {
-          return Optional.empty();
-        }
-        takeOver(entry.get()).ifPresent(SagaRun::start);
-        SagaOutcome<T> outcome = definitions.outcome(entry.get());
+        Optional<SagaOutcome<T>> outcome = look(id, !producer);
         long now = leases.host().nanoTime();
-        if (!(outcome instanceof SagaOutcome.UnderWay) || now - deadline >= 0) {
-          return Optional.of(outcome);
+        if (!(outcome.orElse(null) instanceof SagaOutcome.UnderWay) || now - deadline >= 0) {
+          return outcome;
         }
-        long next = now + options.backoff().pauseNanos(looks, leases.host()::randomLong);
+        long next = now + runner.options().backoff().pauseNanos(looks, leases.host()::randomLong);
         changes.awaitUntil(next - deadline < 0 ? next : deadline);
       }
     }
-  }
-
-  /**
-   * Takes over a saga that has not ended, if no other process works on it. It does not release the
-   * entry after an unknown outcome, since the entry has the steps to compensate.
-   *
-   * @throws RuntimeException if this process cannot read or migrate it; nothing was changed then
-   */
-  Optional<SagaRun<T>> takeOver(Entry entry) throws InterruptedException {
-    if (entry.held() || entry.released()) {
-      return Optional.empty();
-    }
-    Progress found = Progress.decode(entry.key(), entry.value());
-    Optional<Migration<?, T>> migration = definitions.migration(found);
-    Optional<Saga<T>> known = definitions.next(found);
-    if (!found.phase().isUnderWay() || known.isEmpty()) {
-      return Optional.empty();
-    }
-    Saga<T> saga = known.get();
-    Progress left = nextAttempt(found, saga);
-    Progress next = migration.isPresent() ? migration.get().apply(left, saga) : left;
-    if (migration.isPresent() && left.phase() == Phase.FORWARD) {
-      Migration.checkLaterSteps(left, lastToUndo(leases, left), saga);
-    }
-    T data = saga.codec().decode(next.data(), next.version());
-    String id = entry.key().substring(prefix().length());
-    Claim claim = claim(id, next, new Guard.Revision(entry.revision()));
-    long sent = leases.host().nanoTime();
-    Operation operation =
-        new Operation(entry.key(), leases.nonce(), claim.guard(), put(limits(), options, next));
-    if (leases.apply(operation, leases.deadline()) instanceof Result.Applied(Entry taken)) {
-      if (!found.attempt().failed()) {
-        leases.observer().happened(new TransactionEvent.SagaTakenOver(name()));
-      }
-      Lease lease = leases.granted(claim, taken, sent);
-      return Optional.of(new SagaRun<>(this, saga, id, lease, next, data, true));
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * Continues a waiting saga after its pause. Recovery in another process may take it over first,
-   * and does so if this process fails to.
-   */
-  void resumeIn(long nanos, String key) {
-    Host host = leases.host();
-    String name = "saga " + key;
-    host.startAt(name, host.nanoTime() + nanos, () -> host.start(name, () -> resume(key)));
-  }
-
-  private void resume(String key) {
-    try {
-      Optional<Entry> entry = leases.read(key, leases.deadline());
-      Optional<SagaRun<T>> run = entry.isPresent() ? takeOver(entry.get()) : Optional.empty();
-      run.ifPresent(SagaRun::resume);
-    } catch (InterruptedException ended) {
-      // Only a shutdown of the process interrupts this thread.
-    } catch (StoreException failure) {
-      if (!failure.isClosed()) {
-        leases.host().report("saga '" + key + "' was left to recovery", failure);
-      }
-    }
-  }
-
-  /** Why this process cannot continue an unfinished saga; empty if it can. */
-  Optional<String> unknownSteps(Entry entry) {
-    return definitions.unknownSteps(Progress.decode(entry.key(), entry.value()));
-  }
-
-  /**
-   * The outcome of the last attempt is unknown, unless it failed and waits for the next one. A step
-   * that may not be tried again is compensated with all before it.
-   */
-  private Progress nextAttempt(Progress progress, Saga<T> saga) {
-    boolean undo =
-        progress.phase() == Phase.FORWARD
-            && progress.canBeUndone()
-            && !progress.attempt().failed()
-            && progress.attempt().number() >= saga.attempts();
-    if (!undo) {
-      return progress.again();
-    }
-    int last = lastToUndo(leases, progress);
-    return progress.undoing(last, progress.step() + ": the process running the saga stopped");
-  }
-
-  /**
-   * The last step that may have had an effect. This includes later steps, if the store may have
-   * lost the writes that recorded their start.
-   */
-  static int lastToUndo(Leases leases, Progress progress) {
-    return mayLoseProgress(leases) ? progress.lastToUndo() : progress.index();
-  }
-
-  /**
-   * Whether progress is written without waiting for the disk. A failing server may lose it, so
-   * revisions must never repeat: they show which process was replaced.
-   */
-  static boolean mayLoseProgress(Leases leases) {
-    Capabilities kept = leases.store().capabilities();
-    return kept.revisions() == Revisions.CLOCK_SEEDED
-        && !leases.store().unforced().capabilities().equals(kept);
   }
 
   /**
@@ -379,7 +334,7 @@ public final class Sagas<T> {
    * @throws StoreException if the store does not respond
    */
   public int recover() throws InterruptedException {
-    return new SagaRecovery(leases, this).run();
+    return new SagaRecovery(leases, worker()).run();
   }
 
   /**
@@ -391,8 +346,6 @@ public final class Sagas<T> {
    * @throws IllegalStateException if the store does not support expiry scans; see {@link #recover}
    */
   public SagaRecovery recoverEvery(Duration pause) {
-    SagaRecovery recovery = new SagaRecovery(leases, this);
-    leases.host().start("recover " + name(), () -> recovery.keep(pause));
-    return recovery;
+    return worker().recoverEvery(pause);
   }
 }

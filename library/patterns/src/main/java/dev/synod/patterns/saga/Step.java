@@ -17,6 +17,20 @@ sealed interface Step<T> {
     return List.of(name());
   }
 
+  /** The name in the stored definition. */
+  default String stored() {
+    return name() + kind().mark();
+  }
+
+  /** A wait for a signal, or a sleep. It has no action and nothing to compensate. */
+  record Pause<T>(String name, Kind kind, Wait<T> until) implements Step<T> {
+
+    @Override
+    public String stored() {
+      return name + until.mark() + kind.mark();
+    }
+  }
+
   /** An action, with its compensation if it has one. */
   record Single<T>(
       String name, Kind kind, StepAction<T> action, @Nullable Compensation<T> compensation)

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,9 +22,14 @@ import java.util.regex.Pattern;
  * @param before the revision of the entry that an earlier saga with this id has left; 0 if none had
  *     the id
  * @param context the diagnostic context of the thread that started the saga
+ * @param waits the current wait, and the signals received
  */
 record StoredTexts(
-    List<String> interventions, Attempt attempt, long before, Map<String, String> context) {
+    List<String> interventions,
+    Attempt attempt,
+    long before,
+    Map<String, String> context,
+    StoredWaits waits) {
 
   /** The room for the context, in characters of its stored form. */
   private static final int MOST_CONTEXT = 1_500;
@@ -34,19 +40,25 @@ record StoredTexts(
   private static final Pattern BEFORE = Pattern.compile("after revision ([1-9][0-9]{0,18})");
 
   /** The texts of a new saga. */
-  static final StoredTexts NONE = new StoredTexts(List.of(), Attempt.FIRST, 0, Map.of());
+  static final StoredTexts NONE =
+      new StoredTexts(List.of(), Attempt.FIRST, 0, Map.of(), StoredWaits.NONE);
 
   StoredTexts {
     interventions = interventions.stream().map(Progress::cut).toList();
     context = Collections.unmodifiableMap(new LinkedHashMap<>(context));
   }
 
+  /** Returns these texts for another attempt, which also ends the current wait. */
   StoredTexts with(Attempt other) {
-    return new StoredTexts(interventions, other, before, context);
+    return new StoredTexts(interventions, other, before, context, waits.with(Optional.empty()));
+  }
+
+  StoredTexts with(StoredWaits others) {
+    return new StoredTexts(interventions, attempt, before, context, others);
   }
 
   StoredTexts following(long revision) {
-    return new StoredTexts(interventions, attempt, revision, context);
+    return new StoredTexts(interventions, attempt, revision, context, waits);
   }
 
   /**
@@ -63,7 +75,7 @@ record StoredTexts(
         left -= text.length();
       }
     }
-    return new StoredTexts(interventions, attempt, before, fitting);
+    return new StoredTexts(interventions, attempt, before, fitting, waits);
   }
 
   private static String stored(Map.Entry<String, String> entry) {
@@ -76,13 +88,14 @@ record StoredTexts(
   StoredTexts after(String intervention) {
     List<String> more = new ArrayList<>(interventions);
     more.add(intervention);
-    return new StoredTexts(more, attempt, before, context);
+    return new StoredTexts(more, attempt, before, context, waits);
   }
 
   /** Returns all texts in their stored form. */
   List<String> all() {
     List<String> all = new ArrayList<>(interventions);
     context.entrySet().forEach(entry -> all.add(stored(entry)));
+    all.addAll(waits.all());
     if (before != 0) {
       all.add("after revision " + before);
     }
@@ -98,7 +111,9 @@ record StoredTexts(
     Attempt attempt = Attempt.FIRST;
     long before = 0;
     Map<String, String> context = new LinkedHashMap<>();
+    StoredWaits waits = StoredWaits.NONE;
     for (String text : all) {
+      Optional<StoredWaits> more = waits.read(text);
       Matcher tried = ATTEMPT.matcher(text);
       Matcher reused = BEFORE.matcher(text);
       Matcher entry = CONTEXT.matcher(text);
@@ -110,10 +125,12 @@ record StoredTexts(
         context.put(
             URLDecoder.decode(entry.group(1), StandardCharsets.UTF_8),
             URLDecoder.decode(entry.group(2), StandardCharsets.UTF_8));
+      } else if (more.isPresent()) {
+        waits = more.get();
       } else {
         interventions.add(text);
       }
     }
-    return new StoredTexts(interventions, attempt, before, context);
+    return new StoredTexts(interventions, attempt, before, context, waits);
   }
 }

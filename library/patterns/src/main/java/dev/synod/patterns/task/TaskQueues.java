@@ -1,12 +1,14 @@
 package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +26,19 @@ public final class TaskQueues implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Delivery<?>> deliveries = new TreeMap<>();
   private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
+  private final List<Companion> companions = new ArrayList<>();
+  private final List<Scope> accompanying = new ArrayList<>();
   private boolean running;
+
+  /** Background work that runs while the handlers do. */
+  @Internal
+  public interface Companion {
+    /** Starts the work. Closing the result stops it without waiting. */
+    Scope start();
+
+    /** Waits for work that has outlived its handler, and returns whether it has all finished. */
+    boolean awaitIdle(long deadline) throws InterruptedException;
+  }
 
   /** Creates queues whose handlers do not run before {@link #start}. */
   @Internal
@@ -101,6 +115,20 @@ public final class TaskQueues implements AutoCloseable {
     }
   }
 
+  /** Starts and stops background work together with the handlers. */
+  @Internal
+  public void accompany(Companion companion) {
+    lock.lock();
+    try {
+      companions.add(companion);
+      if (running) {
+        start();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Tells the local worker of a queue that a task has been committed, or is about to be. */
   void wake(String queue) {
     Dispatcher dispatcher = dispatchers.get(queue);
@@ -119,6 +147,9 @@ public final class TaskQueues implements AutoCloseable {
           dispatchers.put(queue, Dispatcher.start(delivery));
         }
       });
+      while (accompanying.size() < companions.size()) {
+        accompanying.add(companions.get(accompanying.size()).start());
+      }
     } finally {
       lock.unlock();
     }
@@ -132,19 +163,28 @@ public final class TaskQueues implements AutoCloseable {
    */
   public boolean stop(Duration grace) throws InterruptedException {
     List<Dispatcher> stopping;
+    List<Companion> others;
+    List<Scope> theirWork;
     lock.lock();
     try {
       running = false;
       stopping = List.copyOf(new TreeMap<>(dispatchers).values());
       dispatchers.clear();
+      others = List.copyOf(companions.subList(0, accompanying.size()));
+      theirWork = List.copyOf(accompanying);
+      accompanying.clear();
     } finally {
       lock.unlock();
     }
     long deadline = runtime.host().nanoTime() + grace.toNanos();
     stopping.forEach(dispatcher -> dispatcher.stopBy(deadline));
+    theirWork.forEach(Scope::close);
     boolean finished = true;
     for (Dispatcher dispatcher : stopping) {
       finished &= dispatcher.awaitStop();
+    }
+    for (Companion companion : others) {
+      finished &= companion.awaitIdle(deadline);
     }
     return finished;
   }

@@ -19,7 +19,7 @@ final class TakeOver {
         entry.key(),
         new Nonce(1, 1),
         new Guard.Revision(entry.revision()),
-        Sagas.put(Limits.STANDARD, Shop.OPTIONS, Progress.decode(entry.key(), entry.value())));
+        SagaRunner.put(Limits.STANDARD, Shop.OPTIONS, Progress.decode(entry.key(), entry.value())));
   }
 
   /** Begins a saga, and does not go on. */
@@ -28,6 +28,6 @@ final class TakeOver {
         "saga/checkout/" + id,
         new Nonce(2, 2),
         Guard.absent(),
-        Sagas.put(Limits.STANDARD, Shop.OPTIONS, Progress.begin(saga, data)));
+        SagaRunner.put(Limits.STANDARD, Shop.OPTIONS, Progress.begin(saga, data)));
   }
 }

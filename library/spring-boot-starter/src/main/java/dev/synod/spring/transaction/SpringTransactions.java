@@ -46,6 +46,11 @@ public final class SpringTransactions implements FrameworkTransactions {
   }
 
   @Override
+  public boolean providesTaskQueues() {
+    return true;
+  }
+
+  @Override
   public void stepRecorded() {
     if (HAS_TRANSACTIONS) {
       GuardedStepRollback.markCurrentTransaction();

@@ -1,0 +1,17 @@
+package dev.synod.patterns.saga;
+
+/** The result of sending a signal to a saga. It is final once the sender's transaction commits. */
+public enum SignalResult {
+  /**
+   * The signal is stored, and the wait can no longer time out. If no saga ever receives the signal,
+   * it becomes a dead letter in the queue {@code saga/NAME}.
+   */
+  ACCEPTED,
+  /** A signal with this name was accepted earlier. The first payload counts. */
+  DUPLICATE,
+  /**
+   * The saga will not receive the signal, because the wait has timed out or was skipped, or the
+   * saga was compensated. Nothing is stored, so the sender must undo what the signal announces.
+   */
+  TOO_LATE
+}

@@ -17,7 +17,7 @@ class GuideTest {
         new ArrayList<>(GuideCode.of("docs/guides/stores.md", "docs/guides/distributed-lock.md"));
     blocks.addAll(
         GuideCode.of("docs/guides/idempotency.md", "assistants/skills/idempotency/SKILL.md"));
-    blocks.addAll(GuideCode.of("docs/guides/changing-stores.md"));
+    blocks.addAll(GuideCode.of("docs/guides/changing-stores.md", "docs/guides/tasks.md"));
     assertThat(blocks).hasSizeGreaterThan(4);
     return blocks;
   }

@@ -187,10 +187,9 @@ public final class SagaOperator {
     return SagaCases.scan(leases, after, most, SagaCases::isWaiting);
   }
 
-  /** Like {@link #summarize}, but leaves out the sagas that await a signal or sleep. */
-  public Summary summarizeActive(String after, int most) {
-    Predicate<Progress> active = saga -> SagaCases.isOpen(saga) && !SagaCases.isWaiting(saga);
-    return SagaCases.scan(leases, after, most, active).summary();
+  /** Like {@link #summarize}, but also reports what the sagas wait for. */
+  public Overview overview(String after, int most) {
+    return SagaCases.scan(leases, after, most, SagaCases::isOpen);
   }
 
   /**

@@ -67,7 +67,7 @@ class WaitingSagaOperatorTest {
           .isEqualTo(
               new SagaOperator.Case(
                   KEY, open().token(), "paid", false, wait.describe(), List.of()));
-      assertThat(operator.summarizeActive("", 10).page().cases()).isEmpty();
+      assertThat(operator.overview("", 10)).isEqualTo(operator.listWaiting("", 10));
       assertThat(operator.parked()).isEmpty();
       assertThatIllegalArgumentException()
           .isThrownBy(() -> operator.retry(open(), "Ada"))

@@ -45,7 +45,7 @@ class BadOptionsTest {
         "prove chain | prove: unknown target \"chain\"; expected one of raft, paxos, zab,"
             + " pbft, primary-standby,"
             + " multi-leader, leaderless, abd, partitioned, lock, shared-lock, election,"
-            + " idempotency, saga, commit, calls, limits, or the path of a design.yaml",
+            + " idempotency, saga, commit, calls, limits, outbox, or the path of a design.yaml",
         "prove raft --nodes 0 | --nodes: found 0, expected 1 to 15",
         "prove raft --nodes 16 | --nodes: found 16, expected 1 to 15",
         "prove raft --nodes" + " | --nodes: missing value, expected an integer",

@@ -240,7 +240,7 @@ public final class ProveOptions {
         "--class --nodes --set --level --faults --keep --chance --shard --results --merge"
             + " --mutations --budget",
         pattern);
-    if (pattern.equals("calls")) {
+    if (pattern.equals("calls") || pattern.equals("outbox")) {
       refuse("--store", pattern);
     }
     requireForRuns();

@@ -143,6 +143,7 @@ class ProvePatternTest {
         "lock --mutant no-such|--mutant: unknown mutant \"no-such\"; expected one of"
             + " claim-not-forced",
         "calls --store async|--store cannot be used with calls",
+        "outbox --store async|--store cannot be used with outbox",
         "raft --store async|--store cannot be used with raft",
         "queue|prove: unknown target \"queue\"; expected one of raft, paxos, zab, pbft",
       })

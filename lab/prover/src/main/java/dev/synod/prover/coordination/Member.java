@@ -6,6 +6,7 @@ import dev.synod.core.guarantee.Guarantee;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.SimulatedProcess;
@@ -44,7 +45,12 @@ public record Member(
 
   /** Leases with the usual options, whose events are in the trace. */
   public Leases leases() {
-    return new Leases(store, host, new TracingObserver(this, event -> {}), LeaseOptions.DEFAULT);
+    return new Leases(store, host, observer(), LeaseOptions.DEFAULT);
+  }
+
+  /** An observer that writes events into the trace. */
+  public Observer observer() {
+    return new TracingObserver(this, event -> {});
   }
 
   /** The same, but half of them do not retry, so that the outcome of a write is often unknown. */

@@ -317,7 +317,7 @@ public final class StoreEngine {
    *
    * @throws StoreException if the store refuses it
    */
-  void logIn() {
+  public void logIn() {
     if (scheduler.now() < noLoginUntil) {
       throw new StoreException("the login failed", false, null);
     }
@@ -348,7 +348,13 @@ public final class StoreEngine {
     }
   }
 
-  private long nowMicros() {
+  /** When the latest restart or failover ends, in virtual time; 0 if there has been none. */
+  public long awayUntil() {
+    return awayUntil;
+  }
+
+  /** Reads the store's clock. */
+  public long nowMicros() {
     return Math.floorDiv(clock.read(scheduler.now()), MICRO);
   }
 

@@ -3,6 +3,7 @@ package dev.synod.prover.coordination;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,16 @@ final class TracingObserver implements Observer {
   @Override
   public void happened(TransactionEvent event) {
     record(event);
+  }
+
+  @Override
+  public void happened(TaskEvent event) {
+    record(event);
+  }
+
+  @Override
+  public Span beginTask(String queue, String id, int attempt) {
+    return span(queue + ":" + id);
   }
 
   private void record(Object event) {

@@ -11,6 +11,7 @@ import dev.synod.prover.pattern.lock.ElectionScenario;
 import dev.synod.prover.pattern.lock.LockScenario;
 import dev.synod.prover.pattern.lock.SharedLockScenario;
 import dev.synod.prover.pattern.saga.SagaScenario;
+import dev.synod.prover.pattern.task.OutboxScenario;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,7 +24,15 @@ public final class Scenarios implements PatternScenarios {
   @Override
   public List<String> patterns() {
     return List.of(
-        "lock", "shared-lock", "election", "idempotency", "saga", "commit", "calls", "limits");
+        "lock",
+        "shared-lock",
+        "election",
+        "idempotency",
+        "saga",
+        "commit",
+        "calls",
+        "limits",
+        "outbox");
   }
 
   @Override
@@ -43,6 +52,7 @@ public final class Scenarios implements PatternScenarios {
       case "commit" -> CommitScenario.on(model);
       case "calls" -> CallScenario.withoutStore();
       case "limits" -> LimitsScenario.on(model);
+      case "outbox" -> OutboxScenario.create();
       default ->
           throw new IllegalArgumentException(
               "found %s, expected one of %s".formatted(pattern, patterns()));

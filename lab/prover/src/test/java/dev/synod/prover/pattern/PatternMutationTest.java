@@ -82,6 +82,19 @@ class PatternMutationTest {
     "limits, grants-add-up, linearizable, credits-kept, 10",
     "limits, no-time-while-clock-stands, linearizable, rate-reached, 40",
     "limits, full-queue-refuses-the-newcomer, linearizable, permits-kept, 20",
+    "outbox, unreadable-is-dropped, linearizable, nothing-lost, 20",
+    "outbox, added-outside-the-transaction, linearizable, only-committed, 20",
+    "outbox, key-of-attempt, linearizable, one-effect, 40",
+    "outbox, second-head, linearizable, key-order, 100",
+    "outbox, token-of-the-task, linearizable, tokens-rise, 20",
+    "outbox, delay-in-whole-seconds, linearizable, never-early, 20",
+    "outbox, cancels-a-running-task, linearizable, canceled, 100",
+    "outbox, lost-lease-is-ignored, linearizable, loss-interrupts, 200",
+    "outbox, stop-does-not-wait, linearizable, graceful-stop, 100",
+    "outbox, settlements-dropped, linearizable, no-waste, 20",
+    "outbox, dead-letter-blocks-the-queue, linearizable, others-not-blocked, 20",
+    "outbox, cleanup-stays-marked, linearizable, nothing-left, 20",
+    "outbox, position-never-rewinds, linearizable, progress, 100",
   })
   void eachGuaranteeCatchesAMutant(
       String pattern, String id, String store, String guarantee, long seeds) {
@@ -143,6 +156,17 @@ class PatternMutationTest {
     "limits, permits-kept-ready-for-ever, linearizable, rate-kept, 100",
     "limits, time-by-own-clock, linearizable, rate-kept, 20",
     "limits, failed-start-keeps-its-permit, linearizable, permits-kept, 20",
+    "outbox, completed-after-the-commit, linearizable, one-effect, 40",
+    "outbox, completed-before-the-handler, linearizable, nothing-lost, 20",
+    "outbox, completes-without-the-token, linearizable, one-effect, 100",
+    "outbox, completion-is-not-checked, linearizable, one-effect, 100",
+    "outbox, dead-letter-is-deleted, linearizable, nothing-lost, 40",
+    "outbox, dead-letter-never-blocks, linearizable, key-order, 20",
+    "outbox, key-is-dropped, linearizable, key-order, 20",
+    "outbox, lease-not-renewed, linearizable, no-waste, 20",
+    "outbox, lost-handover, linearizable, progress, 20",
+    "outbox, partitioned-worker-continues, linearizable, loss-interrupts, 1000",
+    "outbox, retention-is-ignored, linearizable, one-effect, 20",
   })
   void theOtherMutantsOfTheseGuaranteesAreCaught(
       String pattern, String id, String store, String guarantee, long seeds) {

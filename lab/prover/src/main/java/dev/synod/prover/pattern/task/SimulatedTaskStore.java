@@ -1,0 +1,180 @@
+package dev.synod.prover.pattern.task;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.coordination.Member;
+import dev.synod.prover.coordination.PatternFault;
+import dev.synod.prover.coordination.StoreWorld;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** A process's client of the {@link TaskDatabase}. */
+final class SimulatedTaskStore implements TaskStore {
+
+  private final TaskDatabase database;
+  private final MemoryTaskStore table;
+  private final Member member;
+  private final StoreWorld world;
+
+  /** The queues whose last poll was made to fail. */
+  private final Set<String> justFailed = new TreeSet<>();
+
+  SimulatedTaskStore(TaskDatabase database, Member member) {
+    this.database = database;
+    this.table = database.tasks();
+    this.member = member;
+    this.world = member.world();
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return SimulatedTransaction.of(connection)
+        .executeUnlocked(
+            "add " + tasks.getFirst().id(),
+            session -> tasks.stream().anyMatch(t -> table.isLocked(session, t.queue(), t.id())),
+            session -> table.add(session, tasks));
+  }
+
+  @Override
+  public boolean cancel(Connection connection, String queue, String id) {
+    return SimulatedTransaction.of(connection)
+        .executeUnlocked(
+            "cancel " + id,
+            session -> table.isLocked(session, queue, id),
+            session -> table.cancel(session, queue, id));
+  }
+
+  @Override
+  public boolean complete(Connection connection, String queue, TaskLease lease) {
+    return SimulatedTransaction.of(connection)
+        .executeUnlocked(
+            "complete " + lease.id(),
+            session -> table.isLocked(session, queue, lease.id()),
+            session -> table.complete(session, queue, lease));
+  }
+
+  @Override
+  public Optional<StoredTask> find(Connection connection, String queue, String id) {
+    return SimulatedTransaction.of(connection)
+        .execute("find " + id, session -> table.find(session, queue, id));
+  }
+
+  @Override
+  public Optional<StoredTask> find(String queue, String id) {
+    return call("find " + id, () -> table.find(queue, id));
+  }
+
+  @Override
+  public <R> R transaction(TransactionWork<R> work) throws Exception {
+    try (SimulatedTransaction transaction = database.begin(member)) {
+      R result = work.run(transaction.connection());
+      transaction.commit();
+      return result;
+    }
+  }
+
+  @Override
+  public Poll.Response poll(Poll request) {
+    String queue = request.queue();
+    if (!justFailed.remove(queue)
+        && database.failsSettlements()
+        && !request.settlements().isEmpty()) {
+      justFailed.add(queue);
+      world.trace().fault(PatternFault.LOST_REQUEST, member.name(), () -> "poll " + queue);
+      throw new StoreException("the connection was reset", true, null);
+    }
+    return call("poll " + queue, () -> serve(request));
+  }
+
+  private Poll.Response serve(Poll request) {
+    Poll.Response response = table.poll(request);
+    if (!request.settlements().isEmpty()) {
+      member.note(() -> "settles " + request.settlements() + ", lost " + response.lost());
+      database.changed();
+    }
+    for (ClaimedTask task : response.claimed()) {
+      member.note(() -> "claims %s, attempt %d".formatted(task.lease(), task.attempt()));
+      database.claimed(request.queue(), task);
+    }
+    return response;
+  }
+
+  @Override
+  public Scope watch(String queue, Runnable listener) {
+    if (!database.notifies()) {
+      return Scope.NONE;
+    }
+    world.engine().logIn();
+    Scope watch = table.watch(queue, () -> tell(queue, listener));
+    Runnable ended = member.host().leftovers().add("the watch of", queue);
+    return () -> {
+      watch.close();
+      ended.run();
+    };
+  }
+
+  private void tell(String queue, Runnable listener) {
+    if (world.network().occurs(PatternFault.LOST_HINT)) {
+      world.trace().fault(PatternFault.LOST_HINT, member.name(), () -> queue);
+    } else {
+      world.network().tell(listener);
+    }
+  }
+
+  @Override
+  public int cleanUp(String queue, Duration retention, int limit) {
+    return change("clean up " + queue, () -> table.cleanUp(queue, retention, limit));
+  }
+
+  @Override
+  public List<String> queues() {
+    return call("list the queues", table::queues);
+  }
+
+  @Override
+  public QueueStatistics statistics(String queue) {
+    return call("summarize " + queue, () -> table.statistics(queue));
+  }
+
+  @Override
+  public List<StoredTask> list(String queue, TaskState state, long after, int limit) {
+    return call("list " + queue, () -> table.list(queue, state, after, limit));
+  }
+
+  @Override
+  public boolean resolve(StoredTask seen, Resolution resolution, String note) {
+    return change("resolve " + seen.id(), () -> table.resolve(seen, resolution, note));
+  }
+
+  private <R> R change(String what, Supplier<R> server) {
+    return call(
+        what,
+        () -> {
+          R result = server.get();
+          database.changed();
+          return result;
+        });
+  }
+
+  private <R> R call(String what, Supplier<R> server) {
+    return database.call(member, what, () -> Optional.of(server.get()));
+  }
+
+  /** Nothing to close. */
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,144 @@
+package dev.synod.prover.pattern.task;
+
+import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
+
+import dev.synod.patterns.store.StoreException;
+import dev.synod.prover.coordination.Member;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A transaction in the {@link TaskDatabase}. Each statement is a round trip, and runs at most once,
+ * as on a TCP connection. The transaction stays open while its client is paused, and for a while
+ * after the client has crashed or timed out, so a late commit can still succeed.
+ */
+public final class SimulatedTransaction implements AutoCloseable {
+
+  private static final long LOCK_CHECK_NANOS = LEASE_NANOS / 50;
+  private static final int MOST_LOCK_CHECKS = 50;
+
+  private final TaskDatabase database;
+  private final Member member;
+  private final Connection session;
+  private final List<Runnable> effects = new ArrayList<>();
+  private boolean ended;
+
+  SimulatedTransaction(TaskDatabase database, Member member) {
+    this.database = database;
+    this.member = member;
+    this.session = database.tasks().connect();
+  }
+
+  private record Handle(SimulatedTransaction transaction) implements InvocationHandler {
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws SQLException {
+      if (method.getName().equals("getAutoCommit")) {
+        return false;
+      }
+      throw new SQLFeatureNotSupportedException("not simulated: Connection." + method.getName());
+    }
+  }
+
+  /** Returns the connection to pass to the library. */
+  public Connection connection() {
+    return (Connection)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {Connection.class}, new Handle(this));
+  }
+
+  static SimulatedTransaction of(Connection connection) {
+    return ((Handle) Proxy.getInvocationHandler(connection)).transaction();
+  }
+
+  /** Changes a table of the application. The effect runs if and when the transaction commits. */
+  public void write(String what, Runnable effect) {
+    execute(what, unused -> effects.add(effect));
+  }
+
+  <R> R execute(String what, Function<Connection, R> statement) {
+    List<R> result = new ArrayList<>();
+    return database.call(
+        member,
+        what,
+        () -> {
+          if (result.isEmpty() && !ended) {
+            result.add(statement.apply(session));
+          }
+          return result.stream().findFirst();
+        });
+  }
+
+  /** Runs a statement once no other transaction locks its rows. Deadlocks end by a timeout. */
+  <R> R executeUnlocked(
+      String what, Predicate<Connection> locked, Function<Connection, R> statement) {
+    for (int checks = 0; checks < MOST_LOCK_CHECKS; checks++) {
+      Optional<R> result =
+          execute(
+              what, on -> locked.test(on) ? Optional.<R>empty() : Optional.of(statement.apply(on)));
+      if (result.isPresent()) {
+        return result.get();
+      }
+      member.world().trace().counted("lock-waits");
+      member.sleep(LOCK_CHECK_NANOS);
+    }
+    throw new StoreException(what + " timed out waiting for a lock", true, null);
+  }
+
+  /**
+   * Commits the transaction.
+   *
+   * @throws StoreException if the outcome is unknown
+   */
+  public void commit() {
+    execute(
+        "commit",
+        unused -> {
+          end(true);
+          effects.forEach(Runnable::run);
+          database.changed();
+          return true;
+        });
+  }
+
+  /** Rolls the transaction back, unless it commits first. */
+  @Override
+  public void close() {
+    if (!ended) {
+      long delay =
+          member.random().between(0, LEASE_NANOS / (member.random().chance(200_000) ? 2 : 200));
+      member.world().at(member.world().now() + delay, this::rollBack);
+    }
+  }
+
+  void rollBack() {
+    if (!ended) {
+      member.world().trace().counted("rollbacks");
+      end(false);
+    }
+  }
+
+  private void end(boolean commit) {
+    ended = true;
+    member.note(() -> "a transaction " + (commit ? "commits" : "rolls back"));
+    try (session) {
+      if (commit) {
+        session.commit();
+      }
+    } catch (SQLException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+}

@@ -1,0 +1,148 @@
+package dev.synod.prover.pattern.task;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TaskRuntime;
+import dev.synod.patterns.task.TaskTransactions;
+import dev.synod.prover.coordination.Member;
+import dev.synod.prover.coordination.StoreWorld;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The application's database server, with its task table. It shares the clock and the outages of
+ * the simulated store. An outage rolls back the open transactions, and loses no commit.
+ */
+public final class TaskDatabase {
+
+  private final StoreWorld world;
+  private final MemoryTaskStore tasks;
+  private final List<SimulatedTransaction> open = new ArrayList<>();
+  private final boolean notifies;
+  private BiConsumer<String, ClaimedTask> claims = (queue, task) -> {};
+  private Runnable changes = () -> {};
+  private long lastOutage;
+  private long clockNanos;
+  private boolean failsSettlements;
+
+  /** An empty database. The seed decides whether it sends notifications. */
+  public TaskDatabase(StoreWorld world) {
+    this.world = world;
+    tasks = new MemoryTaskStore(new ServerClock());
+    notifies = world.random("task notifications").chance(500_000);
+  }
+
+  /** The queues of a process, not yet started. */
+  public TaskQueues queues(Member member) {
+    SimulatedTaskStore store = new SimulatedTaskStore(this, member);
+    return new TaskQueues(
+        new TaskRuntime(
+            store,
+            TaskTransactions.explicit(store),
+            member.host(),
+            member.observer(),
+            TaskRuntime.Settings.NONE));
+  }
+
+  /** Begins a transaction of a process. */
+  public SimulatedTransaction begin(Member member) {
+    SimulatedTransaction transaction = new SimulatedTransaction(this, member);
+    open.removeIf(SimulatedTransaction::hasEnded);
+    open.add(transaction);
+    return transaction;
+  }
+
+  /** The table itself, for the server's side of a call and for checks. */
+  public MemoryTaskStore tasks() {
+    return tasks;
+  }
+
+  /** Reads the database's clock, which never runs backward. */
+  public long nowNanos() {
+    clockNanos = Math.max(clockNanos, world.engine().nowMicros() * 1_000);
+    return clockNanos;
+  }
+
+  /** Sets the listeners for each claim, and for the end of each call that may change a task. */
+  void observe(BiConsumer<String, ClaimedTask> onClaim, Runnable onChange) {
+    claims = onClaim;
+    changes = onChange;
+  }
+
+  void claimed(String queue, ClaimedTask task) {
+    claims.accept(queue, task);
+  }
+
+  void changed() {
+    changes.run();
+  }
+
+  boolean notifies() {
+    return notifies;
+  }
+
+  /** From now on, a poll with settlements fails unless the previous poll has just failed. */
+  void failSettlementsOnce() {
+    failsSettlements = true;
+  }
+
+  boolean failsSettlements() {
+    return failsSettlements;
+  }
+
+  /**
+   * Sends a request over the simulated network.
+   *
+   * @param server returns empty to leave the request without a response
+   * @throws StoreException if no response arrives; the request may still take effect
+   */
+  <R> R call(Member member, String what, Supplier<Optional<R>> server) {
+    world.engine().logIn();
+    return member
+        .call(what, () -> isUp() ? server.get() : Optional.empty())
+        .orElseThrow(() -> new StoreException(what + " timed out", true, null));
+  }
+
+  private boolean isUp() {
+    long outage = world.engine().awayUntil();
+    if (outage != lastOutage) {
+      lastOutage = outage;
+      open.forEach(SimulatedTransaction::rollBack);
+    }
+    return world.now() >= outage;
+  }
+
+  /** The server handles each request in one event, so it needs only a clock. */
+  private final class ServerClock implements Host {
+    @Override
+    public long nanoTime() {
+      return nowNanos();
+    }
+
+    @Override
+    public long randomLong() {
+      throw new IllegalStateException("the simulated database has no random numbers");
+    }
+
+    @Override
+    public Signal signal() {
+      throw new IllegalStateException("a request to the simulated database must not wait");
+    }
+
+    @Override
+    public Task start(String name, Runnable work) {
+      throw new IllegalStateException("the simulated database has no threads");
+    }
+
+    @Override
+    public Task current() {
+      throw new IllegalStateException("the simulated database has no threads");
+    }
+  }
+}

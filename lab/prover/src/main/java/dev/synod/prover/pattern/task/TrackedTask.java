@@ -1,0 +1,101 @@
+package dev.synod.prover.pattern.task;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the checks know about one call that adds a task. IDs repeat, but numbers do not. */
+final class TrackedTask {
+
+  /** How the handler treats the task. */
+  enum Kind {
+    ORDINARY,
+    /** Takes longer than a lease. */
+    SLOW,
+    /** Fails in its first two runs. */
+    FLAKY,
+    /** Is postponed in its first run. */
+    POSTPONED,
+    /** Ignores interrupts in its first run, and outlasts the timeout and the lease. */
+    STUBBORN,
+    /** Fails until an operator retries it. */
+    FAILING,
+    /** Is rejected until an operator retries it. */
+    REJECTED,
+    /** Has a payload that no worker can decode. */
+    UNREADABLE
+  }
+
+  /** The payload of a task. */
+  record Payload(int number) {}
+
+  final int number;
+  final String queue;
+  final String id;
+  final @Nullable String key;
+  final Kind kind;
+  final long delayNanos;
+
+  /** The tokens of its claims, in order. */
+  final List<Long> tokens = new ArrayList<>();
+
+  /** The earliest time at which it may run, by the database's clock. */
+  long dueAt;
+
+  /** Positions in the order of all events; the maximum until the event has happened. */
+  long addCalled;
+
+  long addReturned = Long.MAX_VALUE;
+  long committed = Long.MAX_VALUE;
+
+  /** When the database finished it, by the database's clock. */
+  long finishedAt = Long.MAX_VALUE;
+
+  /** How many earlier tasks had its ID, and were deleted. */
+  int generation;
+
+  int runs;
+  int runningHandlers;
+  int effects;
+  boolean canceled;
+
+  /** Whether an operator has tried to retry or cancel it. */
+  boolean resolved;
+
+  /** Whether it was a dead letter that let the later tasks of its key run. */
+  boolean skipped;
+
+  /** Whether it was added after all faults that can repeat a handler. */
+  boolean calm;
+
+  TrackedTask(
+      int number, String queue, String id, @Nullable String key, Kind kind, long delayNanos) {
+    this.number = number;
+    this.queue = queue;
+    this.id = id;
+    this.key = key;
+    this.kind = kind;
+    this.delayNanos = delayNanos;
+  }
+
+  boolean isCommitted() {
+    return committed != Long.MAX_VALUE;
+  }
+
+  boolean sharesKeyWith(TrackedTask other) {
+    return number != other.number
+        && key != null
+        && key.equals(other.key)
+        && queue.equals(other.queue);
+  }
+
+  /** Whether it was both added and committed first. Otherwise, either order is allowed. */
+  boolean precedes(TrackedTask other) {
+    return sharesKeyWith(other) && addReturned < other.addCalled && committed < other.committed;
+  }
+
+  @Override
+  public String toString() {
+    return "task %s:%s%s".formatted(queue, id, key == null ? "" : " of " + key);
+  }
+}

@@ -1,0 +1,29 @@
+package dev.synod.prover.pattern.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.core.guarantee.Guarantee;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.coordination.StoreModel;
+import dev.synod.prover.pattern.Campaigns;
+import org.junit.jupiter.api.Test;
+
+class OutboxSimulationTest {
+
+  private final PatternScenario scenario = OutboxScenario.create();
+
+  @Test
+  void everyGuaranteeIsExercisedAndHoldsUnderEveryFault() {
+    PatternTotals totals = Campaigns.run(scenario, 20);
+
+    Campaigns.assertBreaksOnly(scenario, totals);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
+    Campaigns.assertProcessesLackWhatTheyNeed(totals);
+    assertThat(totals.tried())
+        .containsAll(scenario.occasional().stream().map(Guarantee::id).toList());
+    assertThat(totals.activity())
+        .containsKeys("commits-out-of-order", "duplicate-ids", "lock-waits", "dead-letters")
+        .containsKey("duplicates-at-the-consumer");
+  }
+}

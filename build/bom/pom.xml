@@ -104,6 +104,11 @@
       </dependency>
       <dependency>
         <groupId>dev.synod</groupId>
+        <artifactId>synod-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
         <artifactId>synod-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

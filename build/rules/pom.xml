@@ -95,6 +95,10 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-spring-boot-starter</artifactId>
       <exclusions>
         <!-- The rules look at its own classes; the rest would bring another logger. -->

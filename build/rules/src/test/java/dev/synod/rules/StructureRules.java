@@ -56,6 +56,7 @@ final class StructureRules {
     uses.put("patterns", List.of("core", "time"));
     uses.put("stores", List.of("core", "patterns"));
     uses.put("micrometer", List.of("core", "patterns"));
+    uses.put("kafka", List.of("core", "patterns"));
     uses.put("prover", List.of("core", "protocols", "simulator", "checker", "patterns"));
     uses.put("proof", List.of("core", "design", "simulator", "checker", "prover"));
     uses.put("advisor", List.of("core", "design", "partitioning"));
@@ -68,7 +69,7 @@ final class StructureRules {
     uses.put("junit", List.of("core", "checker", "simulator", "report"));
     uses.put("cli", below(uses));
     uses.put("bench", below(uses));
-    uses.put("spring", List.of("core", "patterns", "stores", "micrometer"));
+    uses.put("spring", List.of("core", "patterns", "stores", "micrometer", "kafka"));
     return uses;
   }
 

@@ -38,6 +38,7 @@ class SignaturesTest {
     "dev.synod.partitioning",
     "dev.synod.junit",
     "dev.synod.micrometer",
+    "dev.synod.kafka",
     "dev.synod.spring",
     "dev.synod.core",
     "dev.synod.checker",

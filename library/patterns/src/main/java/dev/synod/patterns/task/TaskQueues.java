@@ -28,7 +28,7 @@ public final class TaskQueues implements AutoCloseable {
   private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
   private final List<Companion> companions = new ArrayList<>();
   private final List<Scope> accompanying = new ArrayList<>();
-  private boolean running;
+  private volatile boolean running;
 
   /** Background work that runs while the handlers do. */
   @Internal
@@ -187,6 +187,28 @@ public final class TaskQueues implements AutoCloseable {
       finished &= companion.awaitIdle(deadline);
     }
     return finished;
+  }
+
+  /** Returns whether handlers are being run. This is false as soon as {@link #stop} is called. */
+  public boolean isRunning() {
+    return running;
+  }
+
+  /** Stops the handler of one queue as {@link #stop} does, and removes it. */
+  @Internal
+  public void removeHandler(String queue, Duration grace) throws InterruptedException {
+    Dispatcher dispatcher;
+    lock.lock();
+    try {
+      deliveries.remove(queue);
+      dispatcher = dispatchers.remove(queue);
+    } finally {
+      lock.unlock();
+    }
+    if (dispatcher != null) {
+      dispatcher.stopBy(runtime.host().nanoTime() + grace.toNanos());
+      dispatcher.awaitStop();
+    }
   }
 
   /** Calls {@link #stop} with a grace period of 30 seconds. The store remains open. */

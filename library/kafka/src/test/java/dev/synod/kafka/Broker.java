@@ -1,0 +1,144 @@
+package dev.synod.kafka;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/** A Kafka broker in its own process, which the tests of this module share. */
+final class Broker {
+  private static final String SETTINGS =
+      """
+      process.roles=broker,controller
+      node.id=1
+      listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+      controller.listener.names=CONTROLLER
+      controller.quorum.voters=1@127.0.0.1:%2$d
+      log.dirs=%3$s
+      auto.create.topics.enable=false
+      offsets.topic.replication.factor=1
+      offsets.topic.num.partitions=1
+      log.cleaner.enable=false
+      authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      allow.everyone.if.no.acl.found=true
+      broker.heartbeat.interval.ms=300
+      broker.session.timeout.ms=3000
+      controller.quorum.fetch.timeout.ms=500
+      """;
+
+  private static Broker shared;
+
+  private final Path folder;
+  private final int port;
+  private volatile Jvm jvm;
+
+  private Broker() throws IOException {
+    folder = Files.createTempDirectory("synod-kafka");
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket clients = new ServerSocket(0, 1, loopback);
+        ServerSocket controller = new ServerSocket(0, 1, loopback)) {
+      port = clients.getLocalPort();
+      Files.writeString(
+          folder.resolve("server.properties"),
+          SETTINGS.formatted(port, controller.getLocalPort(), folder.resolve("data")));
+    }
+    start();
+    Runtime.getRuntime().addShutdownHook(new Thread(this::delete));
+  }
+
+  static Broker shared() {
+    try {
+      shared = shared == null ? new Broker() : shared;
+      return shared;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /** The broker's process. */
+  public static void main(String[] arguments) {
+    Thread.ofPlatform().daemon().start(() -> Jvm.haltAtEndOf(System.in));
+    String settings = Path.of(arguments[0], "server.properties").toString();
+    if (!Files.exists(Path.of(arguments[0], "data"))) {
+      kafka.tools.StorageTool.execute(
+          new String[] {"format", "-t", "AAAAAAAAAAAAAAAAAAAAAg", "-c", settings}, System.out);
+    }
+    kafka.Kafka.main(new String[] {settings});
+  }
+
+  /** Starts the process, without waiting until it is ready. */
+  void start() throws IOException {
+    jvm =
+        new Jvm(
+            Jvm.command(Broker.class, folder.toString())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start());
+  }
+
+  Jvm jvm() {
+    return jvm;
+  }
+
+  String servers() {
+    return "127.0.0.1:" + port;
+  }
+
+  Admin admin() {
+    return Admin.create(Map.of("bootstrap.servers", servers(), "default.api.timeout.ms", 180_000));
+  }
+
+  void create(String topic, int partitions, Map<String, String> settings) throws Exception {
+    try (Admin admin = admin()) {
+      admin
+          .createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(settings)))
+          .all()
+          .get();
+    }
+  }
+
+  /** Returns all records of a topic. Those of each partition are in order. */
+  List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+    try (KafkaConsumer<byte[], byte[]> consumer =
+        new KafkaConsumer<>(
+            Map.of("bootstrap.servers", servers(), "fetch.max.wait.ms", 20),
+            new ByteArrayDeserializer(),
+            new ByteArrayDeserializer())) {
+      List<TopicPartition> partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(each -> new TopicPartition(topic, each.partition()))
+              .toList();
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+      Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+      List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+      while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
+        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+      }
+      return records;
+    }
+  }
+
+  private void delete() {
+    jvm.kill();
+    try (Stream<Path> files = Files.walk(folder)) {
+      files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+}

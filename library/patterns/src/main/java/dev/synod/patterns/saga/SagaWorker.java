@@ -101,9 +101,24 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
                 throw new TaskRejectedException(reason);
               });
         };
-    if (runner.begin(id, known, reuse) instanceof SagaRunner.Begun<T>(SagaRun<T> run)) {
-      linger(run.start());
+    switch (runner.begin(id, known, reuse)) {
+      case SagaRunner.Begun<T>(SagaRun<T> run) -> linger(run.start());
+      case SagaRunner.Existing<T>(Entry entry) -> {
+        if (mayBeWithdrawn(entry)) {
+          Duration longest = clamp(retention.dividedBy(4), Duration.ZERO, MINUTE);
+          throw new TaskPostponedException(clamp(task.age(), PATIENCE, longest));
+        }
+      }
     }
+  }
+
+  /** A process that got no response when it created the entry releases it in the background. */
+  private static boolean mayBeWithdrawn(Entry entry) {
+    Progress progress = Progress.decode(entry.key(), entry.value());
+    return progress.phase() == Phase.FORWARD
+        && progress.isRunnable()
+        && progress.index() == 0
+        && progress.attempt().equals(Progress.Attempt.FIRST);
   }
 
   /** A start that has outlived a whole retention may be the one that began the earlier saga. */

@@ -28,7 +28,9 @@ record WaitProgress(Progress progress) {
   }
 
   int count() {
-    return (int) progress.definition().chars().filter(c -> anyIn(String.valueOf((char) c))).count();
+    String definition = progress.definition();
+    return definition.length()
+        - definition.replace(Wait.AWAIT_MARK, "").replace(Wait.SLEEP_MARK, "").length();
   }
 
   /** Whether the saga has reached a wait, whether or not the wait has begun. */

@@ -39,6 +39,13 @@
  * process should always run recovery. Every write is conditional on the previous revision, which
  * fences off a process that was slow rather than dead.
  *
+ * <h2>Waiting</h2>
+ *
+ * <p>With {@link dev.synod.patterns.task.TaskQueues}, a saga can start together with the caller's
+ * transaction, wait for a signal, and sleep; see {@code docs/guides/saga-waits.md}. The queue
+ * {@code saga/NAME} carries starts, signals and timers. A waiting saga has no thread and no lease
+ * to renew, and recovery does not scan it.
+ *
  * <h2>Guarantees</h2>
  *
  * <ul>
@@ -47,6 +54,8 @@
  *       dev.synod.patterns.saga.StepAction} and {@link dev.synod.patterns.saga.Compensation}.
  *       {@link dev.synod.patterns.saga.StepGuard} implements these contracts for relational
  *       databases.
+ *   <li>A signal counts once, and of a signal and its timeout exactly one wins. An accepted signal
+ *       is either received by its saga or becomes a dead letter.
  *   <li>Sagas provide no isolation: a saga's effects are visible before it finishes. {@link
  *       dev.synod.patterns.saga.SemanticLocks} exclude other sagas from a resource and let readers
  *       check whether it is being modified.
@@ -61,6 +70,9 @@
  * server crash can lose these writes, recovery compensates all compensatable steps, including any
  * that never started. With forward recovery, the steps are instead retried from the last durable
  * write. The decision to compensate is always synced.
+ *
+ * <p>A wait adds a timer task and two synced writes. Between the delivery of a signal and the next
+ * action, there is one read and one of those writes.
  *
  * <p>References: Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Frank and Zahle, "Semantic ACID
  * properties in multidatabases using remote procedure calls and update propagations", Software:

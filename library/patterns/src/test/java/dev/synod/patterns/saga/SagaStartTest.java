@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
@@ -13,6 +14,11 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.Orders.Order;
 import dev.synod.patterns.saga.SagaOutcome.Completed;
 import dev.synod.patterns.saga.SagaOutcome.UnderWay;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Guard;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.Mutation;
+import dev.synod.patterns.store.Operation;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +76,21 @@ class SagaStartTest {
       orders.settle();
       assertThat(orders.effects).containsExactly("reserve", "ship");
       assertThat(orders.tasks(TaskState.COMPLETED)).hasSize(1);
+    });
+  }
+
+  @Test
+  void aStartIsNotLostIfTheEntryThatItFindsIsWithdrawn() {
+    orders.threads.run(() -> {
+      Leases leases = orders.process().leases;
+      Mutation first = SagaRunner.put(Limits.STANDARD, Shop.OPTIONS, Progress.begin(plain, HAT));
+      orders.entries.apply(new Operation("saga/order/17", leases.nonce(), Guard.absent(), first));
+      Sagas<Order> sagas = orders.running(plain);
+      orders.start(sagas, "17");
+      orders.settle();
+      Entry unconfirmed = orders.entries.read("saga/order/17").orElseThrow();
+      orders.entries.apply(Operation.release(unconfirmed, leases.nonce()));
+      assertThat(sagas.await("17", Duration.ofMinutes(1))).contains(new Completed<>(HAT));
     });
   }
 

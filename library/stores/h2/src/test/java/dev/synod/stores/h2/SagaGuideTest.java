@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SagaGuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of("docs/guides/saga.md");
+    return GuideCode.of("docs/guides/saga.md", "docs/guides/saga-waits.md");
   }
 
   @ParameterizedTest

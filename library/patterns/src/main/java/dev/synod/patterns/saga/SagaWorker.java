@@ -156,12 +156,20 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
         throw new TaskPostponedException(
             entry.held() ? clamp(task.age().dividedBy(2), SOON, SECOND) : untilNextLook(task));
       }
-      if (wake(signal.id(), entry, found, wait -> wait.receive(signal))
+      if (wake(signal.id(), entry, found, wait -> receive(wait, signal))
           .filter(next -> next.waits().hasReceived(signal.name()))
           .isPresent()) {
         return;
       }
     }
+  }
+
+  /** A newer instance can read what it has sent. An operator's payload may be simply invalid. */
+  private Progress receive(WaitAttempt<T> wait, Signal signal) {
+    if (signal.operator().isEmpty()) {
+      readable(signal.id(), () -> wait.step().until().signal().orElseThrow().payload(signal));
+    }
+    return wait.receive(signal);
   }
 
   /** Returns the entry of a signal's saga. Without one, the signal is postponed or rejected. */

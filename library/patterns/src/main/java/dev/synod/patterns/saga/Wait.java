@@ -58,12 +58,16 @@ record Wait<T>(
       }
       SagaMessage.Signal message =
           new SagaMessage.Signal(id, name, "", codec.version(), codec.encode(type.cast(payload)));
-      codec.decode(message.payload(), message.version());
+      payload(message); // A worker must be able to read it.
       return message;
     }
 
+    P payload(SagaMessage.Signal message) {
+      return codec.decode(message.payload(), message.version());
+    }
+
     T merged(T data, SagaMessage.Signal message) {
-      return merge.apply(data, codec.decode(message.payload(), message.version()));
+      return merge.apply(data, payload(message));
     }
 
     RecordForm form() {

@@ -272,6 +272,23 @@ class SagaSignalTest {
     });
   }
 
+  record Voucher(String cents) {}
+
+  @Test
+  void aPayloadThatAnInstanceCannotReadIsLeftToAnother() {
+    orders.threads.run(() -> {
+      orders.running(orders.reserved.await("paid", Payment.class, TIMEOUT, Order::with));
+      Saga<Order> newer = orders.reserved.await("paid", Voucher.class, TIMEOUT, (o, v) -> o);
+      Sagas<Order> sagas = orders.idle(newer);
+      sagas.run("17", HAT);
+      sagas.signal(orders.connect(true), "17", "paid", new Voucher("free"));
+      orders.settle();
+      assertThat(orders.events).singleElement().isInstanceOf(TransactionEvent.SagaUnreadable.class);
+      orders.running(newer);
+      assertThat(sagas.await("17", Duration.ofMinutes(10))).contains(new Completed<>(HAT));
+    });
+  }
+
   @Test
   void aReusedIdGetsNeitherTheSignalNorTheTimerOfTheEarlierSaga() {
     orders.threads.run(() -> {

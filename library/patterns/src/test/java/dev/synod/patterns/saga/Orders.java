@@ -143,7 +143,7 @@ final class Orders implements Observer {
     }
   }
 
-  private static <I> I intercepted(Class<I> type, I target, Interceptor interceptor) {
+  static <I> I intercepted(Class<I> type, I target, Interceptor interceptor) {
     return type.cast(
         Proxy.newProxyInstance(
             Orders.class.getClassLoader(),

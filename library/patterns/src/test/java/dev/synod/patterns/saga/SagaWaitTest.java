@@ -6,6 +6,7 @@ import static dev.synod.patterns.saga.Orders.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.Orders.Order;
 import dev.synod.patterns.saga.Orders.Payment;
@@ -13,8 +14,17 @@ import dev.synod.patterns.saga.SagaOutcome.Compensated;
 import dev.synod.patterns.saga.SagaOutcome.Completed;
 import dev.synod.patterns.saga.SagaOutcome.Parked;
 import dev.synod.patterns.saga.SagaOutcome.UnderWay;
+import dev.synod.patterns.store.Capabilities;
+import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.patterns.store.Capabilities.Replication;
+import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SagaWaitTest {
 
@@ -160,6 +171,47 @@ class SagaWaitTest {
       orders.running(orders.prepaid);
       assertThat(old.await("17", Duration.ofMinutes(10)))
           .contains(new Completed<>(HAT.with(PAYMENT)));
+    });
+  }
+
+  /** A store that can skip the sync, and notes the step of each write that does. */
+  private CoordinationStore relaxed(Durability durability, List<String> unsynced) {
+    return Orders.intercepted(
+        CoordinationStore.class,
+        orders.entries,
+        (method, call) -> {
+          if (method.equals("capabilities")) {
+            return new Capabilities(
+                Replication.SINGLE_NODE, Revisions.CLOCK_SEEDED, durability, Limits.STANDARD);
+          }
+          Object result =
+              method.equals("unforced") ? relaxed(Durability.MEMORY, unsynced) : call.call();
+          if (durability == Durability.MEMORY && result instanceof Result.Applied(Entry entry)) {
+            Progress progress = Progress.decode(entry.key(), entry.value());
+            unsynced.add(progress.isRunnable() ? progress.step() : "waiting");
+          }
+          return result;
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theBeginningAndTheEndOfAWaitAreSynced(boolean early) {
+    orders.threads.run(() -> {
+      List<String> unsynced = new ArrayList<>();
+      Leases leases = Leases.over(relaxed(Durability.POWER_LOSS, unsynced), orders.host);
+      Orders.Process process = orders.process();
+      Sagas<Order> sagas =
+          new Sagas<>(leases, Shop.OPTIONS, process.queues, orders.prepaid, List.of());
+      if (early) {
+        orders.pay(sagas, "17");
+      }
+      sagas.run("17", HAT);
+      orders.pay(sagas, "17");
+      process.queues.start();
+      orders.settle();
+      assertThat(orders.effects).containsExactly("reserve", "pack", "ship");
+      assertThat(unsynced).as("only the arrival at the wait").containsExactly("paid");
     });
   }
 

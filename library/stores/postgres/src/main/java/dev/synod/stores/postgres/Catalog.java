@@ -18,19 +18,26 @@ import java.util.stream.Stream;
  * The objects of the store that exist in a schema, read without a lock that blocks writers.
  *
  * @param schema the schema that was read
+ * @param source the script that creates the objects
  * @param exists whether the schema itself exists
  * @param relations the names of its tables and indexes
  * @param functions its functions, with unqualified names in their bodies
  * @param floor whether {@code synod_floor} has its row
  */
 record Catalog(
-    Schema schema, boolean exists, Set<String> relations, Set<Routine> functions, boolean floor) {
+    Schema schema,
+    String source,
+    boolean exists,
+    Set<String> relations,
+    Set<Routine> functions,
+    boolean floor) {
 
   private static final Pattern CREATE =
       Pattern.compile("create (?:\\w+ )?(?:table|index|sequence) if not exists (\\w+)");
   private static final Pattern DROP = Pattern.compile("drop (?:table|index) if exists (\\w+)");
   private static final Pattern FUNCTION =
-      Pattern.compile("create or replace function (\\w+).*?\\$\\$(.*)\\$\\$", Pattern.DOTALL);
+      Pattern.compile(
+          "create or replace (?:function|procedure) (\\w+).*?\\$\\$(.*)\\$\\$", Pattern.DOTALL);
 
   private static final String OBJECTS =
       """
@@ -54,7 +61,7 @@ record Catalog(
    *
    * @param statement qualifies names with the schema
    */
-  static Catalog read(Statement statement, Schema schema) throws SQLException {
+  static Catalog read(Statement statement, Schema schema, String source) throws SQLException {
     String name = schema.name().map(given -> "'" + given + "'").orElse("current_schema()");
     boolean exists = false;
     Set<String> relations = new HashSet<>();
@@ -71,8 +78,9 @@ record Catalog(
       }
     }
     functions.removeIf(function -> unbound.contains(function.name()));
-    boolean floor = relations.contains("synod_floor") && hasFloor(statement);
-    return new Catalog(schema, exists, relations, functions, floor);
+    boolean floor =
+        source.contains("synod_floor") && relations.contains("synod_floor") && hasFloor(statement);
+    return new Catalog(schema, source, exists, relations, functions, floor);
   }
 
   private static boolean hasFloor(Statement statement) throws SQLException {
@@ -81,15 +89,20 @@ record Catalog(
     }
   }
 
-  /** Rejects functions that would use the tables of the connection's default schema. */
-  static boolean check(Connection connection, Schema schema) throws SQLException {
+  /**
+   * Rejects functions that would use the tables of the connection's default schema.
+   *
+   * @param routine a function that names a table
+   * @param migration the file that creates it
+   */
+  static boolean check(Connection connection, Schema schema, String routine, String migration)
+      throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      Set<Routine> bound = read(statement, schema).functions();
-      if (bound.stream().noneMatch(function -> function.name().equals("synod_apply"))) {
+      Set<Routine> bound = read(statement, schema, "").functions();
+      if (bound.stream().noneMatch(function -> function.name().equals(routine))) {
         throw new SQLException(
-            ("the functions in schema %s depend on search_path; run the migration"
-                    + " R__synod.sql in that schema")
-                .formatted(schema.name().orElseThrow()),
+            "the functions in schema %s depend on search_path; run the migration %s in that schema"
+                .formatted(schema.name().orElseThrow(), migration),
             "42000");
       }
       return true;
@@ -101,7 +114,7 @@ record Catalog(
    * looked up runs whenever any other has to.
    */
   List<String> pending() {
-    List<String> script = SchemaScript.statements(PostgresSchema.source());
+    List<String> script = SchemaScript.statements(source);
     if (script.stream().noneMatch(sql -> isNeeded(sql).orElse(false))) {
       return List.of();
     }

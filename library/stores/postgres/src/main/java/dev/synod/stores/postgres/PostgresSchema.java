@@ -34,7 +34,11 @@ public final class PostgresSchema {
    * because some migration tools split a dollar-quoted body at its semicolons.
    */
   public static String script() {
-    return BODY.matcher(source())
+    return withPlainLiterals(source());
+  }
+
+  static String withPlainLiterals(String source) {
+    return BODY.matcher(source)
         .replaceAll(body -> Matcher.quoteReplacement("'" + body.group(1).replace("'", "''") + "'"));
   }
 
@@ -62,9 +66,13 @@ public final class PostgresSchema {
    *     still locked by other transactions after eight attempts
    */
   public static void create(DataSource connections, Schema schema) {
+    create(connections, schema, source());
+  }
+
+  static void create(DataSource connections, Schema schema, String source) {
     for (int attempt = 1; ; attempt++) {
       try (Connection connection = connections.getConnection()) {
-        update(connection, schema);
+        update(connection, schema, source);
         return;
       } catch (SQLException failure) {
         if (attempt == ATTEMPTS || !LOCK_NOT_AVAILABLE.equals(failure.getSQLState())) {
@@ -75,16 +83,17 @@ public final class PostgresSchema {
     }
   }
 
-  private static void update(Connection connection, Schema schema) throws SQLException {
+  private static void update(Connection connection, Schema schema, String source)
+      throws SQLException {
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(false);
     try (Statement statement = schema.qualifying(connection).createStatement()) {
       // The second look must see what another process has committed meanwhile.
       statement.execute("set transaction isolation level read committed");
-      if (!Catalog.read(statement, schema).pending().isEmpty()) {
+      if (!Catalog.read(statement, schema, source).pending().isEmpty()) {
         statement.execute(LOCK_TIMEOUT);
         statement.execute("select pg_advisory_xact_lock(" + LOCK + ")");
-        for (String sql : Catalog.read(statement, schema).pending()) {
+        for (String sql : Catalog.read(statement, schema, source).pending()) {
           statement.execute(sql);
         }
       }

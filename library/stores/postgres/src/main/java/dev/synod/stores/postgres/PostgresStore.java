@@ -65,7 +65,8 @@ public final class PostgresStore
         session.stopPreparing();
       }
       if (schema.name().isPresent()) {
-        session.lend(connection -> Catalog.check(connection, schema));
+        session.lend(
+            connection -> Catalog.check(connection, schema, "synod_apply", "R__synod.sql"));
       }
     } catch (SQLException failure) {
       throw PostgresDialect.ERRORS.failed("check its settings and tables", failure);

@@ -70,7 +70,7 @@ final class Session {
   }
 
   /** Uses one transaction, so that a pooler keeps one connection. */
-  private static <T> T readCommitted(Connection connection, Action<T> action) throws SQLException {
+  static <T> T readCommitted(Connection connection, Action<T> action) throws SQLException {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.execute("set transaction isolation level read committed");
@@ -134,7 +134,7 @@ final class Session {
     }
   }
 
-  private static <T> T unprepared(Connection connection, Action<T> action) throws SQLException {
+  static <T> T unprepared(Connection connection, Action<T> action) throws SQLException {
     PGConnection driver = connection.unwrap(PGConnection.class);
     int threshold = driver.getPrepareThreshold();
     driver.setPrepareThreshold(0);

@@ -46,7 +46,7 @@ class PostgresMigrationTest {
       Path.of("src/main/resources/db/synod/postgresql/R__synod.sql");
 
   /** Makes the functions independent of the caller's search_path, as {@link Schema} does. */
-  private static final String BIND =
+  static final String BIND =
       """
       -- Qualifies the names in the functions, so that they do not depend on the search_path.
       do '
@@ -83,7 +83,7 @@ class PostgresMigrationTest {
     PostgresEngine.execute(SharedEngine.engine().dataSource(), "create role " + USER + " login");
   }
 
-  private static PGSimpleDataSource newDatabase(String name) {
+  static PGSimpleDataSource newDatabase(String name) {
     PGSimpleDataSource database = SharedEngine.engine().dataSource();
     PostgresEngine.execute(database, "create database " + name);
     database.setDatabaseName(name);
@@ -97,7 +97,8 @@ class PostgresMigrationTest {
     PostgresEngine.execute(
         database,
         "create schema app; alter default privileges revoke execute on functions from public");
-    migrate(tool, database, "app");
+    migrate(
+        tool, database, "app", USER, List.of("db/synod/postgresql", "db/synod/grants/postgresql"));
     database.setUser(USER);
 
     Schema app = Schema.named("app");
@@ -171,23 +172,25 @@ class PostgresMigrationTest {
   private static List<String> pending(DataSource database) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
-      return Catalog.read(statement, Schema.DEFAULT).pending();
+      return Catalog.read(statement, Schema.DEFAULT, PostgresSchema.source()).pending();
     }
   }
 
-  private static void flyway(DataSource owner, String schema) {
+  private static void flyway(
+      DataSource owner, String schema, String user, List<String> directories) {
     Flyway.configure()
         .dataSource(owner)
         .defaultSchema(schema)
-        .locations("classpath:db/synod/postgresql", "classpath:db/synod/grants/postgresql")
-        .placeholders(Map.of("synod_user", USER))
+        .locations(directories.stream().map(path -> "classpath:" + path).toArray(String[]::new))
+        .placeholders(Map.of("synod_user", user))
         .load()
         .migrate();
   }
 
-  private static void liquibase(DataSource owner, String schema) throws Exception {
+  private static void liquibase(
+      DataSource owner, String schema, String user, List<String> directories) throws Exception {
     System.setProperty("liquibase.analytics.enabled", "false");
-    for (String directory : List.of("db/synod/postgresql", "db/synod/grants/postgresql")) {
+    for (String directory : directories) {
       try (Connection connection = owner.getConnection()) {
         Database database =
             DatabaseFactory.getInstance()
@@ -197,17 +200,19 @@ class PostgresMigrationTest {
         Liquibase liquibase =
             new Liquibase(
                 directory + "/changelog.yaml", new ClassLoaderResourceAccessor(), database);
-        liquibase.setChangeLogParameter("synod_user", USER);
+        liquibase.setChangeLogParameter("synod_user", user);
         liquibase.update("");
       }
     }
   }
 
-  private static void migrate(String tool, DataSource owner, String schema) throws Exception {
+  static void migrate(
+      String tool, DataSource owner, String schema, String user, List<String> directories)
+      throws Exception {
     if (tool.equals("flyway")) {
-      flyway(owner, schema);
+      flyway(owner, schema, user, directories);
     } else {
-      liquibase(owner, schema);
+      liquibase(owner, schema, user, directories);
     }
   }
 

@@ -1,0 +1,228 @@
+package dev.synod.stores.postgres;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.Schema;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+
+/**
+ * Task queues in PostgreSQL 14 or later. Create the table first, with {@link PostgresTaskSchema} or
+ * the migrations in {@code db/synod/tasks/postgresql}.
+ *
+ * <p>Adding, canceling and completing a task each take one round trip and change one row. A poll is
+ * one round trip and one commit for up to {@value Poll#MAX_TASKS} tasks. Every change, including a
+ * claim, is as durable as the server's {@code synchronous_commit} makes it. Polls of one queue that
+ * involve ordering keys commit one at a time.
+ *
+ * <p>Workers in all processes are woken by {@code LISTEN} and {@code NOTIFY}. While this process
+ * has handlers, listening occupies one connection of the pool. The application's transactions never
+ * notify, so their commits are not serialized and they can be prepared. Behind a pooler such as
+ * PgBouncer, the store logs that it does not listen, and a task of another process waits for the
+ * next poll.
+ *
+ * <p>The store's own calls fail after {@link PostgresOptions#callTimeout}. Calls in the caller's
+ * transaction use that connection's network timeout, or one minute if it has none.
+ */
+public final class PostgresTasks implements TaskStore {
+  private final TaskSession session;
+  private final TaskNotifier notifier;
+  private final TaskListener listener;
+  private final boolean notifies;
+  private final boolean pooled;
+  private final AtomicBoolean toldOfPooler = new AtomicBoolean();
+  private volatile boolean closed;
+
+  private PostgresTasks(TaskSession session, boolean notifies, boolean pooled) {
+    this.session = session;
+    this.notifier = new TaskNotifier(session);
+    this.listener = new TaskListener(session, notifier);
+    this.notifies = notifies;
+    this.pooled = pooled;
+  }
+
+  /** Opens the store in the default schema, with notifications. */
+  public static PostgresTasks over(DataSource connections) {
+    return over(connections, Schema.DEFAULT);
+  }
+
+  /** Opens the store in the given schema, with notifications. */
+  public static PostgresTasks over(DataSource connections, Schema schema) {
+    return over(connections, PostgresOptions.DEFAULT.withNotifications(), schema);
+  }
+
+  /**
+   * Opens the store with the given options. Without {@link PostgresOptions#notifications}, it
+   * neither notifies nor listens.
+   *
+   * @param connections a connection pool, which the store does not close
+   * @throws StoreException if the server does not respond, or the table is missing
+   */
+  public static PostgresTasks over(DataSource connections, PostgresOptions options, Schema schema) {
+    TaskSession session = new TaskSession(connections, schema, options.callTimeout());
+    boolean pooled = session.own("check the task table", connection -> check(connection, schema));
+    return new PostgresTasks(
+        pooled ? session.withoutPreparedStatements() : session, options.notifications(), pooled);
+  }
+
+  /** Returns whether the connection goes through a pooler. */
+  private static boolean check(Connection connection, Schema schema) throws SQLException {
+    String installed = "select to_regprocedure('synod_task_queues()') is not null";
+    if (!Session.unprepared(connection, c -> TaskRows.isTrue(c, installed))) {
+      throw new SQLException(
+          "synod_task is missing or incomplete; call PostgresTaskSchema.create, or run the"
+              + " migrations in db/synod/tasks/postgresql",
+          "42P01");
+    }
+    if (schema.name().isPresent()) {
+      Catalog.check(connection, schema, "synod_task_add", "R__synod_tasks.sql");
+    }
+    return TaskSession.isPooled(connection);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    List<Long> transactions = session.joined("add a task", connection, c -> TaskRows.add(c, tasks));
+    List<Boolean> added = new ArrayList<>();
+    for (int index = 0; index < tasks.size(); index++) {
+      added.add(announce(tasks.get(index).queue(), transactions.get(index)));
+    }
+    return added;
+  }
+
+  @Override
+  public boolean cancel(Connection connection, String queue, String id) {
+    return announce(
+        queue, session.joined("cancel a task", connection, c -> TaskRows.cancel(c, queue, id)));
+  }
+
+  /** Returns whether a transaction has changed a task, which is so unless its ID is 0. */
+  private boolean announce(String queue, long transaction) {
+    if (notifies && transaction != 0) {
+      notifier.announce(queue, transaction);
+    }
+    return transaction != 0;
+  }
+
+  private void announceNow(String queue) {
+    if (notifies) {
+      notifier.announce(queue, TaskNotifier.ENDED);
+    }
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>A duplicate that is newer than the snapshot is read on a second connection.
+   */
+  @Override
+  public Optional<StoredTask> find(Connection connection, String queue, String id) {
+    Optional<StoredTask> found =
+        session.joined("read a task", connection, c -> TaskRows.find(c, queue, id));
+    return found.isEmpty() && session.joined("read a task", connection, TaskRows::metDuplicate)
+        ? find(queue, id)
+        : found;
+  }
+
+  @Override
+  public Optional<StoredTask> find(String queue, String id) {
+    return session.own("read a task", connection -> TaskRows.find(connection, queue, id));
+  }
+
+  @Override
+  public boolean complete(Connection connection, String queue, TaskLease lease) {
+    return session.joined("complete a task", connection, c -> TaskRows.complete(c, queue, lease));
+  }
+
+  @Override
+  public <R> R transaction(TransactionWork<R> work) throws Exception {
+    return session.transaction(work);
+  }
+
+  @Override
+  public Poll.Response poll(Poll request) {
+    Poll.Response response = session.own("poll for tasks", new TaskPoll(request)::run);
+    // A worker that is full or stopping leaves the work that its settlements release to others.
+    if (request.limit() == 0 && !request.settlements().isEmpty()) {
+      announceNow(request.queue());
+    }
+    return response;
+  }
+
+  @Override
+  public Scope watch(String queue, Runnable onWork) {
+    if (closed) {
+      throw StoreException.closed();
+    }
+    if (notifies && pooled && !toldOfPooler.getAndSet(true)) {
+      System.getLogger(PostgresTasks.class.getPackageName())
+          .log(
+              System.Logger.Level.INFO,
+              "LISTEN is not used behind a connection pooler. Tasks that other processes add start"
+                  + " within the queue's poll interval.");
+    }
+    return notifies && !pooled ? listener.watch(queue, onWork) : Scope.NONE;
+  }
+
+  /** Returns whether this store is receiving notifications now. If not, its workers only poll. */
+  public boolean isListening() {
+    return listener.isListening();
+  }
+
+  @Override
+  public int cleanUp(String queue, Duration retention, int limit) {
+    return session.readCommitted(
+        "delete finished tasks", c -> TaskRows.cleanUp(c, queue, retention, limit));
+  }
+
+  @Override
+  public List<String> queues() {
+    return session.readCommitted("list the task queues", TaskRows::queues);
+  }
+
+  @Override
+  public QueueStatistics statistics(String queue) {
+    return session.readCommitted("summarize a task queue", c -> TaskRows.statistics(c, queue));
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>A page of waiting tasks reads all waiting tasks of the queue.
+   */
+  @Override
+  public List<StoredTask> list(String queue, TaskState state, long after, int limit) {
+    return session.readCommitted("list tasks", c -> TaskRows.list(c, queue, state, after, limit));
+  }
+
+  @Override
+  public boolean resolve(StoredTask seen, Resolution resolution, String note) {
+    boolean resolved =
+        session.readCommitted("change a task", c -> TaskRows.resolve(c, seen, resolution, note));
+    if (resolved) {
+      announceNow(seen.queue());
+    }
+    return resolved;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    listener.close();
+    notifier.close();
+    session.calls().close();
+  }
+}

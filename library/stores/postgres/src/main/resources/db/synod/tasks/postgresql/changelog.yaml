@@ -1,0 +1,9 @@
+# Liquibase: include this file in the application's changelog.
+databaseChangeLog:
+  - changeSet:
+      id: tasks
+      author: synod
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/postgresql/R__synod_tasks.sql

@@ -1,0 +1,128 @@
+package dev.synod.stores.postgres;
+
+import static dev.synod.stores.postgres.PostgresMigrationTest.newDatabase;
+import static dev.synod.stores.postgres.TaskDatabase.exercise;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.Schema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Migrations, privileges and named schemas of the task table. */
+@Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PostgresTaskMigrationTest {
+  private static final Path MIGRATION =
+      Path.of("src/main/resources/db/synod/tasks/postgresql/R__synod_tasks.sql");
+
+  /** After a change of {@code tasks.sql}, run this test with {@code -Dsynod.write=true}. */
+  @Test
+  void theMigrationIsGeneratedFromTheScript() throws IOException {
+    String text =
+        "-- Generated from tasks.sql by PostgresTaskMigrationTest. Do not edit.\n"
+            + "set local lock_timeout = '2s';\n\n"
+            + PostgresTaskSchema.script()
+            + "\n"
+            + PostgresMigrationTest.BIND.replace("''synod_''", "''synod_task_''");
+    if (Boolean.getBoolean("synod.write")) {
+      Files.writeString(MIGRATION, text);
+    }
+    assertThat(Files.readString(MIGRATION)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flyway", "liquibase"})
+  void aRestrictedRoleWorksInAMigratedSchema(String tool) throws Exception {
+    PGSimpleDataSource database = newDatabase("tasks_" + tool);
+    String user = "tasks_" + tool;
+    PostgresEngine.execute(
+        database,
+        "create role %s login; create schema app;".formatted(user)
+            + " alter default privileges revoke execute on functions from public");
+    // The store's own migrations come last, and must cope with the procedure of the task table.
+    List<String> directories =
+        Stream.of("tasks/", "tasks/grants/", "", "grants/")
+            .map(part -> "db/synod/" + part + "postgresql")
+            .toList();
+    PostgresMigrationTest.migrate(tool, database, "app", user, directories);
+    database.setUser(user);
+
+    Schema app = Schema.named("app");
+    PostgresTaskSchema.create(database, app); // The role could not run any DDL.
+    exercise(database, app);
+  }
+
+  @Test
+  void whatIsMissingIsNamed() throws Exception {
+    PGSimpleDataSource database = newDatabase("tasks_missing");
+    assertPermanent(() -> PostgresTasks.over(database), "PostgresTaskSchema.create");
+
+    PostgresEngine.execute(
+        database, "create schema plain; set search_path = plain;" + PostgresTaskSchema.script());
+    Schema plain = Schema.named("plain");
+    assertPermanent(() -> PostgresTasks.over(database, plain), "R__synod_tasks.sql");
+    PostgresTaskSchema.create(database, plain);
+    exercise(database, plain);
+
+    PostgresTaskSchema.create(database);
+    PostgresEngine.execute(database, "create role tasks_stranger login");
+    database.setUser("tasks_stranger");
+    try (PostgresTasks store = PostgresTasks.over(database)) {
+      assertPermanent(store::queues, "permission denied for table synod_task");
+    }
+  }
+
+  private static void assertPermanent(Runnable call, String message) {
+    assertThatThrownBy(call::run)
+        .hasMessageContaining(message)
+        .isInstanceOfSatisfying(
+            StoreException.class, failure -> assertThat(failure.isTransient()).isFalse());
+  }
+
+  @Test
+  void concurrentStartsCreateTheTableOnceAndALaterOneDoesNotWait() throws Exception {
+    DataSource database = SharedEngine.pool();
+    Schema schema = Schema.named("Tasks-synod_1");
+    Callable<Object> start = Executors.callable(() -> PostgresTaskSchema.create(database, schema));
+    try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+      for (Future<Object> started : threads.invokeAll(Collections.nCopies(3, start))) {
+        started.get();
+      }
+    }
+    try (PostgresTasks store = PostgresTasks.over(database, schema);
+        Connection open = TaskDatabase.begin(database)) {
+      store.add(open, List.of(TaskDatabase.task("open", "a")));
+
+      PostgresTaskSchema.create(database, schema);
+    }
+    exercise(database, schema);
+  }
+
+  @Test
+  void idsNeedNotBeRepresentableInTheEncodingOfTheDatabase() throws Exception {
+    PGSimpleDataSource database = SharedEngine.engine().dataSource();
+    PostgresEngine.execute(
+        database, "create database tasks_latin encoding 'LATIN1' locale 'C' template template0");
+    database.setDatabaseName("tasks_latin");
+    PostgresTaskSchema.create(database);
+
+    exercise(database, Schema.DEFAULT);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.synod.stores.postgres;
+
+import static dev.synod.stores.postgres.TaskDatabase.exercise;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.stores.jdbc.Schema;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The cost of calls must not depend on the statistics that their plans were made with. */
+class PostgresTaskPlanTest {
+  private static final String QUEUE = "planned";
+  private static final Schema SCHEMA = Schema.named("task_plans");
+
+  @Test
+  void plansForAnEmptyTableReadFewRowsOfAFullOne() throws Exception {
+    assertFewRowsAreRead(20_000);
+  }
+
+  @Test
+  @Tag("soak")
+  void plansForAnEmptyTableReadFewRowsOfAMillion() throws Exception {
+    assertFewRowsAreRead(1_000_000);
+  }
+
+  private static void assertFewRowsAreRead(int rows) throws Exception {
+    try (HikariDataSource pool = SharedEngine.pool(SharedEngine.engine().dataSource(), 1)) {
+      DataSource owner = SCHEMA.qualifying(pool);
+      PostgresTaskSchema.create(pool, SCHEMA);
+      PostgresEngine.execute(
+          owner,
+          "truncate synod_task; alter table synod_task set (autovacuum_enabled = off);"
+              + " analyze synod_task");
+      try (PostgresTasks store = PostgresTasks.over(pool, PostgresOptions.DEFAULT, SCHEMA)) {
+        // The session switches to cached plans after five executions.
+        for (int round = 0; round < 12; round++) {
+          exercise(store, pool, QUEUE);
+        }
+        fill(owner, rows);
+        long before = rowsRead(pool);
+
+        exercise(store, pool, QUEUE);
+
+        assertThat(rowsRead(pool) - before).isBetween(20L, 1_000L);
+      }
+    }
+  }
+
+  /** Adds delayed tasks with keys, and tasks that finished too recently for the cleanup. */
+  private static void fill(DataSource owner, int rows) {
+    PostgresEngine.execute(
+        owner,
+        """
+        insert into synod_task (added_at, ready_at, due_at, attempts, state, turn, listed, queue, id,
+            ordering_key, payload)
+          select now(), later, later, 0, n %% 2 * 2, nullif(1 - n %% 2, 0), n %% 2 = 0, '%s',
+              int4send(n), int4send(n / 10), ''
+            from generate_series(1, %d) n, (values (now() + interval '1 day')) v(later)
+        """
+            .formatted(QUEUE, rows));
+  }
+
+  /** Counts the rows of sequential scans and the entries of index scans. */
+  private static long rowsRead(DataSource pool) throws SQLException {
+    String sql =
+        """
+        select sum(pg_stat_get_tuples_returned(oid) + pg_stat_get_xact_tuples_returned(oid))
+          from pg_class where relnamespace = 'task_plans'::regnamespace
+        """;
+    try (Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+}

@@ -3,8 +3,10 @@ package dev.synod.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.task.Tasks;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,12 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The whole application, over HTTP. */
 @SpringBootTest(
@@ -42,6 +46,8 @@ class ApplicationTest {
   @Autowired Reports reports;
   @Autowired Inbox inbox;
   @Autowired DistributedLock lock;
+  @Autowired Tasks<Deliveries.Delivery> deliveries;
+  @Autowired TransactionTemplate transactions;
 
   private HttpResponse<String> send(String user, String method, String path, String body)
       throws Exception {
@@ -86,6 +92,21 @@ class ApplicationTest {
     assertThat(orders.run("17", new Shop.Order(new UUID(1, 7))))
         .isInstanceOf(SagaOutcome.Compensated.class);
     assertThat(stock.items("saga")).containsExactlyInAnyOrder("saga reserved", "saga released");
+  }
+
+  @Test
+  @Timeout(120)
+  void aTaskCommitsWithJpaAndItsHandlerWritesWithJpa() throws Exception {
+    transactions.executeWithoutResult(status -> {
+      deliveries.add("1", new Deliveries.Delivery("task rolled back"));
+      status.setRollbackOnly();
+    });
+    transactions.execute(status -> deliveries.add("1", new Deliveries.Delivery("task done")));
+
+    while (deliveries.find("1").orElseThrow().state() != TaskState.COMPLETED) {
+      Thread.sleep(10);
+    }
+    assertThat(stock.items("task")).containsExactly("task done");
   }
 
   @Test

@@ -3,7 +3,9 @@ package dev.synod.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
@@ -11,7 +13,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** Each test runs in a transaction that the slice rolls back. */
 @Line.JpaSlice
-@Import(Stock.class)
+@Import({Stock.class, Deliveries.class})
 @TestPropertySource(
     properties = {
       "synod.store.url=redis://127.0.0.1:1",
@@ -23,6 +25,15 @@ class JpaSliceTest {
   @Autowired DistributedLock lock;
   @Autowired TransactionalStepGuard guard;
   @Autowired Stock stock;
+  @Autowired Tasks<Deliveries.Delivery> deliveries;
+
+  @RepeatedTest(2)
+  void aTaskIsVisibleInItsTestAndIsThenRolledBack() {
+    assertThat(deliveries.add("1", new Deliveries.Delivery("hat"))).isTrue();
+
+    assertThat(deliveries.find("1").map(deliveries::payload))
+        .contains(new Deliveries.Delivery("hat"));
+  }
 
   @Test
   void aServiceCanTakeALock() throws Exception {

@@ -22,7 +22,7 @@ final class NativeImageHints implements RuntimeHintsRegistrar {
     hints
         .resources()
         .registerPattern("dev/synod/stores/h2/schema.sql")
-        .registerPattern("dev/synod/stores/postgres/schema.sql")
+        .registerPattern("dev/synod/stores/postgres/*.sql")
         .registerPattern("dev/synod/stores/mariadb/schema.sql")
         .registerPattern("db/synod/**")
         .registerPattern("dev/synod/stores/redis/*.lua")

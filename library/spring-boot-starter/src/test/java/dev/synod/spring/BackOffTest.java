@@ -3,14 +3,18 @@ package dev.synod.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.election.LeaderElection;
+import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.FailureClassifier;
 import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.lock.Purpose;
+import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
+import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.call.CallPolicies;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,6 +30,7 @@ class BackOffTest {
 
   static List<Own<?>> beans() {
     CoordinationStore store = new MemoryStore(InstantSource.system());
+    TaskStore tasks = new MemoryTaskStore(new JvmHost());
     return List.of(
         new Own<>(CoordinationStore.class, store),
         new Own<>(Leases.class, Leases.over(store)),
@@ -34,6 +39,8 @@ class BackOffTest {
         new Own<>(Idempotency.class, Idempotency.over(store)),
         new Own<>(FailureClassifier.class, FailureClassifier.cautious()),
         new Own<>(SagaOptions.class, SagaOptions.DEFAULT),
+        new Own<>(TaskStore.class, tasks),
+        new Own<>(TaskQueues.class, TaskQueues.over(tasks)),
         new Own<>(CallPolicies.class, new CallPolicies(Map.of())));
   }
 

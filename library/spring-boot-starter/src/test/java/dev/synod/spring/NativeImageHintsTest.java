@@ -6,6 +6,8 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.Tasks;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -34,12 +36,19 @@ class NativeImageHintsTest {
 
   record Address(String street) {}
 
+  record Mail(String to) {}
+
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
   static class Shop {
 
     public static void main(String[] arguments) {
       SpringApplication.run(Shop.class, arguments);
+    }
+
+    @Bean
+    Tasks<Mail> mails(TaskQueues queues) {
+      return queues.of("mail", Mail.class);
     }
 
     @Bean
@@ -86,9 +95,10 @@ class NativeImageHintsTest {
   }
 
   @Test
-  void imageCanReadTheDataOfSagas() {
+  void imageCanReadTheDataOfSagasAndTasks() {
     String reflection = metadata.get("reflection").toString();
 
-    assertThat(reflection).contains(Order.class.getName(), Address.class.getName());
+    assertThat(reflection)
+        .contains(Order.class.getName(), Address.class.getName(), Mail.class.getName());
   }
 }

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -28,6 +30,7 @@ public final class TaskQueues implements AutoCloseable {
   private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
   private final List<Companion> companions = new ArrayList<>();
   private final List<Scope> accompanying = new ArrayList<>();
+  private final Set<String> declared = new ConcurrentSkipListSet<>();
   private volatile boolean running;
 
   /** Background work that runs while the handlers do. */
@@ -81,6 +84,7 @@ public final class TaskQueues implements AutoCloseable {
   /** Returns a queue that serializes its payloads with the given codec. */
   public <T> Tasks<T> of(String name, ResultCodec<T> codec) {
     NewTask.checkQueue(name);
+    declared.add(name);
     return new Tasks<>(this, name, codec, null, null, () -> Duration.ZERO);
   }
 
@@ -95,6 +99,26 @@ public final class TaskQueues implements AutoCloseable {
     lock.lock();
     try {
       return List.copyOf(deliveries.keySet());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns the names that have been passed to {@link #of}, in ascending order. */
+  @Internal
+  public List<String> declared() {
+    return List.copyOf(declared);
+  }
+
+  /** Returns how many connections the transactional handlers can occupy at once. */
+  @Internal
+  public int transactionalConcurrency() {
+    lock.lock();
+    try {
+      return deliveries.values().stream()
+          .filter(delivery -> delivery.handler() instanceof Delivery.Transactional<?>)
+          .mapToInt(delivery -> delivery.options().concurrency())
+          .sum();
     } finally {
       lock.unlock();
     }

@@ -12,6 +12,11 @@ public interface TaskTransactions {
   /** Runs work in the calling thread's transaction, or in a new one if there is none. */
   <R> R inCurrent(Function<Connection, R> work);
 
+  /** Like {@link #inCurrent}, for work that changes nothing. */
+  default <R> R reading(Function<Connection, R> work) {
+    return inCurrent(work);
+  }
+
   /** Runs a handler in a new transaction, which rolls back after any exception. */
   <R> R inNew(TransactionWork<R> work) throws Exception;
 

@@ -179,7 +179,11 @@ public final class Tasks<T> {
   /** Looks up a task in the same transaction that {@link #add} would use. */
   public Optional<StoredTask> find(String id) {
     NewTask.checkText("ID", id);
-    return inTransaction(joined -> queues.runtime().store().find(joined, name, id));
+    Function<Connection, Optional<StoredTask>> read =
+        joined -> queues.runtime().store().find(joined, name, id);
+    return connection != null
+        ? read.apply(connection)
+        : queues.runtime().transactions().reading(read);
   }
 
   /**

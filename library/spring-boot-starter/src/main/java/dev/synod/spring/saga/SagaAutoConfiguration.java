@@ -10,6 +10,7 @@ import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.store.StepTables;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.StoreDescription;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -62,7 +63,9 @@ public final class SagaAutoConfiguration {
 
   @Bean
   @ConditionalOnBean(Sagas.class)
-  Recoveries synodRecoveries(Map<String, Sagas<?>> all, SagaProperties properties) {
+  Recoveries synodRecoveries(Map<String, Sagas<?>> beans, SagaProperties properties) {
+    Map<String, Sagas<?>> all = new LinkedHashMap<>(beans);
+    all.values().removeIf(Sagas::isProducer);
     all.forEach((bean, sagas) ->
         all.forEach((otherBean, other) -> {
           if (sagas.conflictsWith(other)) {

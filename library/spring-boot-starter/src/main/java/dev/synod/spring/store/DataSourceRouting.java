@@ -64,7 +64,12 @@ public final class DataSourceRouting {
 
   /** Returns the data source under which Spring binds connections to transactions. */
   static DataSource resourceKey(DataSource database) {
-    return Routers.resourceKey(database);
+    return HAS_SPRING_JDBC ? Routers.resourceKey(database) : database;
+  }
+
+  /** Returns whether two connections of a data source may point to different databases. */
+  static boolean mayRoute(DataSource database) {
+    return HAS_SPRING_JDBC && Routers.mayRoute(database);
   }
 
   /** One data source for each reachable database that accepts writes; the default comes first. */
@@ -122,6 +127,10 @@ public final class DataSourceRouting {
           List.copyOf(writable.values()),
           defaultTarget(router),
           doubts.isEmpty() ? null : doubts.getFirst());
+    }
+
+    static boolean mayRoute(DataSource database) {
+      return router(database) != null || SameDatabase.isCustom(withoutProxies(database));
     }
 
     static DataSource resourceKey(DataSource database) {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 record DatabaseStore(DataSource database, StoreProperties properties) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseStore.class);
-  private static final String IN_THIS_PROCESS = "jdbc:h2:mem:";
+  static final String IN_THIS_PROCESS = "jdbc:h2:mem:";
 
   private static final String COLUMNS =
       "entry_key, entry_value, revision, nonce_high, nonce_low, released, lease_end, retention";
@@ -110,13 +110,13 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
               + " with jdbc:h2:async:");
     }
     if (properties.createSchema()) {
-      removeWriteDelay();
+      removeWriteDelay(database);
     }
     return H2Store.over(database, Durability.POWER_LOSS, schema);
   }
 
   /** With a delay, H2 acknowledges a commit before it writes it. */
-  private void removeWriteDelay() {
+  static void removeWriteDelay(DataSource database) {
     String delays =
         "select 1 from information_schema.settings"
             + " where setting_name = 'WRITE_DELAY' and setting_value <> '0'";

@@ -6,7 +6,9 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.spring.StartRefusedException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
@@ -19,15 +21,19 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Opens the stores in the application's databases, each once and only when it is needed. */
-final class Databases implements StepTables, DisposableBean, SmartInitializingSingleton {
+final class Databases
+    implements StepTables, TaskDatabase.Finder, DisposableBean, SmartInitializingSingleton {
 
   private static final Logger LOG = LoggerFactory.getLogger(Databases.class);
+  private static final String STORE_SOURCE = "synod.store.data-source";
+  private static final String TASK_SOURCE = "synod.tasks.data-source";
 
   private final ConfigurableListableBeanFactory beans;
   private final StoreProperties properties;
   private final SingletonSupplier<Optional<DataSourceRouting>> routing;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Opened> opened = new CopyOnWriteArrayList<>();
+  private final Map<DataSource, StoreConnections> connected = new ConcurrentHashMap<>();
 
   private volatile boolean started;
   private volatile boolean needsStepTable;
@@ -45,14 +51,15 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
     return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique());
   }
 
-  boolean exist() {
+  @Override
+  public boolean exist() {
     return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 0;
   }
 
   /** Opens the store that all threads share, whichever tenant they work for. */
   CoordinationStore coordination() {
     String name = properties.dataSource();
-    return open(name == null ? onlyWritable() : named(name)).store();
+    return open(name == null ? onlyWritable() : named(STORE_SOURCE, name)).store();
   }
 
   private DataSource onlyWritable() {
@@ -77,30 +84,61 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
     return routes.writable().getFirst();
   }
 
-  private DataSource named(String name) {
+  private DataSource named(String property, String name) {
     if (!beans.containsBean(name) || !beans.isTypeMatch(name, DataSource.class)) {
       throw new StartRefusedException(
-          "synod.store.data-source is '%s', but no DataSource bean has that name.".formatted(name),
+          "%s is '%s', but no DataSource bean has that name.".formatted(property, name),
           "Use one of " + List.of(beans.getBeanNamesForType(DataSource.class)) + ".",
           null);
     }
-    DataSource database = beans.getBean(name, DataSource.class);
+    return pinned(beans.getBean(name, DataSource.class))
+        .orElseThrow(() ->
+            new StartRefusedException(
+                "%s is '%s', which is a routing data source without a default target."
+                    .formatted(property, name),
+                "Specify a DataSource bean that always connects to the same database.",
+                null));
+  }
+
+  /** Returns the only writable database behind a data source, or else its default target. */
+  private Optional<DataSource> pinned(DataSource database) {
     DataSourceRouting routes =
         application().filter(database::equals).isPresent()
             ? routing.obtain().orElseThrow()
             : DataSourceRouting.of(database);
-    if (routes.doubt().isEmpty()) {
-      return routes.writable().getFirst();
+    return routes.doubt().isEmpty()
+        ? Optional.of(routes.writable().getFirst())
+        : routes.defaultTarget();
+  }
+
+  @Override
+  public TaskDatabase forTasks(Optional<String> bean) {
+    Optional<DataSource> pool =
+        bean.map(name -> named(TASK_SOURCE, name)).or(() -> application().flatMap(this::pinned));
+    if (pool.isEmpty()) {
+      throw exist()
+          ? new StartRefusedException(
+              "Tasks require one database, but the application has multiple data sources without a"
+                  + " primary one, or a routing data source without a default target.",
+              "Set " + TASK_SOURCE + " to the name of the DataSource bean for the task table.",
+              null)
+          : new StartRefusedException(
+              "Tasks are stored in the application's database, but there is no DataSource bean.",
+              "Add spring-boot-starter-jdbc, and set spring.datasource.url to a PostgreSQL,"
+                  + " MariaDB, MySQL or H2 database.",
+              null);
     }
-    return routes
-        .defaultTarget()
-        .orElseThrow(() ->
-            new StartRefusedException(
-                ("synod.store.data-source is '%s', which is a routing data source"
-                        + " without a default target.")
-                    .formatted(name),
-                "Specify a DataSource bean that always connects to the same database.",
-                null));
+    DataSource joined =
+        bean.map(name -> beans.getBean(name, DataSource.class)).or(this::application).orElseThrow();
+    // Spring then closes the task store, which depends on this bean, before the pools.
+    for (String name : beans.getBeanNamesForType(DataSource.class)) {
+      beans.registerDependentBean(name, "synodDatabases");
+    }
+    try {
+      return new TaskDatabase(joined, pool.get(), connect(pool.get()).source(), properties);
+    } catch (SQLException | StoreException failure) {
+      throw TaskDatabase.unusable(failure);
+    }
   }
 
   /**
@@ -125,7 +163,6 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
   }
 
   private Opened open(DataSource pool) {
-    DataSource application = writable().contains(pool) ? application().orElse(null) : null;
     lock.lock();
     try {
       for (Opened known : opened) {
@@ -133,7 +170,9 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
           return known;
         }
       }
-      Opened store = open(pool, StoreConnections.of(pool, application, properties));
+      StoreConnections connections = connect(pool);
+      Opened store =
+          new Opened(pool, connections, new DatabaseStore(connections.source(), properties).open());
       opened.add(store);
       return store;
     } catch (SQLException | StoreException | IllegalArgumentException failure) {
@@ -149,13 +188,19 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
     }
   }
 
-  private Opened open(DataSource pool, StoreConnections connections) {
+  /** All stores in one database share their connections. */
+  private StoreConnections connect(DataSource pool) throws SQLException {
+    DataSource application = writable().contains(pool) ? application().orElse(null) : null;
+    lock.lock();
     try {
-      return new Opened(
-          pool, connections, new DatabaseStore(connections.source(), properties).open());
-    } catch (RuntimeException failure) {
-      connections.end().run();
-      throw failure;
+      StoreConnections connections = connected.get(pool);
+      if (connections == null) {
+        connections = StoreConnections.of(pool, application, properties);
+        connected.put(pool, connections);
+      }
+      return connections;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -206,6 +251,6 @@ final class Databases implements StepTables, DisposableBean, SmartInitializingSi
 
   @Override
   public void destroy() {
-    opened.forEach(store -> store.connections().end().run());
+    connected.values().forEach(connections -> connections.end().run());
   }
 }

@@ -30,12 +30,16 @@ final class SameDatabase extends DelegatingDataSource {
    * @param qualified whether the store names its schema, so that the connection's does not matter
    */
   static DataSource ifCustom(DataSource database, boolean qualified) {
+    return isCustom(database) ? new SameDatabase(database, qualified) : database;
+  }
+
+  static boolean isCustom(DataSource database) {
     for (Class<?> type = database.getClass(); type != null; type = type.getSuperclass()) {
       if (isOfLibrary(type) && !isOfLibrary(database.getClass())) {
-        return new SameDatabase(database, qualified);
+        return true;
       }
     }
-    return database;
+    return false;
   }
 
   private static boolean isOfLibrary(Class<?> type) {

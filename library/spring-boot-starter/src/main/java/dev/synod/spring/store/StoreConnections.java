@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -50,6 +52,18 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
             ? TransactionLimit.unlimited()
             : TransactionLimit.in(shared.pool(), DataSourceRouting.resourceKey(application)),
         () -> {});
+  }
+
+  /** Returns the maximum number of connections in a pool, if its class is known. */
+  static OptionalInt sizeOf(DataSource pool) {
+    try {
+      if (HAS_HIKARI && pool.isWrapperFor(HikariDataSource.class)) {
+        return OptionalInt.of(pool.unwrap(HikariDataSource.class).getMaximumPoolSize());
+      }
+    } catch (SQLException noWrapper) {
+      return OptionalInt.empty();
+    }
+    return TransactionLimit.sizeOf(pool).stream().mapToInt(Map.Entry::getValue).findFirst();
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.synod.spring.store;
 
 import dev.synod.patterns.store.StoreException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -39,17 +41,27 @@ final class TransactionLimit {
    * @param database the data source under which Spring binds the pool's connections to transactions
    */
   static TransactionLimit in(DataSource pool, DataSource database) {
+    return sizeOf(pool)
+        .map(size ->
+            new TransactionLimit(
+                () -> TransactionSynchronizationManager.hasResource(database),
+                "%s with %s=%d"
+                    .formatted(pool.getClass().getName(), size.getKey(), size.getValue()),
+                size.getValue() - 1))
+        .orElseGet(TransactionLimit::unlimited);
+  }
+
+  /** Returns the name and value of the property that limits the size of a pool. */
+  static Optional<Map.Entry<String, Integer>> sizeOf(DataSource pool) {
     BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(pool);
     for (String name : SIZES) {
       if (bean.isReadableProperty(name)
           && bean.getPropertyValue(name) instanceof Integer size
           && size > 0) {
-        String what = "%s with %s=%d".formatted(pool.getClass().getName(), name, size);
-        return new TransactionLimit(
-            () -> TransactionSynchronizationManager.hasResource(database), what, size - 1);
+        return Optional.of(Map.entry(name, size));
       }
     }
-    return unlimited();
+    return Optional.empty();
   }
 
   /**

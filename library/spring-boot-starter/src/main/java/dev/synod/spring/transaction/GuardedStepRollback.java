@@ -35,7 +35,7 @@ final class GuardedStepRollback implements BeanPostProcessor, PriorityOrdered {
     }
   }
 
-  private static Optional<TransactionStatus> currentMethod() {
+  static Optional<TransactionStatus> currentMethod() {
     try {
       return Optional.of(TransactionAspectSupport.currentTransactionStatus());
     } catch (NoTransactionException programmatic) {

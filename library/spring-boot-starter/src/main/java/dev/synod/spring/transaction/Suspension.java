@@ -70,7 +70,7 @@ final class Suspension implements Scope {
   }
 
   /** Spring still reports a transaction as active while it runs the callbacks after its end. */
-  private static boolean hasEnded() {
+  static boolean hasEnded() {
     return isInAfterCompletion()
         || TransactionSynchronizationManager.getSynchronizations().stream()
             .anyMatch(each -> each instanceof Commit commit && commit.done);

@@ -1,0 +1,204 @@
+package dev.synod.spring.store;
+
+import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.spring.StartRefusedException;
+import dev.synod.stores.h2.H2Tasks;
+import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.postgres.PostgresOptions;
+import dev.synod.stores.postgres.PostgresTaskSchema;
+import dev.synod.stores.postgres.PostgresTasks;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The one database of the application whose task table the workers poll. */
+@Internal
+public final class TaskDatabase {
+
+  private static final List<String> PRODUCTS = List.of("h2", "postgresql", "mariadb", "mysql");
+  private static final String PROBE = "synod/probe";
+
+  private final DataSource application;
+  private final DataSource pool;
+  private final DataSource source;
+  private final StoreProperties properties;
+  private final Schema schema;
+  private final String product;
+  private final DataSourceRouting.Location location;
+  private final boolean routed;
+
+  /**
+   * Connects to the database.
+   *
+   * @param application the bean that the application's transactions use
+   * @param pool the pool behind it
+   * @param source the connections for the store's own requests
+   */
+  TaskDatabase(
+      DataSource application, DataSource pool, DataSource source, StoreProperties properties)
+      throws SQLException {
+    this.application = application;
+    this.pool = pool;
+    this.source = source;
+    this.properties = properties;
+    this.schema = StoreSettings.schema(properties);
+    this.routed = DataSourceRouting.mayRoute(application);
+    try (Connection connection = source.getConnection()) {
+      this.product = DatabaseStore.product(connection);
+      if (!PRODUCTS.contains(product)) {
+        throw new StartRefusedException(
+            "Tasks are stored in the application's database, but Synod does not support %s."
+                .formatted(connection.getMetaData().getDatabaseProductName()),
+            "Set synod.tasks.data-source to a PostgreSQL, MariaDB, MySQL or H2 data source.",
+            null);
+      }
+      this.location = locate(connection);
+      if (!connection.getAutoCommit()) {
+        connection.rollback(); // The query for the schema has begun a transaction.
+      }
+    }
+  }
+
+  /** A table in a named schema is the same whatever the connection's default schema is. */
+  private DataSourceRouting.Location locate(Connection connection) throws SQLException {
+    return schema.name().isPresent()
+        ? new DataSourceRouting.Location(connection.getMetaData().getURL(), null, null)
+        : DataSourceRouting.Location.of(connection);
+  }
+
+  /** Returns whether the catalog shows a task table to the application's role, in any schema. */
+  public boolean hasTable() throws SQLException {
+    String query =
+        "select 1 from information_schema.tables where table_name in ('synod_task', 'SYNOD_TASK')";
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet table = statement.executeQuery(query)) {
+      return table.next();
+    }
+  }
+
+  /**
+   * Opens the store, and verifies the table and the privileges.
+   *
+   * @param create whether to create what is missing, unless the properties forbid it
+   * @param notifications whether to send and receive notifications, if the engine has them
+   * @throws StartRefusedException if the table cannot be used
+   */
+  public TaskStore open(boolean create, boolean notifications) {
+    if (!isInMemory()) {
+      StoreSettings.checkNamespaceInDatabase(properties);
+    }
+    boolean creating = create && properties.createSchema();
+    try {
+      TaskStore store =
+          switch (product) {
+            case "h2" -> h2(creating);
+            case "postgresql" -> postgres(creating, notifications);
+            default -> throw new IllegalArgumentException("there is no task store for " + product);
+          };
+      probe(store);
+      return store;
+    } catch (StoreException | IllegalArgumentException failure) {
+      throw unusable(failure);
+    }
+  }
+
+  private boolean isInMemory() {
+    return location.url().startsWith(DatabaseStore.IN_THIS_PROCESS);
+  }
+
+  private TaskStore h2(boolean create) {
+    if (create) {
+      H2Tasks.createSchema(source, schema);
+      if (!isInMemory()) {
+        DatabaseStore.removeWriteDelay(source);
+      }
+    }
+    return H2Tasks.over(source, schema);
+  }
+
+  private TaskStore postgres(boolean create, boolean notifications) {
+    if (create) {
+      PostgresTaskSchema.create(source, schema);
+    }
+    PostgresOptions options = new PostgresOptions(properties.timeout(), notifications);
+    return PostgresTasks.over(source, options, schema);
+  }
+
+  /** Finds missing routines and privileges, with requests that change nothing. */
+  private static void probe(TaskStore store) {
+    try {
+      store.poll(new Poll(PROBE, List.of(), List.of(), Duration.ofSeconds(1), 1, 0));
+      store.cleanUp(PROBE, Duration.ZERO, 1);
+    } catch (StoreException failure) {
+      store.close();
+      throw failure;
+    }
+  }
+
+  static StartRefusedException unusable(Exception failure) {
+    return new StartRefusedException(
+        "Synod cannot store tasks in the table synod_task: " + failure.getMessage(),
+        "Correct the cause above. If the application is not allowed to create tables, run the task"
+            + " migrations in db/synod, including the grants. If the table is not in the default"
+            + " schema, set synod.store.schema.",
+        failure);
+  }
+
+  /** Returns the data source under which Spring binds the application's connections. */
+  public DataSource resourceKey() {
+    return DataSourceRouting.resourceKey(application);
+  }
+
+  /**
+   * Returns whether a connection writes to the table that the workers poll.
+   *
+   * @param origin the connection's data source, or null if the application supplied the connection
+   */
+  public boolean isReachedBy(Connection connection, @Nullable DataSource origin) {
+    if (!routed && (origin == null || origin.equals(resourceKey()) || origin.equals(pool))) {
+      return true;
+    }
+    try {
+      return locate(connection).equals(location);
+    } catch (SQLException failure) {
+      throw new StoreException(
+          "cannot identify the connection's database: " + failure.getMessage(), false, failure);
+    }
+  }
+
+  /** Returns whether the store keeps a pooled connection open to receive notifications. */
+  public boolean notifies() {
+    return product.equals("postgresql");
+  }
+
+  /** Returns the maximum size of the connection pool, if it is known. */
+  public OptionalInt poolSize() {
+    return StoreConnections.sizeOf(pool);
+  }
+
+  /** Finds the database for tasks. */
+  public interface Finder {
+
+    /** Returns whether the application has a data source. */
+    boolean exist();
+
+    /**
+     * Connects to the database.
+     *
+     * @param bean the name of its data source, or empty for the primary one
+     * @throws StartRefusedException if there is no single supported database, or it is unreachable
+     */
+    TaskDatabase forTasks(Optional<String> bean);
+  }
+}

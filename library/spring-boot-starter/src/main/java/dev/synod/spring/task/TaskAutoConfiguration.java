@@ -1,0 +1,103 @@
+package dev.synod.spring.task;
+
+import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TaskRuntime;
+import dev.synod.patterns.task.TaskTransactions;
+import dev.synod.spring.store.StoreAutoConfiguration;
+import dev.synod.spring.store.TaskDatabase;
+import java.time.Duration;
+import java.util.Objects;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Auto-configuration for task queues in the application's database. */
+@AutoConfiguration(after = StoreAutoConfiguration.class)
+@EnableConfigurationProperties(TaskProperties.class)
+public final class TaskAutoConfiguration {
+
+  private static final String SPRING_JDBC = "org.springframework.jdbc.datasource.DataSourceUtils";
+  private static final String SHUTDOWN_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  TaskTable synodTaskTable(TaskDatabase.Finder databases, TaskProperties properties) {
+    return new TaskTable(databases, properties);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  TaskStore synodTaskStore(TaskTable table, SagaQueues sagas) {
+    return new DeferredStore(table, sagas);
+  }
+
+  @Bean
+  QueueSettings synodQueueSettings(TaskProperties properties) {
+    return new QueueSettings(properties);
+  }
+
+  /** The workers' bean stops the queues, within the application's shutdown timeout. */
+  @Bean(destroyMethod = "")
+  @ConditionalOnMissingBean
+  TaskQueues synodTaskQueues(
+      TaskStore store,
+      TaskTable table,
+      QueueSettings settings,
+      Leases leases,
+      ConfigurableListableBeanFactory beans) {
+    ClassLoader loader =
+        Objects.requireNonNullElse(beans.getBeanClassLoader(), getClass().getClassLoader());
+    TaskTransactions transactions =
+        ClassUtils.isPresent(SPRING_JDBC, loader)
+            ? new JoinedTransactions(table, store, beans)
+            : new WithoutSpringJdbc(table, store);
+    return new TaskQueues(
+        new TaskRuntime(
+            store,
+            transactions,
+            new ApplicationHost(new JvmHost(), loader),
+            leases.observer(),
+            settings::options));
+  }
+
+  @Bean
+  @ConditionalOnBean(name = "synodTaskQueues")
+  TaskWorkers synodTaskWorkers(
+      @Qualifier("synodTaskQueues") TaskQueues queues,
+      SagaQueues sagas,
+      TaskTable table,
+      QueueSettings settings,
+      TaskProperties properties,
+      ConfigurableListableBeanFactory beans,
+      Environment environment) {
+    boolean slice = beans.containsBean("synodTestSlice");
+    TaskUse use = new TaskUse(queues, table, properties, settings, sagas, slice);
+    Duration timeout =
+        Binder.get(environment)
+            .bind(SHUTDOWN_TIMEOUT, Duration.class)
+            .orElseGet(() -> Duration.ofSeconds(30));
+    return new TaskWorkers(queues, table, use, properties.workersEnabled(), timeout);
+  }
+
+  @Bean
+  static SagaQueues synodSagaQueues(ObjectProvider<TaskQueues> queues) {
+    return new SagaQueues(queues);
+  }
+
+  @Bean
+  static EagerHandlers synodEagerHandlers(ConfigurableListableBeanFactory beans) {
+    return new EagerHandlers(beans);
+  }
+}

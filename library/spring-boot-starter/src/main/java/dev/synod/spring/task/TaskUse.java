@@ -1,0 +1,68 @@
+package dev.synod.spring.task;
+
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.spring.store.TaskDatabase;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Determines whether the application uses tasks, and checks at startup that they can work.
+ *
+ * @param slice whether this is a test slice, which has only some of the application's beans
+ */
+record TaskUse(
+    TaskQueues queues,
+    TaskTable table,
+    TaskProperties properties,
+    QueueSettings settings,
+    SagaQueues sagas,
+    boolean slice) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TaskUse.class);
+
+  boolean hasOwnStore() {
+    return !(queues.runtime().store() instanceof DeferredStore);
+  }
+
+  boolean isDeclared() {
+    return queues.declared().stream().anyMatch(queue -> !sagas.isOptional(queue));
+  }
+
+  void check() {
+    List<String> unknown = settings.unknown(queues.declared());
+    if (!unknown.isEmpty() && !slice) {
+      LOG.warn(
+          "The properties under synod.tasks.queues for {} have no effect: the queues are {}",
+          unknown,
+          queues.declared());
+    }
+    if (!isDeclared() || (slice && !table.hasDataSource())) {
+      return;
+    }
+    if (!hasOwnStore()) {
+      table.open(true);
+    }
+    int transactions = queues.transactionalConcurrency();
+    if (transactions > 0
+        && properties.workersEnabled()
+        && queues.runtime().transactions() instanceof JoinedTransactions joined) {
+      joined.handlers().require();
+      checkPool(transactions, table.database());
+    }
+  }
+
+  private void checkPool(int transactions, TaskDatabase database) {
+    int listener = properties.notifications() && database.notifies() ? 1 : 0;
+    int size = database.poolSize().orElse(Integer.MAX_VALUE);
+    if (transactions + listener >= size) {
+      LOG.warn(
+          "Tasks can exhaust the connection pool of {}: transactional handlers use up to {}"
+              + " connections, and notifications use {}. Enlarge the pool, or reduce"
+              + " synod.tasks.concurrency",
+          size,
+          transactions,
+          listener);
+    }
+  }
+}

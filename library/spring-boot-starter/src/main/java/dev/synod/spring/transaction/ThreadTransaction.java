@@ -1,0 +1,30 @@
+package dev.synod.spring.transaction;
+
+import dev.synod.patterns.api.Internal;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+
+/** The state of the calling thread's Spring transaction, for code that has to join it. */
+@Internal
+public sealed interface ThreadTransaction {
+
+  /** There is no transaction. */
+  record None() implements ThreadTransaction {}
+
+  /** A pattern manages the transaction, and {@code DataSourceUtils} returns its connections. */
+  record Enlisted() implements ThreadTransaction {}
+
+  /** The transaction has ended, but its callbacks are running with its connection still bound. */
+  record Ended() implements ThreadTransaction {}
+
+  /** The transaction has no JDBC connection, or its manager is not a bean. */
+  record Foreign() implements ThreadTransaction {}
+
+  /** The innermost transaction is open, and will commit a connection of the data source. */
+  record Jdbc(DataSource source, ConnectionHolder holder) implements ThreadTransaction {}
+
+  /** Inspects the calling thread, without obtaining a connection. */
+  static ThreadTransaction current() {
+    return TransactionMark.inspect();
+  }
+}

@@ -1,0 +1,219 @@
+package dev.synod.spring.store;
+
+import static dev.synod.spring.store.Services.assertRefused;
+import static dev.synod.spring.store.Services.transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.MemoryStore;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.Tasks;
+import dev.synod.spring.Applications;
+import dev.synod.spring.Await;
+import dev.synod.spring.task.TaskWorkers;
+import dev.synod.stores.h2.H2Tasks;
+import java.lang.reflect.Proxy;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Which database holds the tasks, and what an application needs from it. */
+@Timeout(value = 2, unit = TimeUnit.MINUTES)
+@ExtendWith(OutputCaptureExtension.class)
+class TaskDatabaseTest {
+
+  record Note(String text) {}
+
+  private static final Note NOTE = new Note("hello");
+
+  private final HikariDataSource main = Services.pool(Applications.newDatabase());
+  private final HikariDataSource other = Services.pool(Applications.newDatabase());
+
+  @AfterEach
+  void close() {
+    Services.TENANT.remove();
+    main.close();
+    other.close();
+  }
+
+  /** Registers a transactional handler. */
+  static final class Handler {
+
+    final Tasks<Note> notes;
+
+    Handler(TaskQueues queues) {
+      notes = queues.of("notes", Note.class).handleInTransaction((note, task, connection) -> {});
+    }
+  }
+
+  private static ApplicationContextRunner withTasks(DataSource database) {
+    return Services.on(database).withBean(Handler.class);
+  }
+
+  private static Tasks<Note> notes(ApplicationContext application) {
+    return application.getBean(Handler.class).notes;
+  }
+
+  private static boolean hasTable(DataSource database) {
+    return !new JdbcTemplate(database)
+        .queryForList(
+            "select 1 from information_schema.tables where lower(table_name) = 'synod_task'")
+        .isEmpty();
+  }
+
+  private static void assertAtomicAndRun(ApplicationContext application) throws Exception {
+    Tasks<Note> notes = notes(application);
+    transaction(application)
+        .executeWithoutResult(status -> {
+          notes.add("task", new Note("rolled back"));
+          status.setRollbackOnly();
+        });
+    assertThat(notes.find("task")).isEmpty();
+    transaction(application).executeWithoutResult(status -> notes.add("task", NOTE));
+    assertThat(Await.finished(notes, "task").state()).isEqualTo(TaskState.COMPLETED);
+  }
+
+  @Test
+  void anApplicationWithoutTasksGetsNoTable() {
+    Services.on(main)
+        .run(application -> {
+          assertThat(application.getBean(TaskWorkers.class).storeInUse()).isEmpty();
+          assertThat(hasTable(main)).isFalse();
+        });
+  }
+
+  @Test
+  void tasksWithoutADataSourceOrATableFailTheStartup() {
+    assertRefused(Applications.bare().withBean(Handler.class), "there is no DataSource bean");
+    assertRefused(
+        withTasks(main)
+            .withBean(CoordinationStore.class, () -> new MemoryStore(InstantSource.system()))
+            .withPropertyValues("synod.store.create-schema=false"),
+        "cannot store tasks in the table synod_task");
+  }
+
+  @Test
+  void tasksJoinTransactionsBehindProxies() {
+    DataSource wrapped =
+        new TransactionAwareDataSourceProxy(
+            new DelegatingDataSource(new LazyConnectionDataSourceProxy(main)));
+    withTasks(wrapped).run(TaskDatabaseTest::assertAtomicAndRun);
+  }
+
+  @Test
+  void tasksJoinAManagerThatWrapsTheDataSourceItself() {
+    Applications.bare()
+        .withBean(DataSource.class, () -> main)
+        .withBean(
+            PlatformTransactionManager.class,
+            () -> new JdbcTransactionManager(new LazyConnectionDataSourceProxy(main)))
+        .withBean(Handler.class)
+        .run(TaskDatabaseTest::assertAtomicAndRun);
+  }
+
+  @Test
+  void tasksStayInTheApplicationsDatabaseWhereverTheLocksAre() {
+    withTasks(main)
+        .withBean("locks", DataSource.class, () -> other)
+        .withPropertyValues("synod.store.data-source=locks")
+        .run(application -> {
+          assertAtomicAndRun(application);
+          assertThat(hasTable(other)).isFalse();
+        });
+  }
+
+  @Test
+  void aTransactionalHandlerNeedsAManagerForTheDatabaseOfTheTasks() {
+    assertRefused(
+        withTasks(main)
+            .withBean("jobs", DataSource.class, () -> other)
+            .withPropertyValues("synod.tasks.data-source=jobs"),
+        "requires one JDBC or JPA transaction manager");
+  }
+
+  @Test
+  void aTenantsTransactionIsRejectedEvenIfItsDatabaseHasTheTable() {
+    H2Tasks.createSchema(other);
+    withTasks(Services.router(main, other))
+        .withPropertyValues("synod.store.data-source=dataSource")
+        .run(application -> {
+          assertAtomicAndRun(application);
+
+          Services.TENANT.set("a");
+          assertThatThrownBy(() ->
+                  transaction(application).execute(status -> notes(application).add("a", NOTE)))
+              .hasMessageContaining("no worker polls");
+          notes(application).add("alone", NOTE);
+          assertThat(Await.finished(notes(application), "alone").state())
+              .isEqualTo(TaskState.COMPLETED);
+          assertThat(new JdbcTemplate(other).queryForList("select * from synod_task")).isEmpty();
+        });
+  }
+
+  @Test
+  void withoutAutoCommitATaskCommitsUnlessTheCallersChangesWouldNot() {
+    main.setAutoCommit(false);
+    withTasks(main)
+        .run(application -> {
+          TransactionTemplate supports = transaction(application);
+          supports.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
+          supports.executeWithoutResult(status -> {
+            notes(application).add("alone", NOTE);
+            new JdbcTemplate(main).execute("select 1");
+            assertThatThrownBy(() -> notes(application).add("second", NOTE))
+                .hasMessageContaining("auto-commit disabled");
+          });
+          assertThat(Await.finished(notes(application), "alone").state())
+              .isEqualTo(TaskState.COMPLETED);
+        });
+  }
+
+  @Test
+  void withAReactiveManagerTasksNeedAJdbcTransaction() {
+    Object reactive =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ReactiveTransactionManager.class},
+            (proxy, method, arguments) -> method.invoke(this, arguments));
+    withTasks(main)
+        .withBean(ReactiveTransactionManager.class, () -> (ReactiveTransactionManager) reactive)
+        .run(application -> {
+          assertThatThrownBy(() -> notes(application).add("alone", NOTE))
+              .hasMessageContaining("reactive");
+          assertAtomicAndRun(application);
+        });
+  }
+
+  @Test
+  void aSmallPoolAndAMisspelledQueueAreReported(CapturedOutput log) {
+    withTasks(main)
+        .withPropertyValues("synod.tasks.queues.notes.concurrency=9")
+        .run(application -> assertThat(log).doesNotContain("exhaust", "have no effect"));
+    withTasks(other)
+        .withPropertyValues("synod.tasks.concurrency=10", "synod.tasks.queues.nots.concurrency=1")
+        .run(application ->
+            assertThat(log)
+                .contains("exhaust the connection pool of 10")
+                .contains("for [nots] have no effect: the queues are [notes]"));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.synod.spring.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.task.TaskOptions;
+import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class QueueSettingsTest {
+
+  private static QueueSettings settings(Map<String, String> properties) {
+    return new QueueSettings(
+        new Binder(new MapConfigurationPropertySource(properties))
+            .bindOrCreate("synod.tasks", TaskProperties.class));
+  }
+
+  @Test
+  void theDefaultsAreThoseOfTheLibrary() {
+    assertThat(settings(Map.of()).options("mail", Optional.empty())).isEqualTo(TaskOptions.DEFAULT);
+  }
+
+  @Test
+  void aQueuesPropertiesOverrideTheCodeWhichOverridesTheDefaults() {
+    QueueSettings settings =
+        settings(
+            Map.of(
+                "synod.tasks.attempts", "7",
+                "synod.tasks.queues.mail.concurrency", "9",
+                "synod.tasks.queues.mail.max-backoff", "1m",
+                "synod.tasks.queues.mail.after-dead-letter", "continue"));
+    TaskOptions inCode = TaskOptions.DEFAULT.withConcurrency(2).withAttempts(3);
+
+    assertThat(settings.options("other", Optional.empty()))
+        .isEqualTo(TaskOptions.DEFAULT.withAttempts(7));
+    assertThat(settings.options("other", Optional.of(inCode))).isEqualTo(inCode);
+    assertThat(settings.options("mail", Optional.of(inCode)))
+        .isEqualTo(
+            inCode
+                .withConcurrency(9)
+                .withBackoff(new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1)))
+                .withAfterDeadLetter(AfterDeadLetter.CONTINUE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[saga/new-order]", ".saga/new-order", ".saganeworder"})
+  void aNameWithASlashCanBeWrittenInEachFormThatSpringBinds(String key) {
+    QueueSettings settings = settings(Map.of("synod.tasks.queues" + key + ".concurrency", "9"));
+
+    assertThat(settings.options("saga/new-order", Optional.empty()).concurrency()).isEqualTo(9);
+    assertThat(settings.unknown(List.of("saga/new-order"))).isEmpty();
+    assertThat(settings.unknown(List.of("saga/order"))).hasSize(1);
+  }
+
+  @Test
+  void anInvalidValueIsReportedWithItsPrefix() {
+    assertThatThrownBy(() -> settings(Map.of("synod.tasks.concurrency", "0")))
+        .hasMessageContainingAll("synod.tasks", "concurrency must be from 1");
+    QueueSettings settings = settings(Map.of("synod.tasks.queues.mail.lease", "1ms"));
+    assertThatThrownBy(() -> settings.options("mail", Optional.empty()))
+        .hasMessageContainingAll("synod.tasks.queues.mail", "lease must be");
+  }
+}

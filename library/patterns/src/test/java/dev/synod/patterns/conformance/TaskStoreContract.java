@@ -7,4 +7,5 @@ public interface TaskStoreContract
         TaskOrderContract,
         TaskTransactionContract,
         TaskOperationContract,
-        TaskWorkerContract {}
+        TaskWorkerContract,
+        TaskSagaContract {}

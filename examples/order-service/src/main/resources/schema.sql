@@ -16,3 +16,5 @@ insert into stock select 'hat', 1000, 0, 0 where not exists (select 1 from stock
 
 create table if not exists account (owner varchar(40) primary key, cents bigint not null);
 insert into account select 'shop', 0 where not exists (select 1 from account);
+
+create table if not exists label (id varchar(255) primary key, street varchar(1000) not null);

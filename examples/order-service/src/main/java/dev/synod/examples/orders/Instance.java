@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ record Instance(Process process, CompletableFuture<Integer> port) implements Aut
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
   /** Starts an instance on a free port, with short leases so that takeover is quick. */
-  static Instance start(String database) throws IOException {
+  static Instance start(String database, Duration bankTime) throws IOException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -31,10 +32,10 @@ record Instance(Process process, CompletableFuture<Integer> port) implements Aut
                 "--server.port=0",
                 "--server.address=127.0.0.1",
                 "--spring.datasource.url=" + database,
-                "--synod.idempotency.lease=2s",
                 "--synod.saga.lease=2s",
                 "--synod.saga.recover-every=500ms",
-                "--shop.bank-time=400ms")
+                "--synod.tasks.lease=2s",
+                "--shop.bank-time=" + bankTime)
             .redirectErrorStream(true)
             .start();
     CompletableFuture<Integer> port = new CompletableFuture<>();

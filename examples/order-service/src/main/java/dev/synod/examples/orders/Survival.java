@@ -1,56 +1,30 @@
 package dev.synod.examples.orders;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.springframework.http.MediaType;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
 
 /**
- * A failover demonstration. Two instances accept orders, one is killed while orders are in
- * progress, and its clients retry on the other.
+ * A failover demonstration. An instance is killed while it is charging some orders and others are
+ * waiting for their payments. A second instance completes them all.
  */
 public final class Survival {
 
   private static final int ORDERS = 12;
-  private static final int CUSTOMERS = 4;
-  private static final int CREATED = 201;
-  private static final Duration MOMENT = Duration.ofMillis(5);
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int PAID_BEFORE = 4;
+  private static final Order HAT = new Order("hat", 1, "7 Hat Lane");
+  private static final Duration MOMENT = Duration.ofMillis(20);
 
-  /** Counts the hats that are paid for but not yet shipped. */
-  private static final String IN_THE_MIDDLE =
-      "select cents / %d - sent from account, stock".formatted(new Order("hat", 1, "").cents());
+  private static final String CHARGED = "select cents / %d from account".formatted(HAT.cents());
+  private static final String RESERVED = "select reserved from stock";
 
-  private final Instance first;
-  private final Instance second;
-
-  /** The instance that clients currently send requests to. */
-  private volatile Instance asked;
-
-  private final Consumer<String> told;
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final AtomicInteger shipped = new AtomicInteger();
-
-  private Survival(Instance first, Instance second, Consumer<String> told) {
-    this.first = first;
-    this.second = second;
-    this.asked = first;
-    this.told = told;
-  }
+  private Survival() {}
 
   /** Runs the demonstration on a database in a temporary directory, and prints each step. */
   public static void main(String[] arguments) throws Exception {
@@ -67,90 +41,68 @@ public final class Survival {
    */
   static boolean run(Path folder, Consumer<String> told) throws Exception {
     try (SharedDatabase database = SharedDatabase.open(folder)) {
-      told.accept("Starting two instances that share one database.");
-      try (Instance first = Instance.start(database.url());
-          Instance second = Instance.start(database.url())) {
-        first.awaitPort();
-        second.awaitPort();
-        return new Survival(first, second, told).kill(database);
+      told.accept("Starting an instance whose calls to the bank hang.");
+      try (Instance first = Instance.start(database.url(), Duration.ofHours(1))) {
+        order(first);
+        await(database, RESERVED, ORDERS);
+        pay(first, PAID_BEFORE);
+        await(database, CHARGED, PAID_BEFORE);
       }
-    }
-  }
-
-  private boolean kill(SharedDatabase database) throws Exception {
-    try (ExecutorService customers = Executors.newFixedThreadPool(CUSTOMERS)) {
-      List<Future<?>> orders = new ArrayList<>();
-      for (int number = 1; number <= ORDERS; number++) {
-        String name = "order-" + number;
-        orders.add(customers.submit(() -> order(name)));
-      }
-      while (shipped.get() < CUSTOMERS || database.number(IN_THE_MIDDLE) == 0) {
-        LockSupport.parkNanos(MOMENT.toNanos());
-      }
-      first.close();
       told.accept(
-          "Killed the first instance (orders shipped: %d, paid but not yet shipped: %d)."
-              .formatted(shipped.get(), database.number(IN_THE_MIDDLE)));
-      for (Future<?> order : orders) {
-        order.get();
+          "Killed it with %d hats reserved and %d charged. Starting a second instance."
+              .formatted(database.number(RESERVED), database.number(CHARGED)));
+      try (Instance second = Instance.start(database.url(), Duration.ZERO)) {
+        told.accept("Sending all orders again, and all payments.");
+        order(second);
+        pay(second, ORDERS);
+        await(database, "select count(*) from orders where state <> 'open'", ORDERS);
+        return balance(database, told);
       }
-    } finally {
-      client.close();
     }
-    return balance(database);
   }
 
-  private boolean balance(SharedDatabase database) throws Exception {
+  private static void order(Instance instance) {
+    for (int number = 1; number <= ORDERS; number++) {
+      post(instance, "/orders", "order-" + number, HAT);
+    }
+  }
+
+  private static void pay(Instance instance, int orders) {
+    for (int number = 1; number <= orders; number++) {
+      String id = "order-" + number;
+      post(instance, "/orders/" + id + "/payment", id, new Checkout.Payment("card-" + number));
+    }
+  }
+
+  private static void post(Instance instance, String path, String key, Record body) {
+    RestClient.builder()
+        .baseUrl("http://127.0.0.1:" + instance.awaitPort())
+        .requestFactory(new SimpleClientHttpRequestFactory())
+        .build()
+        .post()
+        .uri(path)
+        .header("Idempotency-Key", key)
+        .contentType(MediaType.APPLICATION_JSON)
+        .body(body)
+        .retrieve()
+        .toBodilessEntity();
+  }
+
+  private static void await(SharedDatabase database, String query, int least) throws SQLException {
+    while (database.number(query) < least) {
+      LockSupport.parkNanos(MOMENT.toNanos());
+    }
+  }
+
+  private static boolean balance(SharedDatabase database, Consumer<String> told)
+      throws SQLException {
     long sent = database.number("select sent from stock");
-    long reserved = database.number("select reserved from stock");
-    long cents = database.number("select cents from account");
-    long open = database.number("select count(*) from orders where state = 'open'");
-    boolean balanced =
-        sent == ORDERS
-            && reserved == 0
-            && open == 0
-            && cents == new Order("hat", ORDERS, "").cents();
+    long reserved = database.number(RESERVED);
+    long charged = database.number(CHARGED);
+    boolean balanced = sent == ORDERS && reserved == 0 && charged == ORDERS;
     told.accept(
-        "Ordered %d hats: %d shipped, %d reserved, %d cents paid. The books %s."
-            .formatted(ORDERS, sent, reserved, cents, balanced ? "balance" : "do not balance"));
+        "Ordered %d hats: %d shipped, %d reserved, %d charged. The books %s."
+            .formatted(ORDERS, sent, reserved, charged, balanced ? "balance" : "do not balance"));
     return balanced;
-  }
-
-  /** Places an order, and retries with the same idempotency key if there is no response. */
-  private Void order(String name) throws InterruptedException {
-    String key = name;
-    while (true) {
-      Instance instance = asked;
-      try {
-        HttpResponse<String> response = post(instance, key);
-        if (response.statusCode() == CREATED) {
-          shipped.incrementAndGet();
-          return null;
-        }
-        if (response.body().contains("cancelled")) {
-          told.accept("  %s: %s; placing a new order".formatted(key, response.body()));
-          key = key + "-again";
-        } else {
-          LockSupport.parkNanos(PAUSE.toNanos()); // the first request still holds its lease
-        }
-      } catch (IOException noAnswer) {
-        told.accept("  %s: no response; retrying on the second instance".formatted(key));
-        asked = second;
-      }
-    }
-  }
-
-  private HttpResponse<String> post(Instance instance, String key)
-      throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(
-                URI.create("http://localhost:%d/orders".formatted(instance.awaitPort())))
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", key)
-            .POST(
-                BodyPublishers.ofString(
-                    "{\"item\": \"hat\", \"number\": 1, \"street\": \"7 Hat Lane\"}"))
-            .build();
-    return client.send(request, BodyHandlers.ofString());
   }
 }

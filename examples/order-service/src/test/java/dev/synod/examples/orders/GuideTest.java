@@ -34,6 +34,7 @@ class GuideTest {
             "docs/guides/spring-operations.md",
             "docs/guides/spring-idempotency.md",
             "docs/guides/spring-storage.md",
+            "docs/guides/spring-tasks.md",
             "docs/guides/spring-transactions.md");
     assertThat(blocks).hasSizeGreaterThan(6);
     return blocks;

@@ -20,6 +20,6 @@ class SurvivalTest {
     List<String> told = new CopyOnWriteArrayList<>();
     boolean balance = Survival.run(folder, told::add);
     assertThat(balance).as("%s", told).isTrue();
-    assertThat(told).anyMatch(line -> line.contains("the process running the saga stopped"));
+    assertThat(told).anyMatch(line -> line.contains("12 hats reserved and 4 charged"));
   }
 }

@@ -65,14 +65,18 @@ public record TaskTable(String now, String payload, String hint) {
   /** Returns the rows that a clause selects from the table {@code t}. */
   public List<StoredTask> select(Connection connection, String clause, Object... parameters)
       throws SQLException {
-    String sql =
-        ("select seq, queue, task_id, task_key, line_key, state, attempts, token, note, added_at,"
-                + " due_at, %s as payload, %s as now_micros from synod_task t %s")
-            .formatted(payload, now, clause);
-    return Sql.query(connection, sql, TaskTable::stored, parameters);
+    return Sql.query(connection, selection(clause), TaskTable::stored, parameters);
   }
 
-  private static StoredTask stored(ResultSet row) throws SQLException {
+  /** Returns the query of {@link #select}. */
+  public String selection(String clause) {
+    return ("select seq, queue, task_id, task_key, line_key, state, attempts, token, note,"
+                + " added_at, due_at, %s as payload, %s as now_micros from synod_task t %s")
+        .formatted(payload, now, clause);
+  }
+
+  /** Converts a row of a {@link #selection}. */
+  public static StoredTask stored(ResultSet row) throws SQLException {
     TaskState state = TaskState.valueOf(row.getString("state"));
     long now = row.getLong("now_micros");
     boolean timed = state == TaskState.WAITING || state == TaskState.RUNNING;

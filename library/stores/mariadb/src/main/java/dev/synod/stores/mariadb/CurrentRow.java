@@ -25,7 +25,7 @@ final class CurrentRow {
   private static final String REMOVE = "delete from synod_entry where entry_key = ?";
 
   /** The server counts one row for an insert, and two for an update. */
-  private static final int INSERTED = 1;
+  static final int INSERTED = 1;
 
   private CurrentRow() {}
 

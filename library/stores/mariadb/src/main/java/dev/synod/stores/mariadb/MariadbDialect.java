@@ -62,7 +62,7 @@ record MariadbDialect(
       new Errors("MariaDB", 10, MariadbDialect::isLostRace, MariadbDialect::isPermanent);
 
   /** The server's clock at the start of the statement, whatever the time zone of the session. */
-  private static final String NOW = "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
+  static final String NOW = "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
 
   private static final int SEVERAL_ROWS = 1242;
 
@@ -143,17 +143,23 @@ record MariadbDialect(
             false,
             null);
       }
-      if (timeoutMillis == 0) {
-        return confirmed(connection, action);
-      }
-      int former = connection.getNetworkTimeout();
-      connection.setNetworkTimeout(Runnable::run, timeoutMillis);
-      try {
-        return confirmed(connection, action);
-      } finally {
-        if (!connection.isClosed()) {
-          connection.setNetworkTimeout(Runnable::run, former);
-        }
+      return within(timeoutMillis, connection, session -> confirmed(session, action));
+    }
+  }
+
+  /** Runs an action with a network timeout, unless that is 0. */
+  static <T> T within(int timeoutMillis, Connection connection, Action<T> action)
+      throws SQLException {
+    if (timeoutMillis == 0) {
+      return action.run(connection);
+    }
+    int former = connection.getNetworkTimeout();
+    connection.setNetworkTimeout(Runnable::run, timeoutMillis);
+    try {
+      return action.run(connection);
+    } finally {
+      if (!connection.isClosed()) {
+        connection.setNetworkTimeout(Runnable::run, former);
       }
     }
   }

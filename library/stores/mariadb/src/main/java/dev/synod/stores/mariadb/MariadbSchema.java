@@ -26,7 +26,7 @@ final class MariadbSchema {
   private static final Pattern DELIMITER = Pattern.compile("^(DELIMITER )?//$", MULTILINE);
 
   private static final Pattern OBJECT =
-      Pattern.compile("^create (?:procedure|table if not exists) (\\w+)", MULTILINE);
+      Pattern.compile("^create (procedure|table if not exists) (\\w+)", MULTILINE);
 
   /** The server's default for metadata locks is a day or a year, and writers queue behind DDL. */
   private static final String SHORT_WAITS =
@@ -41,27 +41,27 @@ final class MariadbSchema {
 
   private static final String PARTS =
       "select table_name as part, engine as kind from information_schema.tables"
-          + " where table_schema = :schema and table_name in ('synod_entry', 'synod_floor')"
+          + " where table_schema = :schema and table_name in (:names)"
           + " union all select routine_name, routine_comment from information_schema.routines"
-          + " where routine_schema = :schema"
-          + " and routine_name in ('synod_apply', 'synod_forget')";
+          + " where routine_schema = :schema and routine_name in (:names)";
 
-  private static final Map<String, String> EXPECTED =
-      Map.of(
-          "synod_entry",
-          "InnoDB",
-          "synod_floor",
-          "InnoDB",
-          "synod_apply",
-          VERSION,
-          "synod_forget",
-          VERSION);
+  private static final String TASK_SCRIPT = "/db/synod/tasks/mysql/R__synod_tasks.sql";
 
   private MariadbSchema() {}
 
-  /** Creates missing objects. MySQL before 8.0.29 has no {@code if not exists} for procedures. */
+  /** Creates the missing objects of the coordination store. */
   static void create(Connection connection, Schema schema) throws SQLException {
-    Map<String, String> found = find(connection, schema);
+    create(connection, schema, script());
+  }
+
+  /** Creates the missing objects of the task store. */
+  static void createTasks(Connection connection, Schema schema) throws SQLException {
+    create(connection, schema, taskScript());
+  }
+
+  private static void create(Connection connection, Schema schema, String script)
+      throws SQLException {
+    Map<String, String> found = find(connection, schema, script);
     boolean floor =
         found.containsKey("synod_floor") && hasRow(connection, "select 1 from synod_floor");
     List<String> pending = new ArrayList<>();
@@ -69,9 +69,9 @@ final class MariadbSchema {
     if (schema.name().isPresent() && !hasRow(connection, database + name(schema))) {
       pending.add("create database if not exists `" + schema.name().get() + "`");
     }
-    for (String sql : DELIMITER.splitAsStream(script()).toList()) {
+    for (String sql : DELIMITER.splitAsStream(script).toList()) {
       Matcher object = OBJECT.matcher(sql);
-      if (!sql.isBlank() && !(object.find() ? found.containsKey(object.group(1)) : floor)) {
+      if (!sql.isBlank() && !(object.find() ? found.containsKey(object.group(2)) : floor)) {
         pending.add(sql);
       }
     }
@@ -114,24 +114,56 @@ final class MariadbSchema {
     return SchemaScript.beside(MariadbSchema.class);
   }
 
-  /** Checks that all objects exist in the version that this store needs. */
+  /** MySQL before 8.0.29 has no {@code if not exists} for procedures. */
+  private static String taskScript() {
+    return SchemaScript.beside(MariadbSchema.class, TASK_SCRIPT)
+        .replace("create procedure if not exists ", "create procedure ");
+  }
+
+  /** Checks that the objects of the coordination store exist in the version that it needs. */
   static void check(Connection connection, Schema schema) throws SQLException {
-    Map<String, String> found = find(connection, schema);
-    if (!found.equals(EXPECTED)) {
+    check(connection, schema, script(), "Run the schema script.");
+  }
+
+  /** Checks the same for the task store. The server hides objects from users without privileges. */
+  static void checkTasks(Connection connection, Schema schema) throws SQLException {
+    check(
+        connection,
+        schema,
+        taskScript(),
+        "Create them with MariadbTasks.createSchema or the migration in db/synod/tasks/mysql, and"
+            + " grant access to them.");
+  }
+
+  private static void check(Connection connection, Schema schema, String script, String remedy)
+      throws SQLException {
+    Map<String, String> found = find(connection, schema, script);
+    if (!found.equals(objects(script))) {
       throw new StoreException(
           ("The store's tables and procedures are missing or outdated: found %s,"
-                  + " expected %s. Run the schema script.")
-              .formatted(found, new TreeMap<>(EXPECTED)),
+                  + " expected %s. %s")
+              .formatted(found, objects(script), remedy),
           false,
           null);
     }
   }
 
-  private static Map<String, String> find(Connection connection, Schema schema)
+  /** Returns the engine of each table in a script, and the version of each procedure. */
+  private static Map<String, String> objects(String script) {
+    Map<String, String> objects = new TreeMap<>();
+    for (Matcher object = OBJECT.matcher(script); object.find(); ) {
+      objects.put(object.group(2), object.group(1).equals("procedure") ? VERSION : "InnoDB");
+    }
+    return objects;
+  }
+
+  private static Map<String, String> find(Connection connection, Schema schema, String script)
       throws SQLException {
+    String names = "'" + String.join("', '", objects(script).keySet()) + "'";
+    String query = PARTS.replace(":schema", name(schema)).replace(":names", names);
     Map<String, String> found = new TreeMap<>();
     try (Statement statement = connection.createStatement();
-        ResultSet parts = statement.executeQuery(PARTS.replace(":schema", name(schema)))) {
+        ResultSet parts = statement.executeQuery(query)) {
       while (parts.next()) {
         found.put(parts.getString("part"), parts.getString("kind"));
       }

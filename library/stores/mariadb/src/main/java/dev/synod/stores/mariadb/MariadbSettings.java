@@ -33,7 +33,8 @@ record MariadbSettings(Map<String, String> values, int replicas) {
       "show global variables where variable_name like 'rpl_semi_sync_%' or variable_name in"
           + " ('basedir', 'binlog_format', 'binlog_storage_engine', 'group_replication_group_name',"
           + " 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
-          + " 'log_bin', 'max_allowed_packet', 'read_only', 'sync_binlog', 'wsrep_on')";
+          + " 'log_bin', 'max_allowed_packet', 'read_only', 'sync_binlog', 'wsrep_on',"
+          + " 'group_replication_single_primary_mode', 'innodb_snapshot_isolation')";
 
   private static final String STATUS =
       "show global status where variable_name in"
@@ -80,6 +81,31 @@ record MariadbSettings(Map<String, String> values, int replicas) {
    * @throws StoreException if it does not take writes
    */
   Capabilities capabilities() {
+    check();
+    return new Capabilities(replication(), Revisions.CLOCK_SEEDED, durability(), Limits.STANDARD);
+  }
+
+  /** Throws like {@link #capabilities}, and also if the server is one of several primaries. */
+  void checkForTasks() {
+    check();
+    boolean multiPrimary =
+        !value("group_replication_group_name").isEmpty()
+            && is("group_replication_single_primary_mode", "OFF");
+    if (multiPrimary || is("wsrep_on", "ON")) {
+      throw new IllegalArgumentException(
+          ("The server has %s, but task queues require a single primary: row locks and the order"
+                  + " of AUTO_INCREMENT values do not hold across nodes")
+              .formatted(
+                  multiPrimary ? "group_replication_single_primary_mode=OFF" : "wsrep_on=ON"));
+    }
+  }
+
+  /** Whether a session can make it an error to lock a row that is newer than its snapshot. */
+  boolean hasSnapshotIsolation() {
+    return values.containsKey("innodb_snapshot_isolation");
+  }
+
+  private void check() {
     // Newer servers have several ways to be read-only, each with a name.
     if (!is("read_only", "OFF") && !is("read_only", "0")) {
       throw new StoreException(
@@ -98,7 +124,6 @@ record MariadbSettings(Map<String, String> values, int replicas) {
           "The server has max_allowed_packet=%d, but the store requires at least %d"
               .formatted(packetBytes, LEAST_PACKET_BYTES));
     }
-    return new Capabilities(replication(), Revisions.CLOCK_SEEDED, durability(), Limits.STANDARD);
   }
 
   private Durability durability() {

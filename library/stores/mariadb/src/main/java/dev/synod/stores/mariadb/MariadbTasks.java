@@ -1,0 +1,307 @@
+package dev.synod.stores.mariadb;
+
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.Dialect.Action;
+import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.TaskCalls;
+import dev.synod.stores.jdbc.TaskTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/**
+ * Task queues in the application's MariaDB or MySQL database, with either vendor's JDBC driver.
+ *
+ * <p>Tasks are as durable as the application's own rows. Adding one takes a round trip. The server
+ * sends no notifications, so workers in other processes find a task at their next poll. The polls
+ * of one queue run one at a time on the server; handlers and other queues run in parallel.
+ *
+ * <h2>Locks in the caller's transaction</h2>
+ *
+ * <p>At READ COMMITTED and REPEATABLE READ, the store locks only the tasks that a call names.
+ * {@link #add}, {@link #cancel} and {@link #complete} act on the current state of a task, whatever
+ * the transaction's snapshot. InnoDB locks gaps between IDs, and so makes other producers wait for
+ * the transaction, in two cases: at SERIALIZABLE after a search for an unknown ID, and after a wait
+ * for a transaction that added the same ID and then rolled back. If several transactions waited for
+ * that one, InnoDB can report a deadlock, which is a transient {@link StoreException}.
+ */
+public final class MariadbTasks implements TaskStore {
+  static final TaskTable TABLE =
+      new TaskTable(
+          MariadbDialect.NOW,
+          "(select payload from synod_task_payload p"
+              + " where p.queue = t.queue and p.task_id = t.task_id)",
+          "force index (by_");
+
+  private static final int TRANSACTION_IN_PROGRESS = 1568;
+
+  private static final String BY_ID = "from synod_task_payload where queue = ? and task_id = ?";
+
+  /** See {@link CurrentRow} for the technique. */
+  private static final String TOUCH =
+      "insert into synod_task_payload (queue, task_id, seq, payload) values (?, ?, -1, x'')"
+          + " on duplicate key update duplicates = duplicates + 1";
+
+  private final TaskCalls calls;
+  private final int timeoutMillis;
+
+  /** The prefix of statements that must act on rows that are newer than the caller's snapshot. */
+  private final String current;
+
+  private MariadbTasks(DataSource connections, Schema schema, Duration timeout, String current) {
+    this.calls =
+        new TaskCalls(connections, schema, MariadbDialect.ERRORS, MariadbTasks::isInTransaction);
+    this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+    this.current = current;
+  }
+
+  /**
+   * Opens the task tables in the default database. They must exist; see {@link #createSchema}.
+   *
+   * @param connections a pooled data source; the driver's {@code socketTimeout} is the timeout of a
+   *     call
+   * @throws IllegalArgumentException if the server has {@code binlog_format=STATEMENT} or a {@code
+   *     max_allowed_packet} below 4 MiB, or belongs to a Galera cluster or a multi-primary group
+   * @throws StoreException if the tables or procedures are missing or belong to another version, or
+   *     if the server is read-only or does not respond
+   */
+  public static MariadbTasks over(DataSource connections) {
+    return over(connections, Schema.DEFAULT);
+  }
+
+  /**
+   * Opens the task tables in the given database of the server.
+   *
+   * @see #over(DataSource)
+   */
+  public static MariadbTasks over(DataSource connections, Schema schema) {
+    return over(connections, schema, Duration.ZERO);
+  }
+
+  /**
+   * Opens the task tables in the given database of the server, with a timeout.
+   *
+   * @param timeout the timeout of a call outside the application's transactions, or zero to use the
+   *     connection's timeout
+   * @see #over(DataSource)
+   */
+  public static MariadbTasks over(DataSource connections, Schema schema, Duration timeout) {
+    MariadbSettings settings =
+        new MariadbTasks(connections, schema, timeout, "")
+            .own(
+                "check its settings and task tables",
+                connection -> {
+                  MariadbSchema.checkTasks(connection, schema);
+                  return MariadbSettings.of(connection);
+                });
+    settings.checkForTasks();
+    String current =
+        settings.hasSnapshotIsolation() ? "set statement innodb_snapshot_isolation = off for " : "";
+    return new MariadbTasks(connections, schema, timeout, current);
+  }
+
+  /**
+   * Creates any missing task tables and procedures in the default database.
+   *
+   * @throws StoreException if they cannot be created
+   */
+  public static void createSchema(DataSource connections) {
+    createSchema(connections, Schema.DEFAULT);
+  }
+
+  /**
+   * Creates the given database and its task tables and procedures, if they are missing. If all of
+   * them exist, this method runs no DDL and waits for no locks.
+   *
+   * @throws StoreException if the objects cannot be created
+   */
+  public static void createSchema(DataSource connections, Schema schema) {
+    new MariadbTasks(connections, schema, Duration.ZERO, "")
+        .own(
+            "create the task tables and procedures",
+            connection -> {
+              MariadbSchema.createTasks(connection, schema);
+              return true;
+            });
+  }
+
+  private static boolean isInTransaction(Connection connection) throws SQLException {
+    try {
+      Sql.update(connection, "set transaction read write");
+      return false;
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == TRANSACTION_IN_PROGRESS) {
+        return true;
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    String sql = current + "call synod_task_add(?, ?, ?, ?, ?)";
+    return calls.joined(
+        "add tasks",
+        connection,
+        session -> {
+          List<Boolean> added = new ArrayList<>();
+          for (NewTask task : tasks) {
+            Object[] values = {
+              task.queue(),
+              task.id(),
+              task.key(),
+              task.payload().toArray(),
+              TaskTable.micros(task.delay())
+            };
+            added.addAll(Sql.query(session, sql, row -> row.getBoolean(1), values));
+          }
+          return added;
+        });
+  }
+
+  @Override
+  public boolean cancel(Connection connection, String queue, String id) {
+    return calls.joined(
+        "cancel a task",
+        connection,
+        session -> {
+          Optional<Long> sequence = sequence(session, queue, id);
+          if (sequence.isEmpty() && hasSnapshot(session) && isValid(queue, id)) {
+            sequence = currentSequence(session, queue, id);
+          }
+          return sequence.isPresent()
+              && Sql.update(session, current + TABLE.cancellation(), sequence.get()) > 0;
+        });
+  }
+
+  /** Without strict mode, the server would cut a name that is too long to that of another task. */
+  private static boolean isValid(String queue, String id) {
+    try {
+      NewTask.checkQueue(queue);
+      NewTask.checkText("ID", id);
+      return true;
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
+  private static boolean hasSnapshot(Connection connection) throws SQLException {
+    return !connection.getAutoCommit()
+        && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
+  }
+
+  private static Optional<Long> sequence(Connection connection, String queue, String id)
+      throws SQLException {
+    return Sql.numbers(connection, "select seq " + BY_ID, queue, id).stream().findFirst();
+  }
+
+  private Optional<Long> currentSequence(Connection connection, String queue, String id)
+      throws SQLException {
+    if (Sql.update(connection, current + TOUCH, queue, id) == CurrentRow.INSERTED) {
+      Sql.update(connection, "delete " + BY_ID, queue, id);
+    }
+    return sequence(connection, queue, id);
+  }
+
+  @Override
+  public Optional<StoredTask> find(Connection connection, String queue, String id) {
+    return calls.joined(
+        "read a task",
+        connection,
+        session -> {
+          Optional<Long> sequence = sequence(session, queue, id);
+          if (sequence.isEmpty()) {
+            return Optional.empty();
+          }
+          List<StoredTask> found = TABLE.select(session, "where seq = ?", sequence.get());
+          if (found.isEmpty() && hasSnapshot(session)) {
+            // A duplicate has made the ID visible. Only a locking read sees the task's other row.
+            String sql = current + TABLE.selection("where seq = ? lock in share mode");
+            found = Sql.query(session, sql, TaskTable::stored, sequence.get());
+          }
+          return found.stream().findFirst();
+        });
+  }
+
+  @Override
+  public Optional<StoredTask> find(String queue, String id) {
+    String clause = "where seq = (select seq " + BY_ID + ")";
+    return committed("read a task", session -> TABLE.select(session, clause, queue, id)).stream()
+        .findFirst();
+  }
+
+  @Override
+  public boolean complete(Connection connection, String queue, TaskLease lease) {
+    String sql = current + TABLE.completion();
+    return calls.joined(
+        "complete a task",
+        connection,
+        session -> Sql.update(session, sql, lease.sequence(), lease.token(), queue) > 0);
+  }
+
+  @Override
+  public <R> R transaction(TransactionWork<R> work) throws Exception {
+    return calls.transaction(work);
+  }
+
+  @Override
+  public Poll.Response poll(Poll request) {
+    return own("poll for tasks", session -> MariadbPoll.poll(session, request));
+  }
+
+  @Override
+  public int cleanUp(String queue, Duration retention, int limit) {
+    return own("delete tasks", session -> MariadbPoll.cleanUp(session, queue, retention, limit));
+  }
+
+  @Override
+  public List<String> queues() {
+    return own("list the queues", TABLE::queues);
+  }
+
+  @Override
+  public QueueStatistics statistics(String queue) {
+    return committed("count tasks", session -> TABLE.statistics(session, queue));
+  }
+
+  @Override
+  public List<StoredTask> list(String queue, TaskState state, long after, int limit) {
+    return committed("list tasks", session -> TABLE.list(session, queue, state, after, limit));
+  }
+
+  @Override
+  public boolean resolve(StoredTask seen, Resolution resolution, String note) {
+    return own("resolve a task", session -> TABLE.resolve(session, seen, resolution, note));
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+
+  /** Runs one query, which reads committed rows even if the pool's default does not. */
+  private <T> T committed(String what, Action<T> query) {
+    return own(
+        what,
+        connection -> {
+          Sql.update(connection, "set transaction isolation level read committed");
+          return query.run(connection);
+        });
+  }
+
+  private <T> T own(String what, Action<T> action) {
+    return calls.own(what, connection -> MariadbDialect.within(timeoutMillis, connection, action));
+  }
+}

@@ -1,0 +1,9 @@
+# Liquibase: include this file after the tables, and set the parameter synod_user.
+databaseChangeLog:
+  - changeSet:
+      id: grants
+      author: synod
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/grants/mysql/R__synod_tasks_grants.sql

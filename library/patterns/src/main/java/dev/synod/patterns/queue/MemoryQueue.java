@@ -23,8 +23,13 @@ final class MemoryQueue {
 
   Poll.Response poll(Poll request, long now, LongSupplier tokens) {
     List<TaskLease> lost = new ArrayList<>();
+    List<Settlement> skipped = new ArrayList<>();
     for (Settlement settlement : request.settlements()) {
-      writable(settlement.lease(), lost).ifPresent(row -> settle(row, settlement, now));
+      Optional<MemoryTask> target = writable(settlement.lease(), lost);
+      target.ifPresent(row -> settle(row, settlement, now));
+      if (target.isEmpty() && !lost.contains(settlement.lease())) {
+        skipped.add(settlement);
+      }
     }
     long leaseEnd = now + request.lease().toNanos();
     for (TaskLease renewal : request.renewals()) {
@@ -36,14 +41,14 @@ final class MemoryQueue {
       long place = position(row);
       if (place > now || claimed.size() == request.limit()) {
         Duration wait = Duration.ofNanos(Math.max(0, place - now));
-        return new Poll.Response(claimed, lost, position, Optional.of(wait));
+        return new Poll.Response(claimed, lost, skipped, position, Optional.of(wait));
       }
       if (place >= request.from()) {
         position = place;
         claimed.add(claim(row, tokens.getAsLong(), now, leaseEnd));
       }
     }
-    return new Poll.Response(claimed, lost, position, Optional.empty());
+    return new Poll.Response(claimed, lost, skipped, position, Optional.empty());
   }
 
   /** A row that an open transaction is completing is skipped, but its lease is not lost. */

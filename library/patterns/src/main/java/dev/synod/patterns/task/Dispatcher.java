@@ -204,6 +204,9 @@ final class Dispatcher {
     // After a failed poll, a token can also be invalid because that poll was applied.
     boolean certain = failures == 0;
     for (Settlement settlement : request.settlements()) {
+      if (response.skipped().contains(settlement)) {
+        continue;
+      }
       if (certain && response.lost().contains(settlement.lease())) {
         if (settlement instanceof Settlement.Completed) {
           runtime.observer().happened(new TaskEvent.LeaseLost(queue, settlement.lease().id()));

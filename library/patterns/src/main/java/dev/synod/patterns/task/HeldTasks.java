@@ -43,6 +43,9 @@ final class HeldTasks {
   private final List<HeldTask> running = new ArrayList<>();
   private final List<Settlement> settlements = new ArrayList<>();
 
+  /** Settlements that the store skipped. They go with the next poll, but do not hasten it. */
+  private final List<Settlement> skipped = new ArrayList<>();
+
   /** A moving average of the duration of an attempt. */
   private long attemptNanos = 4 * PREFETCH_NANOS;
 
@@ -73,6 +76,8 @@ final class HeldTasks {
     interrupt(Interruption.TIMEOUT, held -> now - held.startedAt >= options.timeout().toNanos());
     return locked(() -> {
       returnStale(now);
+      settlements.addAll(skipped);
+      skipped.clear();
       List<TaskLease> renewals = new ArrayList<>();
       for (HeldTask held : running) {
         // A handler that ignores its interrupt loses the lease to another worker.
@@ -116,6 +121,7 @@ final class HeldTasks {
           held.leasedAt = sent;
         }
       }
+      skipped.addAll(response.skipped());
       for (ClaimedTask task : response.claimed()) {
         ready.add(new HeldTask(task, sent));
       }

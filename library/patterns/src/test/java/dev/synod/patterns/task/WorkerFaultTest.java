@@ -9,6 +9,10 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.StoredTask;
+import java.sql.Connection;
+import dev.synod.patterns.observation.TaskEvent;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,27 @@ class WorkerFaultTest {
       add(mails.handle(TaskOptions.DEFAULT.withAttempts(1), world::record), "a");
       world.pass(2);
       assertThat(world.handled).containsExactly("a");
+    });
+  }
+
+  @Test
+  void aSettlementThatMeetsALockedTaskIsSentAgainAndAnnouncedOnce() {
+    world.host.run(() -> {
+      Connection open = world.store.connect();
+      Tasks<Mail> mails = world.mails();
+      mails.handle(TaskOptions.DEFAULT.withAttempts(1), (mail, task) -> {
+        StoredTask held = world.task("a");
+        world.store.complete(open, "mail", new TaskLease("a", held.sequence(), held.token()));
+        throw new IllegalStateException("failed");
+      });
+      add(mails, "a");
+      world.pass(3);
+      assertThat(world.events).noneMatch(TaskEvent.DeadLettered.class::isInstance);
+
+      open.rollback();
+      world.pass(3);
+      assertThat(world.task("a").state()).isEqualTo(TaskState.DEAD);
+      assertThat(world.events).filteredOn(TaskEvent.DeadLettered.class::isInstance).hasSize(1);
     });
   }
 

@@ -40,6 +40,9 @@ final class H2Poll {
   private static final String FIRST_SEQ = FIRST.formatted("f.seq");
   private static final String PARKED = "f.state = 'WAITING' and f.wake_at is null";
 
+  /** A task with a token can be a dead letter that was retried before it had woken the first. */
+  private static final String MUST_WAKE = "(t.wake_at < 0 or t.token > 0)";
+
   private static final String BY_WAKE =
       "from synod_task use index (synod_task_by_wake) where queue = @synod_queue and ";
 
@@ -49,14 +52,14 @@ final class H2Poll {
   private static final String REST =
       """
       set @synod_firsts = array(select %1$s from synod_task t
-        where seq = any(@synod_rows) and %2$s);
+        where seq = any(@synod_rows) and %4$s and %2$s);
       set @synod_firsts = array(select seq from synod_task
         where seq = any(@synod_firsts) for update skip locked);
       update synod_task f set wake_at = due_at where seq = any(@synod_firsts) and %3$s;
       update synod_task t set wake_at = null where seq = any(@synod_rows)
-        and (wake_at < 0 or seq <> %1$s) and not coalesce(%2$s, false);
+        and (wake_at < 0 or seq <> %1$s) and not (%4$s and coalesce(%2$s, false));
       """
-          .formatted(FIRST_SEQ, FIRST.formatted(PARKED), PARKED);
+          .formatted(FIRST_SEQ, FIRST.formatted(PARKED), PARKED, MUST_WAKE);
 
   private static final String ROUND =
       """
@@ -71,6 +74,8 @@ final class H2Poll {
         order by queue, wake_at, seq limit @synod_scan for update skip locked);
       set @synod_claimed = array(select seq from synod_task t
         where seq = any(@synod_rows) and (task_key is null or seq = %4$s)
+        qualify sum(octet_length(payload)) over (order by wake_at, seq) - octet_length(payload)
+          < @synod_bytes
         order by wake_at, seq limit @synod_limit);
       update synod_task set state = 'RUNNING', follows = task_key is null, attempts = attempts + 1,
         token = @synod_token, due_at = %5$s + @synod_lease, wake_at = %5$s + @synod_lease
@@ -111,8 +116,14 @@ final class H2Poll {
 
   Poll.Response poll(Poll request) throws SQLException {
     List<TaskLease> lost = new ArrayList<>();
+    List<Settlement> skipped = new ArrayList<>();
     for (Settlement settlement : request.settlements()) {
-      if (!settle(settlement) && !isHeld(settlement.lease())) {
+      if (settle(settlement)) {
+        continue;
+      }
+      if (isHeld(settlement.lease())) {
+        skipped.add(settlement);
+      } else {
         lost.add(settlement.lease());
       }
     }
@@ -129,8 +140,13 @@ final class H2Poll {
     do {
       int room = request.limit() - claimed.size();
       more = round(room, rounds == 0 ? room : room + BATCH, claimed);
-    } while (more && claimed.size() < request.limit() && ++rounds < ROUNDS);
-    return new Poll.Response(claimed, lost, 0, nextDue(more || request.limit() == 0));
+    } while (more && claimed.size() < request.limit() && bytesLeft(claimed) > 0 && ++rounds < ROUNDS);
+    boolean stoppedEarly = more || claimed.size() == request.limit() || bytesLeft(claimed) <= 0;
+    return new Poll.Response(claimed, lost, skipped, 0, nextDue(stoppedEarly));
+  }
+
+  private static int bytesLeft(List<ClaimedTask> claimed) {
+    return TaskTable.MAX_CLAIM_BYTES - claimed.stream().mapToInt(task -> task.payload().size()).sum();
   }
 
   private boolean settle(Settlement settlement) throws SQLException {
@@ -185,6 +201,7 @@ final class H2Poll {
     }
     set("limit", limit);
     set("scan", scan);
+    set("bytes", bytesLeft(claimed));
     command(ROUND);
     for (long sequence : Sql.numbers(connection, "select * from unnest(@synod_claimed)")) {
       TABLE

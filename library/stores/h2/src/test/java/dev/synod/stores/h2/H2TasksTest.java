@@ -5,12 +5,15 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import dev.synod.patterns.conformance.TaskPollContract;
 import java.sql.SQLException;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-class H2TasksTest implements TaskStoreContract {
+class H2TasksTest implements TaskStoreContract, TaskPollContract {
   private JdbcConnectionPool pool;
   private H2Tasks store;
 
@@ -37,6 +40,11 @@ class H2TasksTest implements TaskStoreContract {
   @Override
   public TaskStore store() {
     return store;
+  }
+
+  @Override
+  public TaskStore storeOver(UnaryOperator<DataSource> wrapper) {
+    return H2Tasks.over(wrapper.apply(pool), Schema.named("Tasks"));
   }
 
   @Override

@@ -28,9 +28,7 @@ import java.util.concurrent.TimeUnit;
  * task.
  *
  * <p>Claims, parking and waking happen under a lock on the queue's row in {@code synod_task_queue},
- * which also issues the tokens. No wake-up is lost, because a poll clears the {@code wake_at} of a
- * row only if the first of its line is not parked, and the first cannot leave without setting its
- * own. A task that commits late has a {@code wake_at}, and sorts after the head. A poll takes and
+ * which also issues the tokens. No wake-up is lost: a task is parked only while another one is in front of it, and that one cannot leave without a request, which a poll clears only when the first of the line is not parked. A task that commits late has a {@code wake_at}, and sorts after the head. A poll takes and
  * releases the lock within one call to the server, and skips rows that others have locked.
  *
  * @param now an expression for the database's clock, in microseconds
@@ -40,6 +38,9 @@ import java.util.concurrent.TimeUnit;
  */
 @Internal
 public record TaskTable(String now, String payload, String hint) {
+
+  /** A poll stops claiming at this total size of payloads, which bounds the worker's memory. */
+  public static final int MAX_CLAIM_BYTES = 16 << 20;
 
   /** Longer than any database has existed, and short enough to be subtracted from the clock. */
   private static final long MAX_MICROS = Long.MAX_VALUE / 4;

@@ -91,7 +91,7 @@ final class MariadbPoll {
   static Poll.Response poll(Connection connection, Poll request) throws SQLException {
     List<Report> reports = new ArrayList<>();
     request.settlements().forEach(settlement -> reports.add(Report.of(settlement)));
-    request.renewals().forEach(lease -> reports.add(new Report('l', lease, request.lease(), "")));
+    request.renewals().forEach(lease -> reports.add(new Report('n', lease, request.lease(), "")));
     StringBuilder outcomes = new StringBuilder();
     ByteArrayOutputStream pending = new ByteArrayOutputStream();
     for (Report report : reports) {
@@ -104,18 +104,21 @@ final class MariadbPoll {
     Result result = call(connection, request, pending.toByteArray(), request.limit());
     outcomes.append(result.outcomes());
     List<TaskLease> lost = new ArrayList<>();
+    List<Settlement> skipped = new ArrayList<>();
     for (int index = 0; index < reports.size(); index++) {
       if (outcomes.charAt(index) == 'l') {
         lost.add(reports.get(index).lease());
+      } else if (outcomes.charAt(index) == 's' && index < request.settlements().size()) {
+        skipped.add(request.settlements().get(index));
       }
     }
     return new Poll.Response(
-        claimed(connection, request.queue(), result), lost, result.position(), result.nextDue());
+        claimed(connection, request.queue(), result), lost, skipped, result.position(), result.nextDue());
   }
 
   private static Result call(Connection connection, Poll request, byte[] reports, int limit)
       throws SQLException {
-    String sql = "call synod_task_poll(?, ?, ?, ?, ?)";
+    String sql = "call synod_task_poll(?, ?, ?, ?, ?, " + TaskTable.MAX_CLAIM_BYTES + ")";
     long lease = TaskTable.micros(request.lease());
     return Sql.query(
             connection, sql, Result::of, request.queue(), reports, lease, limit, request.from())

@@ -30,6 +30,7 @@ create table if not exists synod_task (
   due_at bigint not null, -- when the task is due, or its lease expires
   wake_at bigint, -- when a poll has to look at the row; negative if the task has left its line
   note mediumblob not null,
+  payload_bytes integer not null,
   key by_wake (queue, wake_at, seq),
   key by_line (queue, line_key, follows, seq),
   key by_state (queue, state, seq),
@@ -90,9 +91,11 @@ begin
     now_micros = timestampdiff(microsecond, '1970-01-01', utc_timestamp(6));
   if is_added then
     insert into synod_task
-        (seq, queue, task_id, task_key, line_key, added_at, since, due_at, wake_at, note)
+        (seq, queue, task_id, task_key, line_key, added_at, since, due_at, wake_at, note,
+         payload_bytes)
       values (last_insert_id(), in_queue, in_id, in_key, in_key, now_micros,
-        now_micros + in_delay, now_micros + in_delay, now_micros + in_delay, x'');
+        now_micros + in_delay, now_micros + in_delay, now_micros + in_delay, x'',
+        length(in_payload));
   end if;
   if is_own then
     commit and no chain;
@@ -176,6 +179,7 @@ create procedure if not exists synod_task_search (
   in_token bigint,
   in_lease_end bigint,
   inout io_room integer, -- the number of tasks left to claim
+  inout io_bytes integer, -- the size of payloads at which claiming stops
   inout io_claimed mediumblob, -- their sequence numbers, each followed by a space
   inout io_position bigint, -- the lowest wake_at at which a task may be left
   out out_done integer, -- the number of rows that have left the range
@@ -185,13 +189,13 @@ create procedure if not exists synod_task_search (
   sql security invoker
   comment 'synod 1'
 begin
-  declare its_seq, its_wake, its_token, first_seq, first_due bigint;
+  declare its_seq, its_wake, its_token, its_bytes, first_seq, first_due bigint;
   declare its_key varbinary(600);
   declare is_parked, is_missing boolean;
   declare examined integer default 0;
   declare woken_at bigint default 9223372036854775807;
   declare candidates cursor for
-    select seq, task_key, wake_at, token from synod_task force index (by_wake)
+    select seq, task_key, wake_at, token, payload_bytes from synod_task force index (by_wake)
       where queue = in_queue and wake_at between in_from and in_to
       order by wake_at, seq limit in_rows for update skip locked;
   declare continue handler for not found set is_missing = true;
@@ -200,7 +204,7 @@ begin
   open candidates;
   each_row: while in_to < 0 or io_room > 0 do
     set is_missing = false;
-    fetch candidates into its_seq, its_key, its_wake, its_token;
+    fetch candidates into its_seq, its_key, its_wake, its_token, its_bytes;
     if is_missing then
       leave each_row;
     end if;
@@ -215,7 +219,8 @@ begin
     if its_wake >= 0 and first_seq = its_seq then
       update synod_task set state = 'RUNNING', follows = task_key is null, attempts = attempts + 1,
         token = in_token, due_at = in_lease_end, wake_at = in_lease_end where seq = its_seq;
-      set io_room = io_room - 1, io_claimed = concat(io_claimed, its_seq, ' ');
+      set io_bytes = io_bytes - its_bytes, io_room = if(io_bytes > 0, io_room - 1, 0),
+        io_claimed = concat(io_claimed, its_seq, ' ');
     else
       -- A task with a token can be a dead letter that was retried before it had woken the first.
       if is_parked and (its_wake < 0 or its_token > 0) then
@@ -244,7 +249,8 @@ create procedure if not exists synod_task_poll (
   in_reports mediumblob,
   in_lease bigint,
   in_limit integer,
-  in_from bigint
+  in_from bigint,
+  in_bytes integer
 )
   modifies sql data
   sql security invoker
@@ -286,11 +292,11 @@ begin
     set lease_end = now_micros + in_lease;
     call synod_task_report(in_queue, in_reports, now_micros, outcomes);
     call synod_task_search(in_queue, earliest, left_by, 1000, null, null,
-      room, claimed, reached, done, more_left);
+      room, in_bytes, claimed, reached, done, more_left);
     set more_due = room > 0;
     while more_due and room > 0 and passed < in_limit + 1000 do
       call synod_task_search(in_queue, reached, now_micros, room + least(passed, 500), new_token,
-        lease_end, room, claimed, reached, done, more_due);
+        lease_end, room, in_bytes, claimed, reached, done, more_due);
       set passed = passed + greatest(done, 1);
     end while;
   end if;

@@ -4,6 +4,9 @@ import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import dev.synod.patterns.conformance.TaskPollContract;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
-class MariadbTasksTest implements TaskStoreContract {
+class MariadbTasksTest implements TaskStoreContract, TaskPollContract {
   private final MariadbServer server;
   private TaskDatabase database;
 
@@ -34,6 +37,11 @@ class MariadbTasksTest implements TaskStoreContract {
   @Override
   public TaskStore store() {
     return database.store();
+  }
+
+  @Override
+  public TaskStore storeOver(UnaryOperator<DataSource> wrapper) {
+    return MariadbTasks.over(wrapper.apply(database.pool()));
   }
 
   @Override

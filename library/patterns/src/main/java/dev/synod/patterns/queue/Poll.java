@@ -35,14 +35,18 @@ public record Poll(
    * The store's response.
    *
    * @param lost the settlements and renewals whose tokens were no longer valid
-   * @param skipped the settlements that were not applied because an open transaction has locked
-   *     the task. Their tokens are still valid, and the worker sends them again.
+   * @param skipped the settlements that were not applied because an open transaction has locked the
+   *     task. Their tokens are still valid, and the worker sends them again.
    * @param position where the next search can continue
    * @param nextDue the time until another poll can find work: zero if the search stopped early, and
    *     empty if the store knows of none
    */
   public record Response(
-      List<ClaimedTask> claimed, List<TaskLease> lost, List<Settlement> skipped, long position, Optional<Duration> nextDue) {
+      List<ClaimedTask> claimed,
+      List<TaskLease> lost,
+      List<Settlement> skipped,
+      long position,
+      Optional<Duration> nextDue) {
     public Response {
       claimed = List.copyOf(claimed);
       lost = List.copyOf(lost);
@@ -51,7 +55,10 @@ public record Poll(
 
     /** Creates the response of a store that has skipped no settlement. */
     public Response(
-        List<ClaimedTask> claimed, List<TaskLease> lost, long position, Optional<Duration> nextDue) {
+        List<ClaimedTask> claimed,
+        List<TaskLease> lost,
+        long position,
+        Optional<Duration> nextDue) {
       this(claimed, lost, List.of(), position, nextDue);
     }
   }

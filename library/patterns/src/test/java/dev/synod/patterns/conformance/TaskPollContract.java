@@ -34,7 +34,8 @@ public interface TaskPollContract extends TaskStoreUnderTest {
     List<Runnable> duringPause = new ArrayList<>();
     TaskStore pausing =
         storeOver(source ->
-            (DataSource) pausing(DataSource.class, source, () -> duringPause.forEach(Runnable::run)));
+            (DataSource)
+                pausing(DataSource.class, source, () -> duringPause.forEach(Runnable::run)));
     add(task("first", "key"), task("second", "key"));
     Settlement done = new Settlement.Completed(claimOnly("first"));
     List<String> others = new ArrayList<>();
@@ -116,7 +117,8 @@ public interface TaskPollContract extends TaskStoreUnderTest {
   @Test
   default void aPollStopsClaimingAtSixteenMebibytes() {
     Bytes largest = Bytes.of(new byte[NewTask.MAX_PAYLOAD_BYTES]);
-    IntStream.range(0, 17).forEach(n -> add(new NewTask(QUEUE, "" + n, null, largest, Duration.ZERO)));
+    IntStream.range(0, 17)
+        .forEach(n -> add(new NewTask(QUEUE, "" + n, null, largest, Duration.ZERO)));
 
     Poll.Response response = poll(Poll.MAX_TASKS, LONG);
 

@@ -4,15 +4,15 @@ import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.observation.TaskEvent;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import dev.synod.patterns.queue.TaskLease;
-import dev.synod.patterns.queue.StoredTask;
 import java.sql.Connection;
-import dev.synod.patterns.observation.TaskEvent;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -59,11 +59,13 @@ class WorkerFaultTest {
     world.host.run(() -> {
       Connection open = world.store.connect();
       Tasks<Mail> mails = world.mails();
-      mails.handle(TaskOptions.DEFAULT.withAttempts(1), (mail, task) -> {
-        StoredTask held = world.task("a");
-        world.store.complete(open, "mail", new TaskLease("a", held.sequence(), held.token()));
-        throw new IllegalStateException("failed");
-      });
+      mails.handle(
+          TaskOptions.DEFAULT.withAttempts(1),
+          (mail, task) -> {
+            StoredTask held = world.task("a");
+            world.store.complete(open, "mail", new TaskLease("a", held.sequence(), held.token()));
+            throw new IllegalStateException("failed");
+          });
       add(mails, "a");
       world.pass(3);
       assertThat(world.events).noneMatch(TaskEvent.DeadLettered.class::isInstance);

@@ -24,7 +24,8 @@ import java.util.Optional;
  * values to each other in session variables.
  */
 final class H2Poll {
-  static final TaskTable TABLE = new TaskTable(H2Rows.NOW, "payload", "use index (synod_task_by_");
+  static final TaskTable TABLE =
+      new TaskTable(H2Rows.NOW, "payload", "use index (synod_task_by_", "synod_task");
 
   /** The number of rows that a round can park or hand over. */
   private static final int BATCH = 500;
@@ -63,6 +64,7 @@ final class H2Poll {
 
   private static final String ROUND =
       """
+      set @synod_now = %5$s;
       update synod_task_queue set token = greatest(token + 1, @synod_now)
         where queue = @synod_queue;
       set @synod_token = (select token from synod_task_queue where queue = @synod_queue);
@@ -140,13 +142,17 @@ final class H2Poll {
     do {
       int room = request.limit() - claimed.size();
       more = round(room, rounds == 0 ? room : room + BATCH, claimed);
-    } while (more && claimed.size() < request.limit() && bytesLeft(claimed) > 0 && ++rounds < ROUNDS);
+    } while (more
+        && claimed.size() < request.limit()
+        && bytesLeft(claimed) > 0
+        && ++rounds < ROUNDS);
     boolean stoppedEarly = more || claimed.size() == request.limit() || bytesLeft(claimed) <= 0;
     return new Poll.Response(claimed, lost, skipped, 0, nextDue(stoppedEarly));
   }
 
   private static int bytesLeft(List<ClaimedTask> claimed) {
-    return TaskTable.MAX_CLAIM_BYTES - claimed.stream().mapToInt(task -> task.payload().size()).sum();
+    return TaskTable.MAX_CLAIM_BYTES
+        - claimed.stream().mapToInt(task -> task.payload().size()).sum();
   }
 
   private boolean settle(Settlement settlement) throws SQLException {
@@ -188,7 +194,11 @@ final class H2Poll {
   private boolean round(int limit, int scan, List<ClaimedTask> claimed) throws SQLException {
     Sql.update(connection, "set @synod_now = " + H2Rows.NOW);
     String work =
-        "select 1 " + BY_WAKE + "wake_at between ? and (case when ? then @synod_now else -1 end)";
+        "select 1 "
+            + BY_WAKE
+            + "wake_at between ? and (case when ? then "
+            + H2Rows.NOW
+            + " else -1 end)";
     if (Sql.numbers(connection, work + FIRST_ONE, -Long.MAX_VALUE, limit > 0).isEmpty()) {
       return false;
     }

@@ -36,7 +36,8 @@ public final class H2Tasks implements TaskStore {
 
   /** For the caller's transaction, in which {@code current_timestamp} stands still. */
   private static final TaskTable JOINED =
-      new TaskTable("@synod_now", H2Poll.TABLE.payload(), H2Poll.TABLE.hint());
+      new TaskTable(
+          "@synod_now", H2Poll.TABLE.payload(), H2Poll.TABLE.hint(), H2Poll.TABLE.bySequence());
 
   private static final String BY_ID = "where task_id = ? and queue = ?";
 

@@ -1,14 +1,14 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
-import dev.synod.patterns.conformance.TaskPollContract;
-import java.sql.SQLException;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -28,16 +28,21 @@ import java.util.concurrent.TimeUnit;
  * task.
  *
  * <p>Claims, parking and waking happen under a lock on the queue's row in {@code synod_task_queue},
- * which also issues the tokens. No wake-up is lost: a task is parked only while another one is in front of it, and that one cannot leave without a request, which a poll clears only when the first of the line is not parked. A task that commits late has a {@code wake_at}, and sorts after the head. A poll takes and
- * releases the lock within one call to the server, and skips rows that others have locked.
+ * which also issues the tokens. No wake-up is lost: a task is parked only while another one is in
+ * front of it, and that one cannot leave without a request, which a poll clears only when the first
+ * of the line is not parked. A task that commits late has a {@code wake_at}, and sorts after the
+ * head. A poll takes and releases the lock within one call to the server, and skips rows that
+ * others have locked.
  *
  * @param now an expression for the database's clock, in microseconds
  * @param payload an expression for the payload of the row {@code t}
  * @param hint the words before the parenthesized name of an index that a query must use, and the
  *     prefix of that name, as in {@code "force index (by_"}
+ * @param bySequence the table of an update, with a hint to use its primary key. Through another
+ *     index, InnoDB would lock gaps in which polls have to insert.
  */
 @Internal
-public record TaskTable(String now, String payload, String hint) {
+public record TaskTable(String now, String payload, String hint, String bySequence) {
 
   /** A poll stops claiming at this total size of payloads, which bounds the worker's memory. */
   public static final int MAX_CLAIM_BYTES = 16 << 20;
@@ -72,7 +77,7 @@ public record TaskTable(String now, String payload, String hint) {
   /** Returns the query of {@link #select}. */
   public String selection(String clause) {
     return ("select seq, queue, task_id, task_key, line_key, state, attempts, token, note,"
-                + " added_at, due_at, %s as payload, %s as now_micros from synod_task t %s")
+            + " added_at, due_at, %s as payload, %s as now_micros from synod_task t %s")
         .formatted(payload, now, clause);
   }
 
@@ -146,15 +151,14 @@ public record TaskTable(String now, String payload, String hint) {
 
   /** Returns the statement that completes a task, given its sequence number, token and queue. */
   public String completion() {
-    return ("update synod_task set %s where seq = ? and token = ? and queue = ?"
-            + " and state = 'RUNNING'")
-        .formatted(leaving(TaskState.COMPLETED));
+    return ("update %s set %s where seq = ? and token = ? and queue = ?" + " and state = 'RUNNING'")
+        .formatted(bySequence, leaving(TaskState.COMPLETED));
   }
 
   /** Returns the statement that cancels a task, given its sequence number. */
   public String cancellation() {
-    return "update synod_task set %s where seq = ? and state in ('WAITING', 'DEAD')"
-        .formatted(leaving(TaskState.CANCELED));
+    return "update %s set %s where seq = ? and state in ('WAITING', 'DEAD')"
+        .formatted(bySequence, leaving(TaskState.CANCELED));
   }
 
   /** Applies an operator's decision. */
@@ -172,8 +176,8 @@ public record TaskTable(String now, String payload, String hint) {
           case CANCEL -> leaving(TaskState.CANCELED);
         };
     String sql =
-        "update synod_task set %s, note = ? where seq = ? and state = ? and token = ?"
-            .formatted(change);
+        "update %s set %s, note = ? where seq = ? and state = ? and token = ?"
+            .formatted(bySequence, change);
     return Sql.update(connection, sql, note, seen.sequence(), seen.state(), seen.token()) > 0;
   }
 }

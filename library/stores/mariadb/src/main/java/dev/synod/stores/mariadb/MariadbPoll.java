@@ -113,7 +113,11 @@ final class MariadbPoll {
       }
     }
     return new Poll.Response(
-        claimed(connection, request.queue(), result), lost, skipped, result.position(), result.nextDue());
+        claimed(connection, request.queue(), result),
+        lost,
+        skipped,
+        result.position(),
+        result.nextDue());
   }
 
   private static Result call(Connection connection, Poll request, byte[] reports, int limit)

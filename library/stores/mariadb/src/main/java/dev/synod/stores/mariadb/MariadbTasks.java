@@ -43,7 +43,8 @@ public final class MariadbTasks implements TaskStore {
           MariadbDialect.NOW,
           "(select payload from synod_task_payload p"
               + " where p.queue = t.queue and p.task_id = t.task_id)",
-          "force index (by_");
+          "force index (by_",
+          "synod_task force index (primary)");
 
   private static final int TRANSACTION_IN_PROGRESS = 1568;
 

@@ -1,13 +1,13 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
-import dev.synod.patterns.conformance.TaskPollContract;
-import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedClass;

@@ -53,6 +53,11 @@ public final class Leftovers {
     return item;
   }
 
+  /** Describes the items that are open, such as {@code the timer 'renew lock'}. */
+  public List<String> describe() {
+    return open.stream().map(Item::toString).toList();
+  }
+
   /** Returns the same work, which is a leftover while it runs. */
   Runnable during(String kind, String name, Runnable work) {
     return () -> {

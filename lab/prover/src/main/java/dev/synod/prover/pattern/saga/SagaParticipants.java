@@ -20,36 +20,46 @@ final class SagaParticipants {
   /** The step that an earlier definition lacks. */
   static final String ADDED = "car";
 
-  private static final int PIVOT = 3;
+  static final Shape TRIP = new Shape("trip", STEPS, 1, 3);
+
   private static final String REFUSED = "";
 
   private final Trace trace;
+  private final Shape shape;
   private final Map<String, String> receipts = new TreeMap<>();
   private final List<Effects> sagas = new ArrayList<>();
   private long effects;
 
+  /**
+   * The steps of a kind of saga that have effects.
+   *
+   * @param parallel how many of the first steps run in parallel, and are compensated in any order
+   */
+  record Shape(String saga, List<String> steps, int parallel, int pivot) {
+
+    /** The ID of a saga. */
+    String id(int number) {
+      return saga + "-" + number;
+    }
+  }
+
   /** The effects of a saga. */
-  private static final class Effects {
+  private final class Effects {
     /** The receipts of the current effects, by step. */
     private final Map<Integer, String> standing = new TreeMap<>();
 
     /** How often each step had its effect. */
-    private final int[] times = new int[STEPS.size()];
+    private final int[] times = new int[shape.steps().size()];
 
     private boolean undone;
   }
 
-  SagaParticipants(Trace trace, int sagas) {
-
+  SagaParticipants(Trace trace, Shape shape, int sagas) {
     this.trace = trace;
+    this.shape = shape;
     for (int number = 0; number < sagas; number++) {
       this.sagas.add(new Effects());
     }
-  }
-
-  /** The name of a saga. */
-  static String name(int saga) {
-    return "trip-" + saga;
   }
 
   /**
@@ -63,11 +73,11 @@ final class SagaParticipants {
     if (known != null) {
       return known;
     }
-    String receipt = refuses(saga, step) ? REFUSED : STEPS.get(step) + "-" + ++effects;
+    String receipt = refuses(saga, step) ? REFUSED : shape.steps().get(step) + "-" + ++effects;
     receipts.put(key, receipt);
     if (receipt.equals(REFUSED)) {
       trace.counted("refused-steps");
-      trace.note(STEPS.get(step), () -> "rejects " + key);
+      trace.note(shape.steps().get(step), () -> "rejects " + key);
     } else {
       judgeAction(saga, step, receipt);
     }
@@ -75,15 +85,16 @@ final class SagaParticipants {
   }
 
   /** In every third saga a service refuses a step: each in turn, up to the pivot. */
-  private static boolean refuses(int saga, int step) {
-    return saga % 3 == 0 && step == saga / 3 % (PIVOT + 1);
+  private boolean refuses(int saga, int step) {
+    return saga % 3 == 0 && step == saga / 3 % (shape.pivot() + 1);
   }
 
   private void judgeAction(int saga, int step, String receipt) {
     Effects done = sagas.get(saga);
     trace.judged();
     trace.counted("actions");
-    trace.note(STEPS.get(step), () -> "%s takes effect: %s".formatted(name(saga), receipt));
+    trace.note(
+        shape.steps().get(step), () -> "%s takes effect: %s".formatted(shape.id(saga), receipt));
     done.standing.put(step, receipt);
     if (++done.times[step] > 1) {
       broke(SagaScenario.ONE_EFFECT, saga, step, "took effect twice");
@@ -111,32 +122,33 @@ final class SagaParticipants {
     Effects done = sagas.get(saga);
     trace.judged();
     trace.counted("compensations");
-    trace.note(STEPS.get(step), () -> "%s is undone: %s".formatted(name(saga), receipt));
+    trace.note(
+        shape.steps().get(step), () -> "%s is undone: %s".formatted(shape.id(saga), receipt));
     done.standing.remove(step, receipt);
     done.undone = true;
     int last = done.standing.keySet().stream().mapToInt(Integer::intValue).max().orElse(-1);
-    if (last >= PIVOT) {
+    if (last >= shape.pivot()) {
       broke(
           SagaScenario.ONE_END,
           saga,
           step,
           ("was compensated after %s took effect, although the saga must complete from"
                   + " that step on")
-              .formatted(STEPS.get(last)));
-    } else if (last > step) {
+              .formatted(shape.steps().get(last)));
+    } else if (last > step && last >= shape.parallel()) {
       broke(
           SagaScenario.REVERSE_ORDER,
           saga,
           step,
-          "was compensated before the later step " + STEPS.get(last));
+          "was compensated before the later step " + shape.steps().get(last));
     }
   }
 
   private void broke(Guarantee guarantee, int saga, int step, String what) {
     trace.broke(
         guarantee,
-        STEPS.get(step),
-        "step %s of %s %s".formatted(STEPS.get(step), name(saga), what));
+        shape.steps().get(step),
+        "step %s of %s %s".formatted(shape.steps().get(step), shape.id(saga), what));
   }
 
   /**
@@ -146,8 +158,9 @@ final class SagaParticipants {
    */
   boolean isComplete(int saga, boolean renewed) {
     Map<Integer, String> standing = sagas.get(saga).standing;
-    int added = STEPS.indexOf(ADDED);
-    int expected = renewed && !standing.containsKey(added) ? STEPS.size() - 1 : STEPS.size();
+    int added = shape.steps().indexOf(ADDED);
+    int expected =
+        renewed && !standing.containsKey(added) ? shape.steps().size() - 1 : shape.steps().size();
     return standing.size() == expected;
   }
 

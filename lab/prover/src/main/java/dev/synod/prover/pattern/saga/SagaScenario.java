@@ -65,6 +65,44 @@ public final class SagaScenario {
           "A resource is held by one saga at a time, until that saga ends.",
           "Javadoc of SemanticLocks");
 
+  static final Guarantee ONLY_COMMITTED =
+      new Guarantee.Safety(
+          "only-committed",
+          "A saga that is started in a transaction begins only if that transaction commits.",
+          "Javadoc of Sagas.start");
+
+  static final Guarantee SIGNAL_OR_TIMEOUT =
+      new Guarantee.Safety(
+          "signal-or-timeout",
+          "Of a signal and its timeout, exactly one wins, and the sender is told which. An"
+              + " accepted signal is received once, or kept.",
+          "Javadoc of SignalResult");
+
+  static final Guarantee NEVER_EARLY =
+      new Guarantee.Safety(
+          "never-early",
+          "No sleep ends and no wait times out before its time, by the database's clock.",
+          "Javadoc of Saga.sleep and Saga.await");
+
+  static final Guarantee BRANCHES_MERGED =
+      new Guarantee.Safety(
+          "branches-merged",
+          "The data of a completed saga contain the result of every parallel branch.",
+          "Javadoc of Saga.parallel");
+
+  static final Guarantee IDLE_WAIT =
+      new Guarantee.Safety(
+          "waiting-is-idle",
+          "A waiting saga has no thread, timer or lease renewal, and nobody writes its entry.",
+          "Javadoc of Saga.await");
+
+  static final Guarantee NONE_STRANDED =
+      new Guarantee.Liveness(
+          "none-stranded",
+          "After the faults, every started saga finishes without an operator, and a signal wakes"
+              + " its saga within seconds.",
+          "Javadoc of Sagas.start and Sagas.signal");
+
   static final int SAGAS = 24;
 
   /** Sagas that begin after the retention, with the ids of others. */
@@ -78,17 +116,13 @@ public final class SagaScenario {
 
   /** The scenario on a kind of store. */
   public static PatternScenario on(StoreModel store) {
-    return new Setting(store, HEAL_NANOS, END_NANOS, true, SagaWorkload::new)
+    return new Setting(store, HEAL_NANOS, END_NANOS, true, SagaScenario::workload)
         .scenario(
             "saga",
-            ("%d processes run %d sagas of %d steps with leases of %d ms, for %d s with"
-                    + " faults, then until all have finished")
-                .formatted(
-                    PROCESSES,
-                    SAGAS,
-                    SagaParticipants.STEPS.size(),
-                    LEASE_NANOS / 1_000_000,
-                    HEAL_NANOS / 1_000_000_000),
+            ("%d processes run %d sagas with leases of %d ms, for %d s with faults, then until all"
+                 + " have finished; in odd seeds, the sagas wait and branch, on an in-memory model"
+                 + " of the task table")
+                .formatted(PROCESSES, SAGAS, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000),
             ONE_END,
             ONE_EFFECT,
             REVERSE_ORDER,
@@ -99,9 +133,31 @@ public final class SagaScenario {
             ONE_HOLDER,
             ScriptedSteps.AS_DEFINED,
             ScriptedOrphans.RECOVERED,
+            ONLY_COMMITTED,
+            SIGNAL_OR_TIMEOUT,
+            NEVER_EARLY,
+            BRANCHES_MERGED,
+            IDLE_WAIT,
+            NONE_STRANDED,
             Leftovers.NONE,
             StoreWorld.PROGRESS)
         .checkingInSomeSeeds(
-            TAKE_OVER, NO_PERSON, ScriptedSteps.AS_DEFINED, ScriptedOrphans.RECOVERED);
+            TAKE_OVER,
+            NO_PERSON,
+            ScriptedSteps.AS_DEFINED,
+            ScriptedOrphans.RECOVERED,
+            NO_WASTE,
+            ONE_HOLDER)
+        .checkingInSomeSeeds(
+            ONLY_COMMITTED,
+            SIGNAL_OR_TIMEOUT,
+            NEVER_EARLY,
+            BRANCHES_MERGED,
+            IDLE_WAIT,
+            NONE_STRANDED);
+  }
+
+  private static StoreWorld.Workload workload(StoreWorld world) {
+    return world.seed() % 2 == 0 ? new SagaWorkload(world) : new OrderWorkload(world);
   }
 }

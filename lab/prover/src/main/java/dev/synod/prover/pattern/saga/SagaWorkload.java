@@ -75,7 +75,8 @@ final class SagaWorkload implements StoreWorld.Workload {
   SagaWorkload(StoreWorld world) {
     this.world = world;
     int sagas = SagaScenario.SAGAS + SagaScenario.REPEATED_IDS;
-    participants = new SagaParticipants(world.trace(), sagas);
+    participants = new SagaParticipants(world.trace(), SagaParticipants.TRIP, sagas);
+    world.trace().tries(SagaScenario.NO_WASTE, SagaScenario.ONE_HOLDER);
     Prng random = world.random("participants");
     absences =
         new Absences(
@@ -157,7 +158,7 @@ final class SagaWorkload implements StoreWorld.Workload {
     int next = SagaScenario.SAGAS + number;
     SagaOutcome<Trip> before = told.get(next);
     SagaOutcome<Trip> outcome =
-        agency.sagas().run(SagaParticipants.name(number), new Trip(next, ""));
+        agency.sagas().run(SagaParticipants.TRIP.id(number), new Trip(next, ""));
     return judge(agency.member(), next, before, outcome);
   }
 
@@ -225,7 +226,7 @@ final class SagaWorkload implements StoreWorld.Workload {
 
   private boolean run(Agency agency, int number) throws InterruptedException {
     Member member = agency.member();
-    String name = SagaParticipants.name(number);
+    String name = SagaParticipants.TRIP.id(number);
     world.trace().counted(PatternFindings.ATTEMPTED);
     if (member.random().chance(100_000)) {
       giveUpLater(member);
@@ -274,7 +275,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   /** Whether the saga has ended, or has never begun. */
   private boolean isOver(Agency agency, int number) throws InterruptedException {
     SagaOutcome<Trip> before = told.get(number);
-    Optional<SagaOutcome<Trip>> found = agency.sagas().find(SagaParticipants.name(number));
+    Optional<SagaOutcome<Trip>> found = agency.sagas().find(SagaParticipants.TRIP.id(number));
     if (found.isPresent()) {
       return judge(agency.member(), number, before, found.get());
     }
@@ -377,7 +378,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   }
 
   private void broke(Guarantee guarantee, Member member, int number, String what) {
-    member.broke(guarantee, SagaParticipants.name(number) + ": " + what);
+    member.broke(guarantee, SagaParticipants.TRIP.id(number) + ": " + what);
   }
 
   private void metAbsence() {

@@ -164,17 +164,9 @@ final class OutboxHandlers {
     return !task.tokens.isEmpty() && task.tokens.getLast() > attempt.fencingToken();
   }
 
-  /** Starts the queues, which takes several calls if threads are scarce. */
   void start() {
     stopped = false;
-    while (true) {
-      try {
-        queues.start();
-        return;
-      } catch (OutOfMemoryError noThread) {
-        member.sleep(SLICE_NANOS);
-      }
-    }
+    TaskDatabase.start(queues, member);
   }
 
   void stop(long graceNanos) throws InterruptedException {

@@ -50,6 +50,18 @@ public final class TaskDatabase {
             TaskRuntime.Settings.NONE));
   }
 
+  /** Starts the queues of a process, which takes several calls if threads are scarce. */
+  public static void start(TaskQueues queues, Member member) {
+    while (true) {
+      try {
+        queues.start();
+        return;
+      } catch (OutOfMemoryError noThread) {
+        member.sleep(StoreWorld.LEASE_NANOS / 10);
+      }
+    }
+  }
+
   /** Begins a transaction of a process. */
   public SimulatedTransaction begin(Member member) {
     SimulatedTransaction transaction = new SimulatedTransaction(this, member);

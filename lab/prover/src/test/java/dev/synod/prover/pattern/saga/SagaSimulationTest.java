@@ -2,6 +2,7 @@ package dev.synod.prover.pattern.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.guarantee.Guarantee;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.PatternFault;
@@ -19,11 +20,14 @@ class SagaSimulationTest {
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
 
     Campaigns.assertBreaksOnly(scenario, totals);
-    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE, PatternFault.LOST_HINT);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
     Campaigns.assertProcessesLackWhatTheyNeed(totals);
     assertThat(totals.activity())
         .containsKeys("compensations", "parked", "refused-steps")
-        .containsKeys("calls-to-absent-participants", "hanging-calls");
+        .containsKeys("calls-to-absent-participants", "hanging-calls")
+        .containsKeys("signals-received", "waits-timed-out", "operator-signals");
+    assertThat(totals.tried())
+        .containsAll(scenario.occasional().stream().map(Guarantee::id).toList());
     assertThat(totals.activity().get("actions")).isGreaterThan(SEEDS * 60);
   }
 
@@ -45,6 +49,6 @@ class SagaSimulationTest {
     assertThat(totals.broken())
         .containsKeys(SagaScenario.ONE_END.id(), SagaScenario.OUTCOME_STAYS.id())
         .doesNotContainKeys(SagaScenario.TAKE_OVER.id(), SagaScenario.NO_PERSON.id());
-    Campaigns.assertEveryFaultOccurs(totals, StoreModel.ASYNC, PatternFault.LOST_HINT);
+    Campaigns.assertEveryFaultOccurs(totals, StoreModel.ASYNC);
   }
 }

@@ -50,6 +50,11 @@
       <artifactId>synod-store-postgres</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The engines that the generated files are tried with. -->
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -243,6 +248,13 @@
         <targetPath>dev/synod/deployment/store</targetPath>
         <includes>
           <include>schema.sql</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../../library/stores/mariadb/src/main/resources/db/synod/tasks/mysql</directory>
+        <targetPath>dev/synod/deployment/store</targetPath>
+        <includes>
+          <include>R__synod_tasks.sql</include>
         </includes>
       </resource>
     </resources>

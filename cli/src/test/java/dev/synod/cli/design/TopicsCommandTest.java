@@ -45,6 +45,10 @@ class TopicsCommandTest {
             .toArray(String[]::new));
   }
 
+  private static String debezium(String requirements) {
+    return requirements.replace("Kafka]", "Kafka, Debezium]");
+  }
+
   private Path out(String name) {
     return folder.resolve("out").resolve(name);
   }
@@ -123,8 +127,11 @@ class TopicsCommandTest {
     String patroni = OUTBOX.replace("reads: 10", "never: [lost, down], reads: 10");
 
     assertThat(words(design(patroni + "platform: machines\n").out()))
+        .contains("Patroni", "Synod's relay")
+        .doesNotContain("can skip");
+    assertThat(words(design(debezium(patroni) + "platform: machines\n").out()))
         .contains("Patroni", "can skip the first events", "resets the relay within a day");
-    assertThat(words(design(OUTBOX + "platform: managed\n").out()))
+    assertThat(words(design(debezium(OUTBOX) + "platform: managed\n").out()))
         .contains("Amazon RDS", "transactional outbox")
         .doesNotContain("can skip");
   }

@@ -57,7 +57,7 @@ public final class BuildFiles {
       files.addAll(new CacheFiles(design).java());
       files.addAll(0, RunbookFiles.of(design, sections));
     }
-    files.addAll(KafkaFiles.of(design, relays(design, requirements)));
+    files.addAll(KafkaFiles.of(design, clusters, relays(design, requirements)));
     if (!files.isEmpty()) {
       files.addAll(SpringFiles.of(design, clusters, each -> Engines.family(each).clients(each)));
     }

@@ -65,7 +65,7 @@ public final class Implementations {
         all.addAll(new ServiceLevels(cluster, settings, stored, cite).all());
       }
     }
-    all.addAll(TopicTrace.of(design, BuildFiles.relays(design, requirements), files));
+    all.addAll(TopicTrace.of(design, clusters, BuildFiles.relays(design, requirements), files));
     design.transactions().forEach(each -> transaction(each).ifPresent(all::add));
     new CacheFiles(design).trace(all, files);
     // A subject with a conflict has only the nearest design, which promises nothing.

@@ -33,10 +33,15 @@ public final class SampleTopics {
 
   private SampleTopics() {}
 
+  /** Returns the design in which Debezium publishes the orders. */
   public static Design design(Sample database) {
+    return design(database, Source.OUTBOX);
+  }
+
+  private static Design design(Sample database, Source relay) {
     List<Topic> topics =
         List.of(
-            topic("orders", Source.OUTBOX, new Settings(6, 3, 2, "all", 3_600.0, false, 1_048_588)),
+            topic("orders", relay, new Settings(6, 3, 2, "all", 3_600.0, false, 1_048_588)),
             topic("clicks", Source.PRODUCERS, new Settings(6, 3, 2, "all", 60.0, false, 3_000_000)),
             topic("prices", Source.PRODUCERS, new Settings(1, 3, 2, "all", null, true, 1_048_588)));
     KafkaCluster cluster =
@@ -46,12 +51,17 @@ public final class SampleTopics {
   }
 
   public static Sample.Files files(Sample database) {
-    return new Sample.Files(BuildFiles.of(design(database), Sample.requirements(STORED)));
+    return files(database, Source.OUTBOX);
+  }
+
+  public static Sample.Files files(Sample database, Source relay) {
+    return new Sample.Files(BuildFiles.of(design(database, relay), Sample.requirements(STORED)));
   }
 
   /** Returns the design with what implements its requirements in some files. */
-  public static Design traced(Sample database, Sample.Files files) {
-    return Implementations.traced(design(database), Sample.requirements(STORED), files.all());
+  public static Design traced(Sample database, Source relay, Sample.Files files) {
+    return Implementations.traced(
+        design(database, relay), Sample.requirements(STORED), files.all());
   }
 
   /** Returns the first SQL block of a page that contains a text. */
@@ -65,7 +75,7 @@ public final class SampleTopics {
         .orElseThrow();
   }
 
-  private static Topic topic(String dataClass, Source source, Settings settings) {
+  public static Topic topic(String dataClass, Source source, Settings settings) {
     Effect effect = new Effect(null, null, "As the test says.");
     return new Topic(
         "shop." + dataClass,

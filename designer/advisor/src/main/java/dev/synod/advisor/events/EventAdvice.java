@@ -142,8 +142,11 @@ public final class EventAdvice {
 
   private double expectedDollars() {
     Environment environment = Infrastructure.of(requirements).environment();
-    return bill(plan(stream -> Optional.of(EventSource.expected(stream)), environment), environment)
-        .dollars();
+    List<EventStream> stored = streams.stream().filter(stream -> !stream.isLog()).toList();
+    RelayChoice relay = RelayChoice.of(stored, null, requirements);
+    List<PlannedTopic> topics =
+        plan(stream -> Optional.of(EventSource.expected(stream, relay)), environment);
+    return bill(topics, environment).dollars();
   }
 
   private List<PlannedTopic> plan(
@@ -214,7 +217,7 @@ public final class EventAdvice {
     for (Deployment deployment : design.deployments()) {
       for (ClassDesign stored : design.classes()) {
         if (stored.id().equals(stream.id()) && deployment.classes().contains(stream.id())) {
-          Optional<EventSource> source = EventSource.of(stored, deployment);
+          Optional<EventSource> source = EventSource.of(stored, deployment, relayOf(deployment));
           if (source.isEmpty()) {
             leaveOpen(
                 stream,
@@ -229,6 +232,12 @@ public final class EventAdvice {
     }
     leaveOpen(stream, "The data class has no database design, so its events have none either.");
     return Optional.empty();
+  }
+
+  private RelayChoice relayOf(Deployment database) {
+    List<EventStream> stored =
+        streams.stream().filter(stream -> database.classes().contains(stream.id())).toList();
+    return RelayChoice.of(stored, database, requirements);
   }
 
   /** The search for databases knows only a part of the budget, so its conflict is replaced. */

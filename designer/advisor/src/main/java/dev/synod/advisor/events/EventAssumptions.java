@@ -86,7 +86,9 @@ final class EventAssumptions {
                   stream.data().storageGb() == null
                       ? ", which the design counts only if `storageGb` is set"
                       : ""),
-          "an outbox row is inserted with each write, and deleted later",
+          planned.topic().source() == Source.TASK_QUEUE
+              ? "a task is inserted with each write, and claimed, completed and deleted in batches"
+              : "an outbox row is inserted with each write, and deleted later",
           "the size of the database");
     }
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * How events get from the application to a topic.
  *
  * @param relay what reads the events from the database; null for producers
+ * @param choice why the design has this relay; null if there is no alternative
  * @param deployment the id of that database; null for producers
  * @param home the region of the database's primary; null for producers
  * @param recoveryRegion where the database recovers from the loss of its home; null if it does not
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 record EventSource(
     Source kind,
     @Nullable String relay,
+    @Nullable String choice,
     @Nullable String deployment,
     @Nullable String home,
     @Nullable String recoveryRegion,
@@ -39,18 +41,23 @@ record EventSource(
   /** The writes that a database loses and the time that it is down, in seconds. */
   record Outage(double rpoSeconds, double rtoSeconds) {}
 
-  static final EventSource PRODUCERS =
-      new EventSource(Source.PRODUCERS, null, null, null, null, null, RelayPosition.NONE, null);
+  static final EventSource PRODUCERS = withoutDatabase(Source.PRODUCERS);
 
   /** The source to budget for while the database is still unknown. */
-  static EventSource expected(EventStream stream) {
-    return stream.isLog()
-        ? PRODUCERS
-        : new EventSource(Source.OUTBOX, null, null, null, null, null, RelayPosition.NONE, null);
+  static EventSource expected(EventStream stream, RelayChoice outbox) {
+    return stream.isLog() ? PRODUCERS : withoutDatabase(outbox.relay().kind());
   }
 
-  /** Returns the source for a stored data class, or nothing if its engine cannot be one. */
-  static Optional<EventSource> of(ClassDesign stored, Deployment deployment) {
+  private static EventSource withoutDatabase(Source kind) {
+    return new EventSource(kind, null, null, null, null, null, null, RelayPosition.NONE, null);
+  }
+
+  /**
+   * Returns the source for a stored data class, or nothing if its engine cannot be one.
+   *
+   * @param outbox applies if the engine can have an outbox
+   */
+  static Optional<EventSource> of(ClassDesign stored, Deployment deployment, RelayChoice outbox) {
     List<String> regions = stored.replication().replicas().stream().map(Replica::region).toList();
     String home = stored.replication().leading().map(Replica::region).orElse(regions.getFirst());
     Recovery planned = deployment.recovery();
@@ -61,16 +68,23 @@ record EventSource(
             ? recovery.region()
             : regions.stream().filter(region -> !region.equals(home)).findFirst().orElse(null);
     return EventRelay.of(deployment)
+        .map(connector -> connector.kind() == Source.OUTBOX ? outbox.relay() : connector)
         .map(relay ->
             new EventSource(
                 relay.kind(),
                 relay.name(),
+                relay.kind() == Source.CHANGE_STREAM ? null : outbox.reason(),
                 deployment.id(),
                 home,
                 other,
                 recovery,
                 RelayPosition.of(deployment),
                 zoneOutage(stored, planned)));
+  }
+
+  /** Whether the relay runs on Kafka Connect, and not in the application. */
+  boolean needsConnector() {
+    return kind == Source.OUTBOX || kind == Source.CHANGE_STREAM;
   }
 
   private static @Nullable Outage zoneOutage(ClassDesign stored, @Nullable Recovery planned) {

@@ -1,10 +1,12 @@
 package dev.synod.advisor.events;
 
 import dev.synod.advisor.candidate.MonthlyTraffic;
+import dev.synod.advisor.load.Zipf;
 import dev.synod.design.architecture.Topic;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.InvariantType;
+import dev.synod.design.requirements.DataClass.KeySkew;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.Events;
@@ -138,6 +140,12 @@ record EventStream(DataClass data, Events events, boolean isLog) {
 
   double largestEventBytes() {
     return OVERHEAD_BYTES + writes().stream().mapToDouble(MonthlyTraffic::bytes).max().orElse(0);
+  }
+
+  /** The events/s of the most frequent key of an operation; zero if the skew is not given. */
+  static double busiestKeyRate(Operation op) {
+    KeySkew skew = op.keySkew();
+    return skew == null ? 0 : new Zipf((long) skew.keys(), skew.zipf()).share(1) * sum(op.rate());
   }
 
   boolean isTotallyOrdered() {

@@ -89,7 +89,7 @@ final class KafkaBill {
     shares.forEach((site, share) -> host(site, topic, share * total * megabytes, share));
     shares.forEach((site, share) -> consume(site, topic, share * megabytes, mean));
     String home = topic.regions().getFirst();
-    if (topic.source() != Source.PRODUCERS) {
+    if (planned.source().needsConnector()) {
       String relay = Objects.requireNonNullElse(planned.source().deployment(), "relay");
       usage(home).connectors.merge(relay, total, Double::sum);
     }

@@ -55,7 +55,7 @@ final class KafkaHandoff {
     Topic topic = planned.topic();
     DataClass data = planned.stream().data();
     StringBuilder text = new StringBuilder();
-    if (planned.source().relay() != null) {
+    if (planned.source().needsConnector()) {
       text.append(
           " A connector must publish its events from the database, using %s."
               .formatted(planned.source().relay()));

@@ -45,6 +45,9 @@ record PlannedTopic(
     String name = unique(taken, word(requirements.system().name()) + "." + word(stream.id()));
     Set<String> groups = new HashSet<>();
     List<String> reasons = new ArrayList<>(List.of(origin(source), order(stream, sites)));
+    if (source.choice() != null) {
+      reasons.add(1, source.choice());
+    }
     reasons.addAll(sizing.reasons());
     Topic topic =
         new Topic(
@@ -85,7 +88,7 @@ record PlannedTopic(
       case PRODUCERS ->
           "No operation reads the data class by key or changes a stored value, so it needs no"
               + " database.";
-      case OUTBOX ->
+      case OUTBOX, TASK_QUEUE ->
           "A write and its event commit in one transaction, so neither exists without the other."
               + " The relay publishes each event at least once, and consumers skip duplicates.";
       case CHANGE_STREAM ->

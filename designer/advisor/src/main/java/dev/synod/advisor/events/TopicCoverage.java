@@ -1,6 +1,5 @@
 package dev.synod.advisor.events;
 
-import dev.synod.advisor.load.Zipf;
 import dev.synod.advisor.needs.ClassRequirements;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.design.architecture.Design.Subject;
@@ -10,7 +9,6 @@ import dev.synod.design.architecture.Implementation;
 import dev.synod.design.architecture.Topic.Effect;
 import dev.synod.design.architecture.Topic.Failures;
 import dev.synod.design.requirements.DataClass;
-import dev.synod.design.requirements.DataClass.KeySkew;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.PartitionAvailability;
 import dev.synod.design.requirements.DataClass.PerDomain;
@@ -82,9 +80,7 @@ final class TopicCoverage {
       check("events.order", sizing.partitionsFor(stream.eventsPerSecond()) <= 1, overloaded());
     }
     for (Operation op : stream.writes()) {
-      KeySkew skew = op.keySkew();
-      double share = skew == null ? 0 : new Zipf((long) skew.keys(), skew.zipf()).share(1);
-      if (sizing.partitionsFor(share * EventStream.sum(op.rate())) > 1) {
+      if (sizing.partitionsFor(EventStream.busiestKeyRate(op)) > 1) {
         miss("ops." + op.id() + ".keySkew", overloaded());
       }
     }

@@ -31,8 +31,17 @@ record TopicFailures(EventStream stream, EventSource source, TopicSites sites) {
   /** An estimate for a relay that reads its outbox table. */
   private static final double REPUBLISHED_PER_SECOND = 10_000;
 
+  /** The default lease of a task, after which another instance sends the events of a lost one. */
+  private static final double TASK_LEASE_SECONDS = 30;
+
   Failures all() {
-    return new Failures(zone(), source.kind() == Source.OUTBOX ? regionWithOutbox() : region());
+    return new Failures(
+        zone(),
+        switch (source.kind()) {
+          case OUTBOX -> regionWithOutbox();
+          case TASK_QUEUE -> regionWithTaskQueue();
+          case PRODUCERS, CHANGE_STREAM -> region();
+        });
   }
 
   private Effect zone() {
@@ -43,7 +52,7 @@ record TopicFailures(EventStream stream, EventSource source, TopicSites sites) {
           "With fewer than three zones, the topic survives a broker failure only. The loss of a"
               + " zone can stop it and lose events.");
     }
-    if (source.kind() == Source.OUTBOX) {
+    if (source.kind() == Source.OUTBOX || source.kind() == Source.TASK_QUEUE) {
       return zoneWithOutbox();
     }
     return source.kind() == Source.PRODUCERS
@@ -67,6 +76,15 @@ record TopicFailures(EventStream stream, EventSource source, TopicSites sites) {
           null, null, "The database is in one zone, so there are no events until it returns.");
     }
     String loss = "No event of a surviving write is lost, and writes do not wait for Kafka. ";
+    if (source.kind() == Source.TASK_QUEUE) {
+      double rto = Math.max(FAILOVER_SECONDS, database.rtoSeconds()) + TASK_LEASE_SECONDS;
+      return new Effect(
+          database.rpoSeconds(),
+          rto,
+          loss
+              + "Unsent events are rows in the database, so delivery resumes with it, after an"
+              + " estimated %s.".formatted(Formatting.span(rto)));
+    }
     if (!source.position().survives()) {
       double rto = Math.max(FailureCost.PEOPLE_SECONDS, database.rtoSeconds());
       return new Effect(
@@ -120,6 +138,26 @@ record TopicFailures(EventStream stream, EventSource source, TopicSites sites) {
             "The other regions continue. The events of the failed region are unavailable until it"
                 + " returns, and lost if it does not.")
         : unprotected();
+  }
+
+  /** Sent events survive in the mirror, and unsent ones in the database. */
+  private Effect regionWithTaskQueue() {
+    Standby standby = sites.standby();
+    if (standby == null || source.recoveryRegion() == null) {
+      return unprotected();
+    }
+    Recovery recovery = source.recovery();
+    double rpo = Math.max(MIRROR_LAG_SECONDS, recovery == null ? 0 : recovery.rpoSeconds());
+    double rto = Math.max(FailureCost.PEOPLE_SECONDS, recovery == null ? 0 : recovery.rtoSeconds());
+    return new Effect(
+        rpo,
+        rto,
+        ("An operator recovers the database in `%s` and moves the clients there, in about %s."
+                + " Events that were sent but not yet mirrored (about %s) are lost, even if their"
+                + " writes survive. Consumers receive some events again, and may have seen events"
+                + " of writes that the database lost.")
+            .formatted(
+                standby.region(), Formatting.span(rto), Formatting.span(MIRROR_LAG_SECONDS)));
   }
 
   private Effect regionWithOutbox() {

@@ -82,8 +82,9 @@ final class TopicSites {
   }
 
   /**
-   * Returns the topic in a recovery region; null if the requirements need none. An outbox can be
-   * published again, so it needs no mirror, and a cluster only if there is no time to create one.
+   * Returns the topic in a recovery region; null if the requirements need none. Debezium can
+   * publish an outbox again, so it needs no mirror, and a cluster only if there is no time to
+   * create one.
    */
   @Nullable Standby standby() {
     Double rto = ClassRequirements.rto(stream.data()).region();

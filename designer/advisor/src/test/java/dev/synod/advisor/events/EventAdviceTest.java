@@ -18,6 +18,7 @@ import dev.synod.design.architecture.Topic.Standby;
 import dev.synod.design.requirements.Requirements;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class EventAdviceTest {
   private static final String ONE = "regions: [us-east-1]";
   private static final String TWO = "regions: [us-east-1, eu-west-1]";
   private static final String TEAM = ", engines: {have: [PostgreSQL, Kafka]}";
+  private static final String DEBEZIUM = ", engines: {have: [PostgreSQL, Kafka, Debezium]}";
   private static final String ORDERS = "reads: {us-east-1: 500}, writes: {us-east-1: 50}";
 
   private static Design design(String system, String dataClass) throws Exception {
@@ -80,11 +82,67 @@ class EventAdviceTest {
     Deployment without = design(measured, ORDERS).deployments().getFirst();
 
     Topic topic = design.topics().getFirst();
-    assertThat(topic.source()).isEqualTo(Source.OUTBOX);
+    assertThat(topic.source()).isEqualTo(Source.TASK_QUEUE);
     assertThat(topic.settings().retentionSeconds()).isEqualTo(3 * 86_400);
     assertThat(topic.consumerGroups()).containsExactly("s.c.consumer-1", "s.c.consumer-2");
     assertThat(design.deployments().getFirst().utilisation())
         .isGreaterThan(Objects.requireNonNull(without.utilisation()) + 0.04);
+  }
+
+  @Test
+  void synodsRelayCostsNoConnectorAndResumesWithTheDatabase() throws Exception {
+    String orders = ORDERS + ", events: 1, never: [lost, down]";
+    Design own = design(ONE + ", engines: {have: [PostgreSQL]}", orders);
+    Design debezium = design(ONE + ", engines: {have: [PostgreSQL, Debezium]}", orders);
+
+    assertThat(dollars(debezium) - dollars(own)).isBetween(80.0, 81.0);
+    assertThat(own.topics().getFirst().reasons()).anyMatch(why -> why.contains("no Kafka Connect"));
+    assertThat(own.handoffs().getLast().requires()).noneMatch(each -> each.contains("connector"));
+    assertThat(own.topics().getFirst().failures().zone().summary())
+        .contains("delivery resumes with it");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          PostgreSQL, Debezium | 5    |                              |                  | lists it
+          PostgreSQL           | 9000 |                              |                  | 9,000
+          PostgreSQL           | 90   | keySkew: {zipf: 2, keys: 99} |                  | busiest
+          PostgreSQL           | 1    | sizeBytes: 900000            |                  | 1 MB
+          PostgreSQL, Kafka    | 5    |     | rpoSeconds: {region: 10}  | lags more
+          PostgreSQL           | 5    |     | rpoSeconds: {region: 600} | second Kafka
+          MariaDB              | 5    |     | rtoSeconds: {zone: 60}    | Galera
+          """)
+  void debeziumIsSelectedForAStatedReason(
+      String have, int rate, @Nullable String keys, @Nullable String durability, String reason)
+      throws Exception {
+    String write =
+        "{id: w, kind: write, rate: {us-east-1: %d}%s}"
+            .formatted(rate, keys == null ? "" : ", " + keys);
+    Design design =
+        design(
+            TWO + ", platform: machines, engines: {have: [%s]}".formatted(have),
+            "events: 1, ops: [{id: r, kind: read, rate: {us-east-1: 5}}, %s]%s"
+                .formatted(write, durability == null ? "" : ", durability: {" + durability + "}"));
+
+    Topic topic = design.topics().getFirst();
+    assertThat(topic.source()).isEqualTo(Source.OUTBOX);
+    assertThat(topic.reasons().get(1)).startsWith("The relay is Debezium").contains(reason);
+  }
+
+  @Test
+  void theTopicsOfOneDatabaseCountTogetherTowardTheLimitOfSynodsRelay() throws Exception {
+    String half =
+        "reads: 5, events: 1, writes: " + (long) (0.6 * RelayChoice.MAX_EVENTS_PER_SECOND);
+
+    assertThat(design(ONE + TEAM, half).topics())
+        .extracting(Topic::source)
+        .containsExactly(Source.TASK_QUEUE);
+    assertThat(design(ONE + TEAM, half + "}, {id: d, " + half).topics())
+        .extracting(Topic::source)
+        .containsExactly(Source.OUTBOX, Source.OUTBOX);
   }
 
   @Test
@@ -142,16 +200,21 @@ class EventAdviceTest {
   }
 
   @Test
-  void aLogSurvivesItsRegionWithAMirrorAndAnOutboxWithout() throws Exception {
+  void onlyATopicThatDebeziumFeedsSurvivesItsRegionWithoutAMirror() throws Exception {
     String recovery =
         ", events: 1, durability: {rpoSeconds: {region: 60}, rtoSeconds: {region: 1h}}";
     Design log = design(TWO + TEAM, "writes: {us-east-1: 50}" + recovery);
-    Design stored = design(TWO + TEAM, ORDERS + recovery);
+    Design stored = design(TWO + DEBEZIUM, ORDERS + recovery);
+    Design queued = design(TWO + TEAM, ORDERS + recovery);
 
     assertThat(log.topics().getFirst().standby()).isEqualTo(new Standby("eu-west-1", true));
     assertThat(stored.topics().getFirst().standby()).isEqualTo(new Standby("eu-west-1", false));
     assertThat(log.undecided()).isEmpty();
     assertThat(stored.undecided()).isEmpty();
+    assertThat(queued.topics().getFirst().source()).isEqualTo(Source.TASK_QUEUE);
+    assertThat(queued.topics().getFirst().standby()).isEqualTo(new Standby("eu-west-1", true));
+    assertThat(queued.topics().getFirst().failures().region().rpoSeconds()).isEqualTo(30);
+    assertThat(queued.undecided()).isEmpty();
   }
 
   @Test
@@ -210,7 +273,7 @@ class EventAdviceTest {
         .containsExactly(Source.PRODUCERS);
     assertThat(design(ONE, "writes: 5, events: 1, engine: PostgreSQL").topics())
         .extracting(Topic::source)
-        .containsExactly(Source.OUTBOX);
+        .containsExactly(Source.TASK_QUEUE);
     assertThat(withReads.deployments()).isEmpty();
     assertThat(withReads.undecided()).extracting(Undecided::id).containsExactly("c.events");
   }
@@ -225,7 +288,7 @@ class EventAdviceTest {
       String region, String platform, String engine, double seconds) throws Exception {
     Design design =
         design(
-            "regions: [%s], platform: %s, engines: {have: [%s, Kafka]}"
+            "regions: [%s], platform: %s, engines: {have: [%s, Kafka, Debezium]}"
                 .formatted(region, platform, engine),
             "reads: 500, writes: 50, events: 1, never: [lost],"
                 + " durability: {rtoSeconds: {zone: 5min}}");

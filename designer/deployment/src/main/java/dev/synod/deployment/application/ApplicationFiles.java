@@ -19,6 +19,7 @@ public final class ApplicationFiles {
     for (StoredClass stored : cluster.classes()) {
       new RequestsCode(cluster, engine, stored).file().ifPresent(files::add);
       new QueriesCode(cluster, engine, stored).file().ifPresent(files::add);
+      EventsCode.of(cluster, stored).ifPresent(code -> files.addAll(code.files()));
     }
     return files;
   }

@@ -123,10 +123,17 @@ record OperationsPage(Cluster cluster, EngineFiles engine) {
         .with("answered-by", RecordCodec.word(stored.answeredBy(operation)))
         .with("statement", call.statement())
         .with("refusal", call.refusal())
-        .with("event", outbox().map(outbox -> outbox.event(stored, operation)).orElse(""))
+        .with("event", event(stored, operation))
         .with("scan", scan(stored, operation, call.language()))
         .with("calls", calls(stored.calls(operation)))
         .text("operation");
+  }
+
+  private String event(StoredClass stored, Operation operation) {
+    return EventsCode.of(cluster, stored)
+        .map(code -> code.event(operation))
+        .or(() -> outbox().map(outbox -> outbox.event(stored, operation)))
+        .orElse("");
   }
 
   private String scan(StoredClass stored, Operation operation, String language) {

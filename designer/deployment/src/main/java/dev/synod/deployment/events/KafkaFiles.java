@@ -6,6 +6,7 @@ import dev.synod.deployment.sql.Outbox;
 import dev.synod.deployment.template.BuildFile;
 import dev.synod.deployment.template.Templates;
 import dev.synod.deployment.text.Escape;
+import dev.synod.deployment.topology.Cluster;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.EventRelay;
 import dev.synod.design.architecture.Formatting;
@@ -33,7 +34,7 @@ public final class KafkaFiles {
   private KafkaFiles() {}
 
   /** Returns the files for the topics of a design; none if it has no topics. */
-  public static List<BuildFile> of(Design design, List<Relay> relays) {
+  public static List<BuildFile> of(Design design, List<Cluster> clusters, List<Relay> relays) {
     if (design.topics().isEmpty()) {
       return List.of();
     }
@@ -41,7 +42,9 @@ public final class KafkaFiles {
     if (design.deployments().isEmpty()) {
       files.add(runbook(design));
     }
-    files.add(new BuildFile(DIRECTORY + "/README.md", instructions(design, relays)));
+    files.add(
+        new BuildFile(
+            DIRECTORY + "/README.md", instructions(design, relays, TaskRelay.of(clusters))));
     files.add(
         new BuildFile(
             DIRECTORY + "/create-topics.sh",
@@ -85,7 +88,7 @@ public final class KafkaFiles {
     return files;
   }
 
-  private static String instructions(Design design, List<Relay> relays) {
+  private static String instructions(Design design, List<Relay> relays, List<TaskRelay> own) {
     List<Map<String, String>> clusters = new ArrayList<>();
     for (KafkaCluster cluster : design.kafkaClusters()) {
       Stream<Topic> topics = design.topics().stream().filter(each -> each.isIn(cluster.region()));
@@ -95,6 +98,12 @@ public final class KafkaFiles {
         .with("topics", design.topics().stream().map(each -> values(design, each)).toList())
         .with("clusters", clusters)
         .with("relays", relays.stream().map(Relay::instructions).collect(Collectors.joining()))
+        .with(
+            "task-relays", own.stream().map(TaskRelay::instructions).collect(Collectors.joining()))
+        .with(
+            "other-consumers",
+            design.topics().stream().anyMatch(each -> each.source() != Source.TASK_QUEUE))
+        .with("both", !own.isEmpty())
         .with("processed-postgresql", Outbox.processedMessages(Dialect.POSTGRESQL))
         .with("processed-mysql", Outbox.processedMessages(Dialect.MARIADB))
         .text("README.template");
@@ -115,6 +124,7 @@ public final class KafkaFiles {
     values.put("storage", Formatting.number(topic.load().storageGb()));
     values.put("direct", topic.source() == Source.PRODUCERS);
     values.put("outbox", topic.source() == Source.OUTBOX);
+    values.put("task-queue", topic.source() == Source.TASK_QUEUE);
     values.put("change-stream", topic.source() == Source.CHANGE_STREAM);
     values.put("relay", EventRelay.nameFor(design, topic));
     values.put("zone", Escape.prose(topic.failures().zone().summary()));

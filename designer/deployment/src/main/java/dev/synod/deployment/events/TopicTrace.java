@@ -1,8 +1,10 @@
 package dev.synod.deployment.events;
 
+import dev.synod.deployment.application.EventsCode;
 import dev.synod.deployment.database.Line;
 import dev.synod.deployment.sql.Outbox;
 import dev.synod.deployment.template.BuildFile;
+import dev.synod.deployment.topology.Cluster;
 import dev.synod.deployment.trace.Citations;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Subject;
@@ -12,6 +14,7 @@ import dev.synod.design.architecture.Topic;
 import dev.synod.design.architecture.Topic.Source;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the lines of the generated files that implement the requirements that a topic meets. */
 public final class TopicTrace {
@@ -21,20 +24,28 @@ public final class TopicTrace {
 
   private final Design design;
   private final Topic topic;
+  private final List<Cluster> clusters;
   private final List<Relay> relays;
   private final Citations cite;
 
-  private TopicTrace(Design design, Topic topic, List<Relay> relays, List<BuildFile> files) {
+  private TopicTrace(
+      Design design,
+      Topic topic,
+      List<Cluster> clusters,
+      List<Relay> relays,
+      List<BuildFile> files) {
     this.design = design;
     this.topic = topic;
+    this.clusters = clusters;
     this.relays = relays;
     this.cite = new Citations(files, Subject.DATA_CLASS, topic.dataClass());
   }
 
   /** Returns what implements the requirements of each topic of a design. */
-  public static List<Implementation> of(Design design, List<Relay> relays, List<BuildFile> files) {
+  public static List<Implementation> of(
+      Design design, List<Cluster> clusters, List<Relay> relays, List<BuildFile> files) {
     return design.topics().stream()
-        .flatMap(topic -> new TopicTrace(design, topic, relays, files).all().stream())
+        .flatMap(topic -> new TopicTrace(design, topic, clusters, relays, files).all().stream())
         .toList();
   }
 
@@ -112,6 +123,18 @@ public final class TopicTrace {
               "events",
               "Publish the changes with %s. Synod generates no configuration for it."
                   .formatted(EventRelay.nameFor(design, topic)));
+      case TASK_QUEUE ->
+          cite.files(
+              "events",
+              "Each write adds its event to a task queue, which Synod's relay sends.",
+              clusters.stream()
+                  .flatMap(cluster -> EventsCode.of(cluster).stream())
+                  .filter(code -> code.topic().equals(topic))
+                  .flatMap(code ->
+                      Stream.of(
+                          code.sending(),
+                          Line.of(code.cluster(), "operations.md", "`" + code.producer() + "`")))
+                  .toList());
       case OUTBOX ->
           cite.files(
               "events",

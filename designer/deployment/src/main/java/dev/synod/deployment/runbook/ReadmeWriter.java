@@ -77,11 +77,17 @@ record ReadmeWriter(Design design, List<Section> sections) {
       order.add(
           "Create the Kafka topics%s as described in [kafka/README.md](kafka/README.md)."
               .formatted(
-                  sections.stream().anyMatch(ReadmeWriter::hasOutbox)
+                  design.topics().stream().anyMatch(ReadmeWriter::hasRelay)
                       ? " and start the outbox relay"
                       : ""));
     }
-    order.add(TEXTS.text("implement"));
+    order.add(
+        TEXTS
+            .with(
+                "kafka",
+                design.topics().stream()
+                    .anyMatch(topic -> topic.source() == Topic.Source.TASK_QUEUE))
+            .text("implement"));
     return order;
   }
 
@@ -107,6 +113,10 @@ record ReadmeWriter(Design design, List<Section> sections) {
         .with("procedures", instructions(section))
         .with("guarantees", promises(cluster))
         .text("deployment");
+  }
+
+  private static boolean hasRelay(Topic topic) {
+    return topic.source() == Topic.Source.OUTBOX || topic.source() == Topic.Source.TASK_QUEUE;
   }
 
   private static boolean hasOutbox(Section section) {

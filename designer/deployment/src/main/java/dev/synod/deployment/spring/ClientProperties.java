@@ -67,7 +67,7 @@ record ClientProperties(Client client) {
     Templates pools =
         texts
             .with("instances", connections == null ? "" : "" + connections.instances())
-            .with("pooled", connections != null && connections.pooler() != null);
+            .with("pooled", client.cluster().isPooled());
     String primary = pool(pools, jdbc.primary(), client.prefix(), false);
     return jdbc.replicas() == null
         ? primary

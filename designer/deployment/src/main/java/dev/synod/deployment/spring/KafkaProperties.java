@@ -18,7 +18,8 @@ record KafkaProperties(List<Topic> topics) {
     Comparator<Topic> size = Comparator.comparingInt(topic -> topic.settings().maxMessageBytes());
     List<Map<String, Object>> clients = new ArrayList<>();
     topics.stream()
-        .filter(topic -> topic.source() == Topic.Source.PRODUCERS)
+        .filter(topic ->
+            topic.source() == Topic.Source.PRODUCERS || topic.source() == Topic.Source.TASK_QUEUE)
         .max(size)
         .ifPresent(topic -> clients.add(client("producer", KafkaClients.producer(topic))));
     topics.stream()
@@ -50,6 +51,14 @@ record KafkaProperties(List<Topic> topics) {
   }
 
   private String text(String name) {
-    return topics.isEmpty() ? "" : TEXTS.text(name);
+    return topics.isEmpty()
+        ? ""
+        : TEXTS
+            .with("connectors", topics.stream().anyMatch(KafkaProperties::hasConnector))
+            .text(name);
+  }
+
+  private static boolean hasConnector(Topic topic) {
+    return topic.source() == Topic.Source.OUTBOX || topic.source() == Topic.Source.CHANGE_STREAM;
   }
 }

@@ -83,7 +83,7 @@ public final class SpringFiles {
                 "mongodb",
                 clients.stream()
                     .anyMatch(client -> client.settings() instanceof ClientSettings.Mongodb))
-            .with("kafka", kafka.shared())
+            .with("kafka", kafka.shared() + new TaskProperties(clients).text())
             .with("production", joined(clients, ClientProperties::production) + kafka.production())
             .with("profiles", String.join(", ", regions.keySet()))
             .with(

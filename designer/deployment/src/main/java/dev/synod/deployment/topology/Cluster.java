@@ -12,6 +12,7 @@ import dev.synod.design.architecture.ClassDesign.Replica;
 import dev.synod.design.architecture.ClassDesign.Replication;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Configuration;
+import dev.synod.design.architecture.Connections;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
@@ -19,6 +20,7 @@ import dev.synod.design.architecture.Deployment.Throughput;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.architecture.Topic;
+import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.requirements.CacheEntries;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param clockBoundMs the maximum difference between two clocks; null if unknown
  * @param roundTripMs the longest mean round trip between two of its machines
  * @param machines by their names, those that may lead first
+ * @param mayHaveTasks whether it holds the outbox of Synod's relay, or data of a saga, whose start
+ *     can then be one of its transactions
  */
 public record Cluster(
     String system,
@@ -52,7 +56,8 @@ public record Cluster(
     double roundTripMs,
     List<Machine> machines,
     Backups backups,
-    List<StoredClass> classes) {
+    List<StoredClass> classes,
+    boolean mayHaveTasks) {
 
   private static final int LONGEST_NAME = 40;
 
@@ -139,7 +144,24 @@ public record Cluster(
         roundTripMs(design.environment().topology(), deployment),
         machines(name, deployment),
         Backups.of(deployment.recovery()),
-        TableNames.in(classes));
+        TableNames.in(classes),
+        mayHaveTasks(design, deployment.classes()));
+  }
+
+  private static boolean mayHaveTasks(Design design, List<String> classes) {
+    return design.topics().stream()
+            .filter(topic -> topic.source() == Topic.Source.TASK_QUEUE)
+            .anyMatch(topic -> classes.contains(topic.dataClass()))
+        || design.transactions().stream()
+            .filter(transaction -> transaction.pattern() == TransactionDesign.Pattern.SAGA)
+            .flatMap(saga -> saga.steps().stream())
+            .anyMatch(step -> classes.contains(step.dataClass()));
+  }
+
+  /** Returns whether clients connect through a pooler in transaction mode. */
+  public boolean isPooled() {
+    Connections connections = deployment.connections();
+    return connections != null && connections.pooler() != null;
   }
 
   private static double roundTripMs(Topology topology, Deployment deployment) {

@@ -35,3 +35,15 @@ calls-table: |-
   | Client region | Timeout | Deadline | Attempts | Backoff | Concurrent calls per zone |
   |---|---|---|---|---|---|
   {{rows}}
+
+send-event: |
+
+  If the write changed a row, record its event for the topic `{{topic}}` **in the same transaction**,
+  after the write. `events` is an instance of `{{type}}`, from `java/`. With Spring's
+  `@Transactional`, omit `in(connection)`.
+
+  ```java
+  {{#method}}
+  events.in(connection).{{name}}({{arguments}}{{^tombstone}}, payload{{/tombstone}});
+  {{/method}}
+  ```

@@ -34,7 +34,8 @@ provision: >-
 implement: >-
   Configure your application with [`application.yaml`](application.yaml), and use the statements
   from each deployment's `operations.md`. The classes in
-  `java/` depend on `dev.synod:synod-patterns` and on the store artifact named in their Javadoc.
+  `java/` depend on `dev.synod:synod-patterns` and on the store artifact named in their Javadoc.{{#kafka}}
+  Those for events also depend on `dev.synod:synod-kafka`.{{/kafka}}
 
 deployment: |
 
@@ -118,5 +119,7 @@ escrow: >-
 saga: >-
   This transaction is a saga. The class of the same name in `java/` defines its steps for
   synod-patterns. If a step fails, the preceding steps are compensated in reverse order. After the
-  pivot, the remaining steps are retried until they succeed. At least one process must call
-  `recoverEvery` to complete interrupted sagas.
+  pivot, the remaining steps are retried until they succeed. If the caller uses PostgreSQL, MySQL
+  or MariaDB, create the instance with the class's `sagas` method, and call `start` in the caller's
+  transaction. The saga then runs in the background if and only if that transaction commits. Otherwise,
+  call `run`, and have at least one process call `recoverEvery` to complete interrupted sagas.

@@ -275,6 +275,24 @@ kafka: |
   {{/entries}}
   {{/clients}}
 
+tasks: |
+
+  # These settings need dev.synod:synod-spring-boot-starter.
+  {{#elsewhere}}
+  # Tasks commit with one database. A service that adds events or starts sagas in
+  # {{.}} makes that its primary data source.
+  {{/elsewhere}}
+  {{#pooled}}
+  # A pooler in transaction mode does not support LISTEN, so workers poll for the tasks of other instances.
+  synod.tasks.notifications: false
+  {{/pooled}}
+  {{#days}}
+  # The database is sized to keep sent events for this long.
+  synod.tasks.queues.kafka.retention: {{outbox-seconds}}s
+  # Consumers must remember an event for as long as its topic can deliver it again.
+  synod.idempotency.retention: {{days}}d
+  {{/days}}
+
 production-kafka: |
 
   # The team that operates Kafka supplies the brokers, and the security settings to add here.
@@ -284,7 +302,9 @@ development-kafka: |
   spring.kafka.bootstrap-servers: "localhost:19092"
 
 service-kafka: |2
-    # No connector runs here, so events in an outbox table are not published.
+  {{#connectors}}
+    # No connector runs here, so the events that need one are not published.
+  {{/connectors}}
     kafka:
       image: apache/kafka:4.1.1
       ports: ["127.0.0.1:19092:19092"]

@@ -10,11 +10,13 @@ import dev.synod.deployment.SampleTopics;
 import dev.synod.deployment.template.BuildFile;
 import dev.synod.deployment.text.Escape;
 import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Topic.Source;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -38,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaFilesTest {
 
   private static final Sample DATABASE = Sample.oneServer("postgresql", "PostgreSQL", "17");
-  private static final Sample.Files FILES = SampleTopics.files(DATABASE);
+  private static final Sample.Files FILES = SampleTopics.files(DATABASE, Source.TASK_QUEUE);
 
   @TempDir private static Path folder;
   private static String address;
@@ -121,8 +124,12 @@ class KafkaFilesTest {
   }
 
   private static Properties properties(String file) throws IOException {
+    return properties("shop.clicks", file);
+  }
+
+  private static Properties properties(String topic, String file) throws IOException {
     Properties properties = new Properties();
-    properties.load(new StringReader(FILES.text("kafka/shop.clicks/" + file)));
+    properties.load(new StringReader(FILES.text("kafka/" + topic + "/" + file)));
     properties.put("bootstrap.servers", address + ":9092");
     return properties;
   }
@@ -149,6 +156,37 @@ class KafkaFilesTest {
     }
 
     assertThat(received).isEqualTo(sent);
+  }
+
+  @Test
+  void theGeneratedClassesGiveEachCommittedEventOneEffectInOrder(@TempDir Path directory)
+      throws Exception {
+    create("shop.orders");
+    try (OrderService service =
+            new OrderService(directory, FILES, properties("shop.orders", "producer.properties"));
+        KafkaConsumer<String, String> consumer =
+            new KafkaConsumer<>(properties("shop.orders", "consumer.properties"))) {
+      service.place("7", "first", true);
+      service.place("7", "rolled back", false);
+      service.place("7", "second", true);
+
+      List<ConsumerRecord<String, String>> events = new ArrayList<>();
+      consumer.subscribe(List.of("shop.orders"));
+      while (events.size() < 2) {
+        consumer.poll(Duration.ofSeconds(1)).forEach(events::add);
+      }
+      ConsumerRecord<String, String> first = events.getFirst();
+      assertThat(first.key()).isEqualTo("7");
+      assertThat(first.headers().lastHeader("type").value()).asString().isEqualTo("place");
+
+      assertThatThrownBy(() -> service.consume("mail", first, "no_such_table"))
+          .hasCauseInstanceOf(SQLException.class);
+      assertThat(service.consume("mail", first, "effects")).isTrue();
+      assertThat(service.consume("mail", first, "effects")).isFalse();
+      assertThat(service.consume("mail", events.get(1), "effects")).isTrue();
+      assertThat(service.consume("search", first, "effects")).isTrue();
+      assertThat(service.effects()).isEqualTo("mail first, mail second, search first");
+    }
   }
 
   @Test
@@ -179,8 +217,9 @@ class KafkaFilesTest {
             .map(file -> new BuildFile(file.path(), file.text().replace("acks=all", "acks=1")))
             .toList();
 
-    assertThat(SampleTopics.traced(DATABASE, FILES).conflicts()).isEmpty();
-    assertThat(SampleTopics.traced(DATABASE, new Sample.Files(weaker)).conflicts())
+    assertThat(SampleTopics.traced(DATABASE, Source.TASK_QUEUE, FILES).conflicts()).isEmpty();
+    assertThat(
+            SampleTopics.traced(DATABASE, Source.TASK_QUEUE, new Sample.Files(weaker)).conflicts())
         .extracting(Design.Conflict::id)
         .containsExactly("clicks", "prices");
   }

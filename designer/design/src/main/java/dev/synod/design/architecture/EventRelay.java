@@ -10,16 +10,22 @@ import java.util.Optional;
  */
 public record EventRelay(Source kind, String name) {
 
-  /** Returns the relay for a deployment, or nothing if Synod knows none for its engine. */
+  /** The name of the relay of an outbox table. */
+  public static final String DEBEZIUM = "Debezium";
+
+  /** The relay of the library, which a design can select wherever an outbox table is possible. */
+  public static final EventRelay TASK_QUEUE = new EventRelay(Source.TASK_QUEUE, "Synod's relay");
+
+  /** Returns the connector for a deployment, or nothing if Synod knows none for its engine. */
   public static Optional<EventRelay> of(Deployment deployment) {
     return of(Configuration.of(deployment));
   }
 
-  /** Returns the relay for a configuration, or nothing if Synod knows none for its engine. */
+  /** Returns the connector for a configuration, or nothing if Synod knows none for its engine. */
   public static Optional<EventRelay> of(Configuration configuration) {
     return switch (configuration.product()) {
       case POSTGRESQL, PATRONI, MANAGED_POSTGRESQL, MARIADB, MYSQL, MANAGED_MYSQL ->
-          Optional.of(new EventRelay(Source.OUTBOX, "Debezium"));
+          Optional.of(new EventRelay(Source.OUTBOX, DEBEZIUM));
       case COCKROACHDB -> changes("a CockroachDB changefeed");
       case YUGABYTEDB -> changes("YugabyteDB change data capture");
       case SPANNER -> changes("a Spanner change stream");
@@ -33,6 +39,9 @@ public record EventRelay(Source kind, String name) {
 
   /** Returns the name of a topic's relay, or an empty string if producers publish directly. */
   public static String nameFor(Design design, Topic topic) {
+    if (topic.source() == Source.TASK_QUEUE) {
+      return TASK_QUEUE.name();
+    }
     return design.deployments().stream()
         .filter(deployment -> deployment.classes().contains(topic.dataClass()))
         .flatMap(deployment -> of(deployment).stream())

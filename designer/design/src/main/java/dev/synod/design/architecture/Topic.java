@@ -28,7 +28,7 @@ public record Topic(
     List<String> meets,
     List<String> reasons) {
 
-  /** How long an outbox row is kept, so that a relay can publish it again after a failover. */
+  /** How long an outbox keeps an event. Debezium can publish it again for this long. */
   public static final long OUTBOX_SECONDS = 86_400;
 
   /** How long Kafka Connect is configured to wait for a lost worker before it moves its relay. */
@@ -58,6 +58,8 @@ public record Topic(
     PRODUCERS,
     /** The application inserts them into an outbox table, from which Debezium publishes them. */
     OUTBOX,
+    /** The application adds them to a task queue in the database, and Synod's relay sends them. */
+    TASK_QUEUE,
     /** A connector that the team configures publishes the database's own change stream. */
     CHANGE_STREAM
   }

@@ -122,7 +122,7 @@ final class TopicClusters {
   private static String publisher(Topic topic) {
     return switch (topic.source()) {
       case PRODUCERS -> "publish";
-      case OUTBOX -> "outbox relay publishes";
+      case OUTBOX, TASK_QUEUE -> "outbox relay publishes";
       case CHANGE_STREAM -> "change stream publishes";
     };
   }

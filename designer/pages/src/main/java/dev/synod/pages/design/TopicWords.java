@@ -55,7 +55,8 @@ public final class TopicWords {
   static String source(Design design, Topic topic) {
     return switch (topic.source()) {
       case PRODUCERS -> "producers (no database)";
-      case OUTBOX -> "a transactional outbox (%s)".formatted(EventRelay.nameFor(design, topic));
+      case OUTBOX, TASK_QUEUE ->
+          "a transactional outbox (%s)".formatted(EventRelay.nameFor(design, topic));
       case CHANGE_STREAM -> EventRelay.nameFor(design, topic);
     };
   }

@@ -30,8 +30,10 @@ import java.util.Objects;
  */
 record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
 
-  /** The build copies this resource from the MariaDB store. */
+  /** The build copies these resources from the MariaDB store. */
   private static final String STORE_SCHEMA = "/dev/synod/deployment/store/schema.sql";
+
+  private static final String TASK_SCHEMA = "/dev/synod/deployment/store/R__synod_tasks.sql";
 
   private static final String MARIADB_PRIVILEGES =
       "REPLICATION SLAVE, REPLICA MONITOR, REPLICATION SLAVE ADMIN, REPLICATION MASTER ADMIN,\n"
@@ -107,9 +109,10 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
 
   /** The tables of the data classes, and those of the libraries' store. */
   List<BuildFile> schemas() {
+    String tasks = cluster.mayHaveTasks() ? Resources.text(Mariadb.class, TASK_SCHEMA) : "";
     return List.of(
         BuildFile.of(cluster, "schema.sql", schema(cluster, mysql)),
-        BuildFile.of(cluster, "store.sql", Resources.text(Mariadb.class, STORE_SCHEMA)));
+        BuildFile.of(cluster, "store.sql", Resources.text(Mariadb.class, STORE_SCHEMA) + tasks));
   }
 
   /** The tables of a cluster's classes. */

@@ -129,7 +129,8 @@ public final class PostgresServer implements AutoCloseable {
     return DriverManager.getConnection(url());
   }
 
-  String url() {
+  /** The JDBC URL, with the credentials. */
+  public String url() {
     return "jdbc:postgresql://%s/postgres?user=postgres&password=%s".formatted(address, PASSWORD);
   }
 

@@ -25,9 +25,12 @@ import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.task.TaskQueues;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
+import dev.synod.stores.postgres.PostgresTaskSchema;
+import dev.synod.stores.postgres.PostgresTasks;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -73,6 +76,7 @@ class PostgresqlCodeTest {
 
   private static Sample.Files files;
   private static PostgresServer server;
+  private static PGSimpleDataSource source;
   private static PostgresStore store;
   private static URLClassLoader classes;
 
@@ -94,7 +98,7 @@ class PostgresqlCodeTest {
             new URL[] {directory.resolve("out").toUri().toURL()}, Sagas.class.getClassLoader());
     server.execute(files.text("postgresql/schema.sql"));
     server.execute(StepGuard.DDL);
-    PGSimpleDataSource source = new PGSimpleDataSource();
+    source = new PGSimpleDataSource();
     source.setUrl(server.url());
     PostgresSchema.create(source);
     store = PostgresStore.over(source, new PostgresOptions(Duration.ofMinutes(1), false));
@@ -261,6 +265,31 @@ class PostgresqlCodeTest {
     assertThat(losses).isEmpty();
     assertThat(stock()).isEqualTo("70");
     assertThat(server.value("select count(*) from orders")).isEqualTo("1");
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // The generated class is only known by reflection.
+  void aSagaStartsOnlyIfTheCallersTransactionCommits() throws Exception {
+    PostgresTaskSchema.create(source);
+    Object services = proxy(classes.loadClass("shop.CheckoutSaga$Services"), this::step);
+    try (PostgresTasks tasks = PostgresTasks.over(source);
+        TaskQueues queues = TaskQueues.over(tasks);
+        Connection caller = server.connect()) {
+      Sagas<String> sagas =
+          (Sagas<String>)
+              method(classes.loadClass("shop.CheckoutSaga"), "sagas")
+                  .invoke(null, store, queues, ResultCodec.text(), services);
+      caller.setAutoCommit(false);
+      sagas.start(caller, "rolled back", "1");
+      caller.rollback();
+      sagas.start(caller, "committed", "2");
+      caller.commit();
+
+      assertThat(sagas.await("committed", Duration.ofMinutes(2)))
+          .contains(new SagaOutcome.Completed<>("2"));
+      assertThat(sagas.find("rolled back")).isEmpty();
+    }
+    assertThat(stock()).isEqualTo("70");
   }
 
   @Test

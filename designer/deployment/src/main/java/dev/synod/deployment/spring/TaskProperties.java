@@ -1,0 +1,44 @@
+package dev.synod.deployment.spring;
+
+import dev.synod.deployment.application.EventsCode;
+import dev.synod.deployment.client.DevelopmentServer.Image;
+import dev.synod.deployment.template.Templates;
+import dev.synod.design.architecture.Topic;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The starter's properties for the task queues of outboxes and sagas. */
+record TaskProperties(List<Client> clients) {
+
+  private static final List<Image> ENGINES = List.of(Image.POSTGRESQL, Image.MARIADB, Image.MYSQL);
+
+  /** Returns the properties as YAML, or an empty string if the starter's defaults apply. */
+  String text() {
+    List<Client> databases =
+        clients.stream()
+            .filter(client -> client.cluster().mayHaveTasks() && ENGINES.contains(client.image()))
+            .toList();
+    boolean pooled =
+        databases.stream()
+            .anyMatch(client -> client.image() == Image.POSTGRESQL && client.cluster().isPooled());
+    OptionalLong days =
+        databases.stream()
+            .flatMap(client -> EventsCode.of(client.cluster()).stream())
+            .mapToLong(EventsCode::deduplicationDays)
+            .max();
+    if (!pooled && days.isEmpty()) {
+      return "";
+    }
+    return Templates.of(TaskProperties.class)
+        .with(
+            "elsewhere",
+            databases.stream()
+                .filter(client -> !client.isAutoConfigured())
+                .map(client -> client.cluster().name())
+                .toList())
+        .with("pooled", pooled)
+        .with("days", days.isEmpty() ? "" : Long.toString(days.getAsLong()))
+        .with("outbox-seconds", Topic.OUTBOX_SECONDS)
+        .text("tasks");
+  }
+}

@@ -3,6 +3,9 @@ package dev.synod.spring.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.interceptor.MatchAlwaysTransactionAttributeSource;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.StepGuard;
@@ -338,6 +341,21 @@ class TaskTransactionsTest {
 
       assertThatThrownBy(() -> own.execute(status -> add(newId())))
           .hasMessageContaining("transaction manager bean");
+    }
+
+    /** This is how Kafka's transaction manager is configured. */
+    @Test
+    void aTransactionWithoutSynchronizationIsRejected() {
+      JdbcTransactionManager silent = new JdbcTransactionManager(shop.database("payments"));
+      silent.setTransactionSynchronization(JdbcTransactionManager.SYNCHRONIZATION_NEVER);
+      TransactionInterceptor interceptor = new TransactionInterceptor();
+      interceptor.setTransactionManager(silent);
+      interceptor.setTransactionAttributeSource(new MatchAlwaysTransactionAttributeSource());
+      ProxyFactory method = new ProxyFactory((Runnable) () -> add(newId()));
+      method.addAdvice(interceptor);
+
+      assertThatThrownBy(((Runnable) method.getProxy())::run)
+          .hasMessageContaining("does not use the database that holds the tasks");
     }
 
     @Test

@@ -12,8 +12,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +97,7 @@ class ApplicationTest {
   }
 
   @Test
-  @Timeout(120)
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aTaskCommitsWithJpaAndItsHandlerWritesWithJpa() throws Exception {
     transactions.executeWithoutResult(status -> {
       deliveries.add("1", new Deliveries.Delivery("task rolled back"));
@@ -104,7 +106,7 @@ class ApplicationTest {
     transactions.execute(status -> deliveries.add("1", new Deliveries.Delivery("task done")));
 
     while (deliveries.find("1").orElseThrow().state() != TaskState.COMPLETED) {
-      Thread.sleep(10);
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
     }
     assertThat(stock.items("task")).containsExactly("task done");
   }

@@ -12,6 +12,7 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -83,7 +84,10 @@ class CheckoutSaga {
 
   private Checkout charge(Checkout checkout, StepKey key) throws Exception {
     guard.once(key, () -> book(checkout.order().cents()));
-    Thread.sleep(bankTime);
+    long response = System.nanoTime() + bankTime.toNanos();
+    while (System.nanoTime() - response < 0 && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(response - System.nanoTime());
+    }
     return checkout;
   }
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -30,7 +29,7 @@ public final class TaskQueues implements AutoCloseable {
   private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
   private final List<Companion> companions = new ArrayList<>();
   private final List<Scope> accompanying = new ArrayList<>();
-  private final Set<String> declared = new ConcurrentSkipListSet<>();
+  private final Set<String> declared = ConcurrentHashMap.newKeySet();
   private volatile boolean running;
 
   /** Background work that runs while the handlers do. */
@@ -107,7 +106,7 @@ public final class TaskQueues implements AutoCloseable {
   /** Returns the names that have been passed to {@link #of}, in ascending order. */
   @Internal
   public List<String> declared() {
-    return List.copyOf(declared);
+    return declared.stream().sorted().toList();
   }
 
   /** Returns how many connections the transactional handlers can occupy at once. */

@@ -7,6 +7,7 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
@@ -104,7 +105,7 @@ public final class TaskDatabase {
           switch (product) {
             case "h2" -> h2(creating);
             case "postgresql" -> postgres(creating, notifications);
-            default -> throw new IllegalArgumentException("there is no task store for " + product);
+            default -> mariadb(creating); // The constructor has rejected all other products.
           };
       probe(store);
       return store;
@@ -133,6 +134,13 @@ public final class TaskDatabase {
     }
     PostgresOptions options = new PostgresOptions(properties.timeout(), notifications);
     return PostgresTasks.over(source, options, schema);
+  }
+
+  private TaskStore mariadb(boolean create) {
+    if (create) {
+      MariadbTasks.createSchema(source, schema);
+    }
+    return MariadbTasks.over(source, schema, properties.timeout());
   }
 
   /** Finds missing routines and privileges, with requests that change nothing. */

@@ -13,8 +13,11 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.spring.Postgres;
 import dev.synod.spring.task.TaskWorkers;
 import dev.synod.stores.h2.H2Tasks;
+import dev.synod.stores.mariadb.MariadbServer;
+import dev.synod.testing.RequiresTool;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
@@ -110,6 +113,28 @@ class TaskDatabaseTest {
             .withBean(CoordinationStore.class, () -> new MemoryStore(InstantSource.system()))
             .withPropertyValues("synod.store.create-schema=false"),
         "cannot store tasks in the table synod_task");
+  }
+
+  @Test
+  @RequiresTool("mariadbd")
+  void tasksRunOnMariadb() {
+    try (MariadbServer server = MariadbServer.start()) {
+      String url = "jdbc:mariadb://127.0.0.1:%d/shop?user=root&createDatabaseIfNotExist=true";
+      withTasks(Services.pool(url.formatted(server.port())))
+          .run(TaskDatabaseTest::assertAtomicAndRun);
+    }
+  }
+
+  @Test
+  void tasksRunInANamedSchemaOfPostgresWhoseListenerCountsAgainstThePool(CapturedOutput log) {
+    withTasks(Services.pool(Postgres.newDatabase()))
+        .withPropertyValues("synod.store.schema=billing", "synod.tasks.concurrency=9")
+        .run(application -> {
+          assertAtomicAndRun(application);
+          JdbcTemplate database = new JdbcTemplate(application.getBean(DataSource.class));
+          assertThat(database.queryForList("select 1 from billing.synod_task")).hasSize(1);
+          assertThat(log).contains("up to 9 connections, and notifications use 1");
+        });
   }
 
   @Test

@@ -1,11 +1,13 @@
 package dev.synod.micrometer;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -43,6 +46,7 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   private static final QueueStatistics EMPTY = new QueueStatistics(0, Duration.ZERO, 0, 0);
 
   private final TaskQueues queues;
+  private final BooleanSupplier isInUse;
   private final TaskStore store;
   private final Host host;
   private final long intervalNanos;
@@ -50,6 +54,7 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   private final UnaryOperator<String> tagOf = new LimitedNames(MicrometerObserver.NAMES);
   private final Set<String> tags = new ConcurrentSkipListSet<>();
   private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
+  private final List<Runnable> removals = new CopyOnWriteArrayList<>();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Sample sample;
   private volatile boolean closed;
@@ -67,11 +72,18 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
    * @param interval from one second to one day; each refresh costs one query per queue, plus one
    */
   public TaskMetrics(TaskQueues queues, Duration interval) {
+    this(queues, interval, () -> true);
+  }
+
+  /** Creates gauges that do not access the store as long as the queues are not in use. */
+  @Internal
+  public TaskMetrics(TaskQueues queues, Duration interval, BooleanSupplier isInUse) {
     if (interval.toSeconds() < 1 || interval.compareTo(Duration.ofDays(1)) > 0) {
       throw new IllegalArgumentException(
           "the refresh interval is %s, expected 1 second to 1 day".formatted(interval));
     }
     this.queues = queues;
+    this.isInUse = isInUse;
     this.store = queues.runtime().store();
     this.host = queues.runtime().host();
     this.intervalNanos = interval.toNanos();
@@ -111,6 +123,9 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   }
 
   private void refresh() {
+    if (!isInUse.getAsBoolean()) {
+      return;
+    }
     long began = host.nanoTime();
     // Handled queues get their gauges first, so that an outage at startup shows as NaN.
     queues.handled().forEach(this::track);
@@ -138,27 +153,31 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   }
 
   private void register(MeterRegistry meters, String tag) {
-    Gauge.builder("synod.task.backlog", value(tag, QueueStatistics::backlog))
-        .tag(NAME, tag)
-        .register(meters);
-    Gauge.builder("synod.task.running", value(tag, QueueStatistics::running))
-        .tag(NAME, tag)
-        .register(meters);
-    Gauge.builder("synod.task.dead", value(tag, QueueStatistics::dead))
-        .tag(NAME, tag)
-        .register(meters);
-    TimeGauge.builder(
-            "synod.task.oldest",
-            value(tag, queue -> queue.oldest().toMillis()),
-            TimeUnit.MILLISECONDS)
-        .tag(NAME, tag)
-        .register(meters);
+    Supplier<Number> oldest = value(tag, queue -> queue.oldest().toMillis());
+    List<Meter> gauges =
+        List.of(
+            gauge(meters, "synod.task.backlog", tag, QueueStatistics::backlog),
+            gauge(meters, "synod.task.running", tag, QueueStatistics::running),
+            gauge(meters, "synod.task.dead", tag, QueueStatistics::dead),
+            TimeGauge.builder("synod.task.oldest", oldest, TimeUnit.MILLISECONDS)
+                .tag(NAME, tag)
+                .register(meters));
+    Runnable removal = () -> gauges.forEach(meters::remove);
+    removals.add(removal);
+    if (closed) {
+      removal.run();
+    }
+  }
+
+  private Gauge gauge(
+      MeterRegistry meters, String name, String tag, ToDoubleFunction<QueueStatistics> part) {
+    return Gauge.builder(name, value(tag, part)).tag(NAME, tag).register(meters);
   }
 
   private Supplier<Number> value(String tag, ToDoubleFunction<QueueStatistics> part) {
     return () -> {
       Sample last = sample;
-      if (closed || last == null) {
+      if (last == null) {
         return Double.NaN;
       }
       boolean stale = host.nanoTime() - last.began() > STALE_INTERVALS * intervalNanos;
@@ -166,10 +185,11 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
     };
   }
 
-  /** Stops the background thread. The gauges remain registered, with the value NaN. */
+  /** Stops the background thread, and removes the gauges from their registries. */
   @Override
   public void close() {
     closed = true;
     wake.raise();
+    removals.forEach(Runnable::run);
   }
 }

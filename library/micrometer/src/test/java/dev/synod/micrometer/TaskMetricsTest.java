@@ -130,7 +130,7 @@ class TaskMetricsTest {
       assertThat(meters.get("synod.task.backlog").gauges()).hasSize(MicrometerObserver.NAMES + 1);
       assertThat(gauge("backlog", "other")).isEqualTo(3);
       metrics.close();
-      assertThat(gauge("backlog", "other")).isNaN();
+      assertThat(meters.getMeters()).isEmpty();
     });
   }
 

@@ -10,7 +10,11 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TaskRejectedException;
+import dev.synod.patterns.task.Tasks;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -24,6 +28,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +55,20 @@ class OperatorsTest {
   private static final String KEY = "8e03978e-40d5-43dd";
 
   private static ConfigurableApplicationContext shop;
+  private static Tasks<Letter> letters;
+  private static Sagas<Letter> invoices;
 
   private final HttpClient client =
       HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+
+  record Letter(String to) {}
+
+  enum Method {
+    CASH,
+    CARD
+  }
+
+  record Receipt(int cents, Method method, String note) {}
 
   @BeforeAll
   static void start() throws InterruptedException {
@@ -77,6 +93,28 @@ class OperatorsTest {
     new Sagas<>(shop.getBean(Leases.class), shop.getBean(SagaOptions.class), saga, List.of())
         .run("order-17", new Order("hat", 1, "7 Hat Lane"));
     pay("alice", KEY);
+    TaskQueues queues = shop.getBean(TaskQueues.class);
+    letters =
+        queues.of(
+            "letters",
+            Letter.class,
+            (letter, task) -> {
+              throw new TaskRejectedException(
+                  task.id().equals(MARKUP) ? MARKUP : "the printer has no paper");
+            });
+    letters.inOrderOf("alice").add("invoice-17", new Letter("Alice"));
+    letters.inOrderOf("alice").add("reminder-17", new Letter("Alice"));
+    Saga<Letter> invoice =
+        Saga.of("invoice", Letter.class)
+            .await(
+                "paid",
+                Receipt.class,
+                Duration.ofDays(14),
+                (letter, receipt) -> new Letter(receipt.toString()));
+    invoices =
+        new Sagas<>(
+            shop.getBean(Leases.class), shop.getBean(SagaOptions.class), queues, invoice, List.of());
+    invoices.run("order-18", new Letter("Bob"));
   }
 
   @AfterAll
@@ -128,9 +166,7 @@ class OperatorsTest {
             entry.get("token"),
             "because",
             "test");
-    return request(user, "")
-        .header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body)));
+    return post(request(user, ""), JsonMapper.shared().writeValueAsString(body));
   }
 
   @ParameterizedTest
@@ -146,6 +182,25 @@ class OperatorsTest {
     assertThat(response.statusCode()).isEqualTo(403);
     assertThat(response.body()).contains("operator role");
     assertThat(first(kind)).isEqualTo(entry);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/signal"})
+  void payloadsAndSignalsRequireTheRoleAndTheCsrfToken(String path) throws Exception {
+    String body =
+        """
+        {"action": "payload", "key": "task:letters:invoice-17", "token": "1", "fields": "",
+         "because": "test"}
+        """;
+    String[] csrf = send(request("customer", "/csrf")).body().split(": ", 2);
+    HttpRequest.Builder customer = request("customer", path).header(csrf[0], csrf[1]);
+
+    assertThat(send(post(customer, body)).body()).contains("operator role");
+    assertThat(send(post(request("operator", path), body)).statusCode()).isIn(401, 403);
+  }
+
+  private static HttpRequest.Builder post(HttpRequest.Builder request, String json) {
+    return request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(json));
   }
 
   @Test
@@ -170,10 +225,7 @@ class OperatorsTest {
         .contains("default-src 'self'");
     pay(MARKUP, "marked");
     try (Chromium browser = new Chromium(profile)) {
-      browser.send(
-          "Network.setExtraHTTPHeaders",
-          Map.of("headers", Map.of("Authorization", basic("operator"))));
-      browser.send("Page.navigate", Map.of("url", address("/page")));
+      open(browser);
 
       assertThat(browser.await("document.querySelector('main').innerText"))
           .contains("return order-17", "POST /payments", KEY, "alice", MARKUP)
@@ -199,6 +251,64 @@ class OperatorsTest {
     assertThat(pay(MARKUP, "marked")).isEqualTo(new Outcome.ResultNotKept<>(0));
   }
 
+  private static void open(Chromium browser) throws InterruptedException {
+    browser.send(
+        "Network.setExtraHTTPHeaders",
+        Map.of("headers", Map.of("Authorization", basic("operator"))));
+    browser.send("Page.navigate", Map.of("url", address("/page")));
+  }
+
+  /** Clicks a button in a row, fills in the dialog with a script, and returns the page's message. */
+  private static String act(Chromium browser, String row, String button, String script)
+      throws InterruptedException {
+    browser.await(
+        """
+        {
+          const row = [...document.querySelectorAll('tr')].find(r => r.innerText.includes('%s'));
+          if (!row) return load().then(() => '');
+          [...row.querySelectorAll('button')].find(each => each.innerText === '%s').click();
+          const field = name => document.querySelector(`[data-field=${name}]`);
+          %s;
+          document.getElementById('message').textContent = '';
+          document.getElementById('reason').value = 'by phone';
+          document.getElementById('yes').click();
+          return 'clicked';
+        }\
+        """
+            .formatted(row, button, script));
+    return browser.await("document.getElementById('message').innerText");
+  }
+
+  @Test
+  @RequiresTool("chromium")
+  void anOperatorCancelsADeadLetterAndSendsASignal(@TempDir Path profile) throws Exception {
+    letters.inOrderOf(MARKUP).add(MARKUP, new Letter(MARKUP));
+    invoices.run("order-19", new Letter("Eve"));
+    try (Chromium browser = new Chromium(profile)) {
+      open(browser);
+
+      assertThat(act(browser, "letters <img", "Show payload", "")).endsWith("Recorded.");
+      assertThat(browser.await("document.getElementById('payload').innerText"))
+          .isEqualTo("{to: \"" + MARKUP + "\"}");
+      assertThat(browser.await("(viewer.close(), document.querySelector('main').innerText)"))
+          .contains(MARKUP + " (blocked)", "Task queues", "signal paid");
+      assertThat(browser.await("'' + document.images.length")).isEqualTo("0");
+      assertThat(act(browser, "letters <img", "Cancel task", "")).endsWith("Recorded.");
+      assertThat(letters.find(MARKUP).orElseThrow().note()).startsWith("cancel by operator: by phone");
+
+      String fields =
+          "field('cents').value = 'many'; field('method').value = 'CASH';"
+              + " field('note').value = 'a&b=c+ü'";
+      assertThat(act(browser, "order-19", "Send signal", fields)).contains("cents", "many");
+      assertThat(act(browser, "order-19", "Send signal", "field('cents').value = '20'"))
+          .isEqualTo("Send signal: invoice order-19. Recorded.");
+      assertThat(browser.console()).doesNotContain("Content Security Policy");
+    }
+    Letter paid = new Letter(new Receipt(20, Method.CASH, "a&b=c+ü").toString());
+    assertThat(invoices.await("order-19", Duration.ofMinutes(1)))
+        .contains(new SagaOutcome.Completed<>(paid));
+  }
+
   /** Renews the picture of the guide, with {@code -Dsynod.write=true}. */
   private static void saveScreenshot(Chromium browser) throws Exception {
     if (Boolean.getBoolean("synod.write")) {
@@ -207,6 +317,9 @@ class OperatorsTest {
           .run(
               "stock/hat",
               () -> {
+                browser.send(
+                    "Emulation.setDeviceMetricsOverride",
+                    Map.of("width", 1360, "height", 1420, "deviceScaleFactor", 1, "mobile", false));
                 browser.send("Page.navigate", Map.of("url", address("/page")));
                 browser.await("document.querySelector('main').innerText.match('stock/hat')[0]");
                 String png =

@@ -1,6 +1,5 @@
 package dev.synod.spring.observation;
 
-import dev.synod.patterns.store.CoordinationStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -17,10 +16,10 @@ final class Boot3StoreHealth implements FactoryBean<Object> {
   static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
   private static final String HEALTH = "org.springframework.boot.actuate.health.Health";
 
-  private final Supplier<CoordinationStore> store;
+  private final Supplier<StoreProbe> probe;
 
-  Boot3StoreHealth(Supplier<CoordinationStore> store) {
-    this.store = store;
+  Boot3StoreHealth(Supplier<StoreProbe> probe) {
+    this.probe = probe;
   }
 
   @Override
@@ -49,7 +48,7 @@ final class Boot3StoreHealth implements FactoryBean<Object> {
     Class<?> type = builder.getClass();
     try {
       type.getMethod("withDetails", Map.class)
-          .invoke(builder, new StoreProbe(store.get()).details());
+          .invoke(builder, probe.get().details());
     } catch (RuntimeException failure) {
       type.getMethod("down", Throwable.class).invoke(builder, failure);
     }

@@ -2,10 +2,13 @@ package dev.synod.spring.observation;
 
 import dev.synod.micrometer.MicrometerObserver;
 import dev.synod.micrometer.ObservedSteps;
+import dev.synod.micrometer.TaskMetrics;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.store.StoreAutoConfiguration;
+import dev.synod.spring.task.QueuesInUse;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -46,6 +49,13 @@ public final class ObservationAutoConfiguration {
   }
 
   @Bean
+  @ConditionalOnSingleCandidate(MeterRegistry.class)
+  @ConditionalOnMissingBean(TaskMetrics.class)
+  TaskGauges synodTaskGauges(MeterRegistry meters, BeanFactory beans) {
+    return new TaskGauges(meters, beans);
+  }
+
+  @Bean
   @Lazy(false)
   ContextPropagation.Settings synodContextPropagation(
       ObjectProvider<ObservationRegistry> observations, Environment environment) {
@@ -71,8 +81,8 @@ public final class ObservationAutoConfiguration {
     @Bean
     @ConditionalOnEnabledHealthIndicator("synod")
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
-    HealthIndicator synodHealthIndicator(CoordinationStore store) {
-      return new StoreHealth(store);
+    HealthIndicator synodHealthIndicator(CoordinationStore store, BeanFactory beans) {
+      return new StoreHealth(new StoreProbe(store, new QueuesInUse(beans)));
     }
   }
 
@@ -85,8 +95,8 @@ public final class ObservationAutoConfiguration {
     @ConditionalOnExpression(
         "${management.health.synod.enabled:${management.health.defaults.enabled:true}}")
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
-    Boot3StoreHealth synodHealthIndicator(ObjectProvider<CoordinationStore> store) {
-      return new Boot3StoreHealth(store::getObject);
+    Boot3StoreHealth synodHealthIndicator(ObjectProvider<CoordinationStore> store, BeanFactory beans) {
+      return new Boot3StoreHealth(() -> new StoreProbe(store.getObject(), new QueuesInUse(beans)));
     }
   }
 }

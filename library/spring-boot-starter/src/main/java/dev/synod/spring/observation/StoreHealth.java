@@ -1,21 +1,20 @@
 package dev.synod.spring.observation;
 
-import dev.synod.patterns.store.CoordinationStore;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /** Checks whether the store answers a read, and shows its capabilities. */
 final class StoreHealth extends AbstractHealthIndicator {
 
-  private final CoordinationStore store;
+  private final StoreProbe probe;
 
-  StoreHealth(CoordinationStore store) {
+  StoreHealth(StoreProbe probe) {
     super("Synod store health check failed");
-    this.store = store;
+    this.probe = probe;
   }
 
   @Override
   protected void doHealthCheck(Health.Builder health) {
-    health.withDetails(new StoreProbe(store).details()).up();
+    health.withDetails(probe.details()).up();
   }
 }

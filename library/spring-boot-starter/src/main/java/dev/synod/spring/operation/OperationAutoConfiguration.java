@@ -4,6 +4,8 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.spring.saga.SagaProperties;
 import dev.synod.spring.store.HeldLocks;
 import dev.synod.spring.store.StoreAutoConfiguration;
+import dev.synod.spring.task.QueuesInUse;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -38,9 +40,10 @@ public final class OperationAutoConfiguration {
       SagaProperties sagas,
       HeldLocks held,
       OperationProperties settings,
-      ApplicationEventPublisher events) {
+      ApplicationEventPublisher events,
+      BeanFactory beans) {
     return new OperationsEndpoint(
-        new StoreReader(leases, sagas.options(true), held), OperatorAccess.of(settings), events);
+        new StoreReader(leases, sagas.options(true), held, new QueuesInUse(beans)), OperatorAccess.of(settings), events);
   }
 
   @Bean

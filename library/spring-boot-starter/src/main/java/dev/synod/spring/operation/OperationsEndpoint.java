@@ -6,10 +6,13 @@ import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.store.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +30,13 @@ import org.springframework.util.MimeType;
 /**
  * The {@code synod} Actuator endpoint, which shows the contents of the store as JSON and as a web
  * page, and performs operator actions. Each action is logged and published as an audit event; an
- * action on a saga is also stored with the saga. This is a web endpoint, so it is not exposed over
+ * change to a saga or a task is also stored with it. This is a web endpoint, so it is not exposed over
  * JMX.
  */
 @WebEndpoint(id = "synod", defaultAccess = Access.NONE)
 public final class OperationsEndpoint {
+
+  static final String DONE = "Done.";
 
   private static final Logger LOG = LoggerFactory.getLogger(OperationsEndpoint.class);
   private static final int FORBIDDEN = 403;
@@ -56,7 +61,7 @@ public final class OperationsEndpoint {
    */
   public record Answer(String message) {}
 
-  /** Lists locks, leaders, jobs, unresolved requests and unfinished sagas. */
+  /** Lists locks, leaders, jobs, unresolved requests, unfinished sagas and task queues. */
   @ReadOperation
   public WebEndpointResponse<Object> overview(SecurityContext user) {
     if (!access.mayRead(user)) {
@@ -100,10 +105,10 @@ public final class OperationsEndpoint {
   }
 
   /**
-   * Performs an operator action on a saga or a request.
+   * Performs an operator action on a saga, a request, a dead letter or a queue.
    *
    * @param action {@code retry}, {@code skip}, {@code force} or {@code cancel} for a saga; {@code
-   *     free} or {@code done} for a request
+   *     free} or {@code done} for a request; {@code retry}, {@code cancel} or {@code payload} for a dead letter; {@code retry-all} for a queue
    * @param key the entry's key, from the overview
    * @param token the entry's token, from the overview; the action is rejected if the entry has
    *     changed since
@@ -114,6 +119,51 @@ public final class OperationsEndpoint {
   public WebEndpointResponse<Object> decide(
       SecurityContext user, String action, String key, String token, String because)
       throws InterruptedException {
+    return act(
+        user,
+        action,
+        key,
+        because,
+        who -> {
+          if (key.startsWith(TaskOperations.PREFIX)) {
+            return store.tasks().decide(action, key, token, who);
+          }
+          boolean done = decide(action, key, Long.parseLong(token), who);
+          return done ? Optional.of(DONE) : Optional.empty();
+        });
+  }
+
+  /**
+   * Sends the signal that a saga waits for ({@code synod/signal}). See {@link #decide} for the
+   * other parameters.
+   *
+   * @param fields the components of the payload, URL-encoded as in {@code amount=20&note=by+phone}
+   */
+  @WriteOperation
+  public WebEndpointResponse<Object> signal(
+      SecurityContext user,
+      @Selector String view,
+      String key,
+      String token,
+      String fields,
+      String because)
+      throws InterruptedException {
+    if (!view.equals("signal")) {
+      return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+    }
+    return act(
+        user, view, key, because, who -> signal(key, Long.parseLong(token), parse(fields), who));
+  }
+
+  /** An operator action. */
+  private interface Action {
+    /** Returns the message for the operator, or empty if the entry has changed. */
+    Optional<String> by(String who) throws InterruptedException;
+  }
+
+  private WebEndpointResponse<Object> act(
+      SecurityContext user, String action, String key, String because, Action work)
+      throws InterruptedException {
     if (!access.isOperator(user)) {
       LOG.warn("Rejected an action by a user without the operator role: '{}'", oneLine(name(user)));
       return forbidden();
@@ -123,24 +173,78 @@ public final class OperationsEndpoint {
     }
     String name = name(user);
     String who = name.isEmpty() ? because.strip() : name + ": " + because.strip();
-    boolean done;
+    Optional<String> message;
     try {
-      done = decide(action, key, Long.parseLong(token), who);
+      message = work.by(who);
     } catch (IllegalArgumentException refused) {
       return answer(WebEndpointResponse.STATUS_BAD_REQUEST, String.valueOf(refused.getMessage()));
+    } catch (SignalNotSentException conflict) {
+      return answer(CONFLICT, String.valueOf(conflict.getMessage()));
     } catch (StoreException failure) {
+      LOG.warn("{} '{}' by {} failed, and may have been applied", oneLine(action), oneLine(key), oneLine(who));
       return unavailable(failure);
     }
-    if (!done) {
+    if (message.isEmpty()) {
       return answer(CONFLICT, "The entry has changed since it was read. No action was taken.");
     }
     LOG.warn("{} '{}' by {}", action, key, oneLine(who));
     events.publishEvent(
         new AuditApplicationEvent(
             name,
-            "SYNOD_" + action.toUpperCase(java.util.Locale.ROOT),
+            "SYNOD_" + action.toUpperCase(java.util.Locale.ROOT).replace('-', '_'),
             Map.of("key", key, "because", because)));
-    return answer(WebEndpointResponse.STATUS_OK, "Done.");
+    return answer(WebEndpointResponse.STATUS_OK, message.get());
+  }
+
+  /** The saga has not changed, but no longer accepts the signal. */
+  private static final class SignalNotSentException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    SignalNotSentException(String why) {
+      super(why + " Your signal was not sent.");
+    }
+  }
+
+  private Optional<String> signal(String key, long token, Map<String, String> fields, String who)
+      throws InterruptedException {
+    Case open = findSaga(key, token).orElse(null);
+    if (open == null) {
+      return Optional.empty();
+    } else if (store.tasks().inUse().get().isEmpty()) {
+      throw new IllegalArgumentException(TaskOperations.UNUSED);
+    }
+    return store
+        .sagas()
+        .signal(open, fields, who)
+        .map(result ->
+            switch (result) {
+              case ACCEPTED -> DONE;
+              case DUPLICATE -> throw new SignalNotSentException("The saga already has this signal.");
+              case TOO_LATE -> throw new SignalNotSentException("The wait has already ended.");
+            });
+  }
+
+  private static Map<String, String> parse(String fields) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String field : fields.isEmpty() ? new String[0] : fields.split("&", -1)) {
+      String[] parts = field.split("=", 2);
+      if (parts.length < 2 || values.put(decode(parts[0]), decode(parts[1])) != null) {
+        throw new IllegalArgumentException(
+            "fields: found \"%s\", expected NAME=VALUE, once for each name".formatted(field));
+      }
+    }
+    return values;
+  }
+
+  private static String decode(String text) {
+    return URLDecoder.decode(text, StandardCharsets.UTF_8);
+  }
+
+  private Optional<Case> findSaga(String key, long token) throws InterruptedException {
+    if (!key.startsWith(SAGA)) {
+      throw new IllegalArgumentException("key: found \"%s\", expected a saga key".formatted(key));
+    }
+    return store.sagas().findOpen(key).filter(found -> found.token() == token);
   }
 
   private boolean decide(String action, String key, long token, String who)
@@ -157,11 +261,8 @@ public final class OperationsEndpoint {
 
   private boolean decideSaga(String action, String key, long token, String who)
       throws InterruptedException {
-    if (!key.startsWith(SAGA)) {
-      throw new IllegalArgumentException("key: found \"%s\", expected a saga key".formatted(key));
-    }
     SagaOperator sagas = store.sagas();
-    Case open = sagas.findOpen(key).filter(found -> found.token() == token).orElse(null);
+    Case open = findSaga(key, token).orElse(null);
     if (open == null) {
       return false;
     }

@@ -11,9 +11,9 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.KeyScan;
 import dev.synod.spring.operation.Overview.Holding;
 import dev.synod.spring.operation.Overview.OpenRequest;
-import dev.synod.spring.operation.Overview.OpenSaga;
 import dev.synod.spring.store.HeldLocks;
 import dev.synod.spring.store.StoreDescription;
+import dev.synod.spring.task.QueuesInUse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +27,12 @@ final class StoreReader {
   private static final String LOCK = "lock/";
   private static final String ELECTION = "election/";
   private static final String ANOTHER = "another instance";
+  private static final int MAX_WAITING = 100;
+  private static final int MAX_SCANNED = 200_000;
 
   private final CoordinationStore store;
   private final HeldLocks held;
+  private final QueuesInUse queues;
   private final int most;
   private final Reconciliation requests;
   private final SagaOperator sagas;
@@ -39,9 +42,10 @@ final class StoreReader {
    *
    * @param held the locks of this instance
    */
-  StoreReader(Leases leases, SagaOptions options, HeldLocks held) {
+  StoreReader(Leases leases, SagaOptions options, HeldLocks held, QueuesInUse queues) {
     this.store = leases.store();
     this.held = held;
+    this.queues = queues;
     this.most = Math.min(500, store.capabilities().limits().rows());
     this.requests = new Reconciliation(leases, IdempotencyOptions.DEFAULT);
     this.sagas = new SagaOperator(leases, options);
@@ -52,7 +56,11 @@ final class StoreReader {
   }
 
   SagaOperator sagas() {
-    return sagas;
+    return queues.get().map(sagas::withQueues).orElse(sagas);
+  }
+
+  TaskOperations tasks() {
+    return new TaskOperations(queues);
   }
 
   /** Whether the store can list its entries. */
@@ -60,7 +68,7 @@ final class StoreReader {
     return store.keyScan().isPresent();
   }
 
-  Overview read(String user, boolean isOperator) {
+  Status read(String user, boolean isOperator) {
     List<Holding> locks = new ArrayList<>();
     List<Holding> leaders = new ArrayList<>();
     List<Holding> jobs = new ArrayList<>();
@@ -69,18 +77,19 @@ final class StoreReader {
     boolean allLeaders = holdings(ELECTION, leaders);
     Reconciliation.Summary unresolved = requests.summarize("", most);
     Reconciliation.Page open = unresolved.page();
-    SagaOperator.Summary summary = sagas.summarize("", most);
-    SagaOperator.Page unfinished = summary.page();
-    return new Overview(
+    SagaListing unfinished =
+        SagaListing.read(sagas, new SagaListing.Limits(most, MAX_WAITING, MAX_SCANNED));
+    Overview overview = new Overview(
         new StoreDescription(store).toString(),
         user,
         locks.stream().map(lock -> withRunner(lock, jobs)).toList(),
         jobs,
         leaders,
         open.cases().stream().map(each -> request(each, unresolved, isOperator)).toList(),
-        sagas(summary),
+        unfinished.active(),
         Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
-        allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.next().isEmpty());
+        allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
+    return new Status(overview, unfinished.waiting(), tasks().read());
   }
 
   private static OpenRequest request(
@@ -98,21 +107,6 @@ final class StoreReader {
         isOperator ? request.key().value() : "",
         isOperator ? request.scope().tenant() : "",
         isOperator ? request.user() : "");
-  }
-
-  private static List<OpenSaga> sagas(SagaOperator.Summary summary) {
-    return summary.page().cases().stream()
-        .map(each ->
-            new OpenSaga(
-                each.key(),
-                text(each.token()),
-                each.step(),
-                each.compensating(),
-                summary.parked().contains(each.key()),
-                summary.cancellable().contains(each.key()),
-                each.reason(),
-                each.interventions()))
-        .toList();
   }
 
   /** Adds the held entries with a prefix; returns false if there are more than fit. */

@@ -3,7 +3,10 @@ const endpoint = location.pathname.replace(/\/page\/?$/, '');
 const $ = id => document.getElementById(id);
 let user = '';
 let loadError = '';
+// The fields of a signal that was rejected, so that the operator need not type them again.
+let draft = null;
 
+// The label, the explanation and, if it differs from the key, the name in the request.
 const ACTIONS = {
   retry: ['Retry', s => `Runs the step “${s.step}” again now, with the same idempotency key. Fix the cause of the failure first.`],
   skip: ['Skip step', s => `Marks the step “${s.step}” as completed and resumes the saga. Use this after you have performed the step manually.`],
@@ -11,6 +14,13 @@ const ACTIONS = {
   force: ['Terminate', () => 'Ends the saga without running any further step or compensation. Use this after you have completed the remaining work manually.'],
   done: ['Mark as done', () => 'Records that the request took effect. Retries are told that it was already processed, and it does not run again.'],
   free: ['Allow retry', () => 'Releases the idempotency key, so that the next retry runs the request. Use this only after you have verified that the request had no effect, such as a payment, and will have none.'],
+  retryTask: ['Retry', () => 'Runs the task again now, with the same idempotency key and a new set of attempts. Fix the cause of the failure first.', 'retry'],
+  cancelTask: ['Cancel task', t => 'The task will never run again. Earlier attempts may have had an effect.'
+    + (t.blocksKey ? ' The later tasks of its key will run without it.' : '')
+    + (t.queue.startsWith('saga/') ? ' This task is a start, signal or timer, which its saga will not receive.' : ''), 'cancel'],
+  payload: ['Show payload', () => 'The payload may contain personal data, so this access is logged.'],
+  retryAll: ['Retry all', () => 'Runs the oldest 1,000 dead letters of this queue again, including those that are not shown here. Fix the cause of the failures first.', 'retry-all'],
+  signal: ['Send signal', s => `Sends the signal “${s.signal}” with these values, as if the application had sent it.`],
 };
 
 function element(name, text, ...children) {
@@ -45,13 +55,19 @@ function section(title, note, content) {
 }
 
 function name(entry) {
+  if (entry.key.startsWith('task:')) return entry.key.slice('task:'.length).replace(':', ' ');
   if (entry.idempotencyKey) return `${entry.operation}, key ${entry.idempotencyKey}`;
   return entry.key.replace(/^saga\//, '').replace('/', ' ');
 }
 
+function instant(text, otherwise) {
+  const cell = element('td', text ? text.replace(/(\.\d+)?Z$/, '').replace('T', ' ') : otherwise);
+  cell.className = 'whole';
+  return cell;
+}
+
 function request(each) {
-  const started = element('td', each.started ? each.started.slice(0, 19).replace('T', ' ') : 'not recorded');
-  started.className = 'whole';
+  const started = instant(each.started, 'not recorded');
   const isHidden = each.operation && !each.idempotencyKey;
   const who = each.user && each.tenant && each.user !== each.tenant
     ? `${each.user} (${each.tenant})` : each.user || each.tenant;
@@ -68,7 +84,34 @@ function saga(each, actions) {
 }
 
 const time = seconds => seconds < 120 ? seconds.toFixed(0) + ' s'
-  : seconds < 7200 ? (seconds / 60).toFixed(0) + ' min' : (seconds / 3600).toFixed(0) + ' h';
+  : seconds < 7200 ? (seconds / 60).toFixed(0) + ' min'
+  : seconds < 172800 ? (seconds / 3600).toFixed(0) + ' h' : (seconds / 86400).toFixed(0) + ' d';
+
+const count = number => number.toLocaleString('en-US');
+
+function deadLetters(tasks) {
+  const total = tasks.queues.reduce((sum, each) => sum + each.dead, 0);
+  const shown = tasks.deadLetters.length;
+  return section('Dead letters', 'These tasks are no longer retried. Fix the cause and retry, or cancel them.'
+    + (shown < total ? ` Showing ${count(shown)} of ${count(total)}, the oldest of each queue.` : ''),
+    table(['Task', 'Key', 'Attempts', 'Age', 'Error', ''], tasks.deadLetters.map(each =>
+      [name(each), (each.orderingKey ?? '') + (each.blocksKey ? ' (blocked)' : ''), count(each.attempts),
+        time(each.ageMillis / 1000), each.reason, buttons(each, ['retryTask', 'cancelTask', 'payload'])])));
+}
+
+function queues(tasks) {
+  return section('Task queues', '', table(['Queue', 'Backlog', 'Oldest', 'Running', 'Dead letters', ''],
+    tasks.queues.map(each => [each.name, count(each.backlog), each.backlog ? time(each.oldestMillis / 1000) : '',
+      count(each.running), count(each.dead), buttons(each, each.dead ? ['retryAll'] : [])])));
+}
+
+function waitingSagas(waiting) {
+  return section('Waiting sagas', waiting.isComplete ? ''
+    : `Showing the first ${count(waiting.sagas.length)}. Use “synod saga list --waiting” for all.`,
+    table(['Saga', 'Step', 'Waits for', 'Deadline (UTC)', ''], waiting.sagas.map(each =>
+      [name(each), each.step, each.signal ? 'signal ' + each.signal : 'timer', instant(each.deadline, 'not recorded'),
+        buttons(each, [...each.signal ? ['signal'] : [], ...each.canBeUndone ? ['cancel'] : []])])));
+}
 
 function show(all) {
   user = all.user;
@@ -77,18 +120,25 @@ function show(all) {
   const parked = all.sagas.filter(each => each.isParked);
   const running = all.sagas.filter(each => !each.isParked);
   const parts = [];
-  const waiting = parked.length + all.requests.length + all.unreadable.length;
-  if (!waiting) parts.push(section('No action required', ''));
+  const waiting = parked.length + all.requests.length + all.unreadable.length
+    + all.tasks.deadLetters.length + all.tasks.error.length;
+  // A truncated list may hide an entry that needs attention.
+  const isComplete = all.isComplete && all.tasks.isComplete;
+  if (!waiting) parts.push(section(isComplete ? 'No action required' : 'No action required for the listed entries', ''));
+  if (all.tasks.error) parts.push(section('Task queues are unavailable', all.tasks.error));
   if (parked.length) parts.push(section('Sagas that need attention',
     'A step has exhausted its retries. Fix the cause and retry, or complete the work manually.',
     table(['Saga', 'Step', 'Error', ''], parked.map(each =>
       saga(each, each.canBeUndone ? ['retry', 'skip', 'cancel', 'force'] : ['retry', 'skip', 'force'])))));
+  if (all.tasks.deadLetters.length) parts.push(deadLetters(all.tasks));
   if (all.requests.length) parts.push(section('Unresolved requests',
     'The outcome is unknown. Check whether the request took effect, for example at the payment provider.',
     table(['Endpoint', 'Idempotency key', 'User', 'Started (UTC)', 'Error', ''], all.requests.map(request))));
   if (all.unreadable.length) parts.push(section('Entries that this version cannot read', '',
     table(['Key'], all.unreadable.map(each => [each]))));
   parts.forEach(each => { if (waiting) each.className = 'wait'; });
+  if (all.tasks.queues.length) parts.push(queues(all.tasks));
+  if (all.waiting.sagas.length) parts.push(waitingSagas(all.waiting));
   parts.push(section('Running sagas', running.length ? '' : 'none', running.length ?
     table(['Saga', 'Step', 'State', ''], running.map(each => saga(each, each.canBeUndone ? ['cancel'] : []))) : null));
   for (const [title, held, of, end] of [['Locks', all.locks, 'Resource', 'Lease expires in'],
@@ -97,7 +147,7 @@ function show(all) {
       table([of, title === 'Jobs' ? 'Last run by' : 'Holder', 'Fencing token', end], held.map(each =>
         [each.name, each.holder, each.token, time(each.endsInMillis / 1000)])) : null));
   }
-  if (!all.isComplete) parts.push(section('List truncated', 'Only the first entries of each kind are shown.'));
+  if (!isComplete && !all.tasks.error || !all.isComplete) parts.push(section('List truncated', 'Only the first entries of each kind are shown.'));
   $('content').replaceChildren(...parts);
 }
 
@@ -127,11 +177,23 @@ async function load() {
   else if ($('message').textContent === shown) tell('', false);
 }
 
+function field(each, value) {
+  const input = each.choices.length
+    ? element('select', null, ...['', ...each.choices].map(choice => element('option', choice)))
+    : element('input', null);
+  input.dataset.field = each.name;
+  input.required = each.required;
+  input.value = value ?? '';
+  return element('label', `${each.name} (${each.type}${each.required ? '' : ', optional'}) `, input);
+}
+
 function ask(entry, action) {
   const [label, effect] = ACTIONS[action];
   $('question').textContent = `${label}: ${name(entry)}`;
   $('effect').textContent = effect(entry);
   $('yes').textContent = label;
+  $('fields').replaceChildren(...(action === 'signal' ? entry.fields : []).map(each =>
+    field(each, draft?.key === entry.key ? draft.values.get(each.name) : '')));
   $('nameLabel').hidden = user !== '';
   $('name').required = user === '';
   $('reason').required = true;
@@ -139,13 +201,13 @@ function ask(entry, action) {
   $('dialog').returnValue = '';
   $('dialog').onclose = () => { if ($('dialog').returnValue === 'yes') decide(entry, action); };
   $('dialog').showModal();
-  (user === '' && !$('name').value ? $('name') : $('reason')).focus();
+  ($('fields').querySelector('[data-field]') ?? (user === '' && !$('name').value ? $('name') : $('reason'))).focus();
 }
 
 // Spring Security expects the value of its cookie with csrf.spa() and in WebFlux, and the token of
 // the request by default. It rejects a wrong token before the action, so trying both is safe.
-async function post(decision) {
-  const send = csrf => fetch(endpoint, { method: 'POST', body: JSON.stringify(decision),
+async function post(path, decision) {
+  const send = csrf => fetch(endpoint + path, { method: 'POST', body: JSON.stringify(decision),
     headers: { 'Content-Type': 'application/json', Accept: 'application/json', ...csrf } });
   const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/);
   const first = cookie && await send({ 'X-XSRF-TOKEN': decodeURIComponent(cookie[1]) });
@@ -154,19 +216,41 @@ async function post(decision) {
   return header ? send({ [header[1]]: header[2] }) : first || send({});
 }
 
+function submit(entry, action, because) {
+  const common = { key: entry.key, token: entry.token ?? 'any', because };
+  if (action !== 'signal') return post('', { action: ACTIONS[action][2] ?? action, ...common });
+  const values = new URLSearchParams([...$('fields').querySelectorAll('[data-field]')]
+    .filter(input => input.value !== '').map(input => [input.dataset.field, input.value]));
+  draft = { key: entry.key, values };
+  return post('/signal', { fields: values.toString(), ...common });
+}
+
 async function decide(entry, action) {
   const because = (user === '' ? $('name').value.trim() + ': ' : '') + $('reason').value.trim();
   try {
-    const answer = await post({ action, key: entry.key, token: entry.token, because });
+    const answer = await submit(entry, action, because);
     const body = await answer.json().catch(() => ({}));
     // An expired session redirects to the login form, whose status is 200.
     const isDone = answer.ok && !answer.redirected;
-    tell(isDone ? `${ACTIONS[action][0]}: ${name(entry)}. Recorded.` : problem(answer, body), !isDone);
+    const result = action === 'retryAll' ? body.message : 'Recorded.';
+    tell(isDone ? `${ACTIONS[action][0]}: ${name(entry)}. ${result}` : problem(answer, body), !isDone);
+    if (isDone) draft = null;
+    if (isDone && action === 'payload') {
+      $('subject').textContent = 'Payload: ' + name(entry);
+      $('payload').textContent = body.message;
+      $('viewer').showModal();
+    }
   } catch (failure) {
     tell('No response: the action may or may not have been applied.', true);
   }
   load();
 }
 
-load();
-setInterval(() => { if (!$('dialog').open && !document.hidden) load(); }, 5000);
+// A large store is read less often, so that an open page keeps it busy at most a tenth of the time.
+async function refresh(isFirst) {
+  const began = performance.now();
+  if (isFirst || !$('dialog').open && !document.hidden) await load();
+  setTimeout(refresh, Math.max(5000, 9 * (performance.now() - began)), false);
+}
+
+refresh(true);

@@ -1,0 +1,9 @@
+package dev.synod.spring.operation;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+
+/**
+ * The response of the operations endpoint. The components of {@link Overview}, whose public
+ * constructor cannot change, appear at the top level of the JSON.
+ */
+record Status(@JsonUnwrapped Overview overview, WaitingSagas waiting, TaskOverview tasks) {}

@@ -24,7 +24,7 @@ final class GroupedHelp {
           new Group("Design a system", "init design quorum partition compare"),
           new Group("Test its guarantees", "prove rehearse check"),
           new Group("Inspect running databases", "review measure"),
-          new Group("Manage library state", "saga request transaction"));
+          new Group("Manage library state", "saga task request transaction"));
 
   private static final List<Group> PROVE_OPTIONS =
       List.of(

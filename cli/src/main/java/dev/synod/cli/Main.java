@@ -18,6 +18,7 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
 import dev.synod.cli.transaction.RequestCommand;
 import dev.synod.cli.transaction.SagaCommand;
+import dev.synod.cli.transaction.TaskCommand;
 import dev.synod.cli.transaction.TransactionCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -89,6 +90,7 @@ public final class Main {
     all.put("quorum", () -> new QuorumCommand(terminal));
     all.put("request", () -> new RequestCommand(terminal, System.getenv()));
     all.put("saga", () -> new SagaCommand(terminal, System.getenv()));
+    all.put("task", () -> new TaskCommand(terminal, System.getenv()));
     all.put(
         "transaction",
         () -> new TransactionCommand(terminal, System.getenv(), TransactionCommand::database));

@@ -3,13 +3,16 @@ package dev.synod.cli.transaction;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.saga.SagaOperator.Page;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.report.html.Table;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.report.html.Words;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,23 +26,25 @@ import picocli.CommandLine.Parameters;
 /** The {@code saga} command. */
 @Command(
     name = "saga",
-    description = "Lists unfinished sagas, and retries, skips or cancels failed sagas.",
+    description = "Lists unfinished sagas, and retries, skips, cancels or signals them.",
     footer = {
       "",
       "Actions:",
-      "  list     Lists the sagas that require operator action.",
+      "  list     Lists the sagas that require operator action or, with --waiting, that wait.",
       "  retry    Runs the failed step again.",
       "  skip     Marks the failed step as completed and resumes the saga.",
       "  force    Ends the saga. Use it after completing the remaining steps manually.",
       "  cancel   Compensates the saga.",
+      "  signal   Sends the signal that the saga waits for.",
       "",
-      "Without SAGA, the action applies to every saga that matches --step, --reason and --open."
-          + " Run list with the same options to preview the selection.",
+      "Without SAGA, the action applies to every saga that matches --step, --reason, --open and"
+          + " --waiting. Run list with the same options to preview the selection.",
       "",
       "Examples:",
       "  ./synod saga list --store jdbc:postgresql://db/shop",
       "  ./synod saga retry saga/checkout/17 --by \"ann: mail server fixed\"",
       "  ./synod saga retry --step email --reason timeout --by \"ann: outage over\"",
+      "  ./synod saga signal saga/order/17 paid --field amount=20 --by \"ann: paid in cash\"",
     })
 public final class SagaCommand implements Callable<Integer> {
 
@@ -54,12 +59,13 @@ public final class SagaCommand implements Callable<Integer> {
     RETRY,
     SKIP,
     FORCE,
-    CANCEL
+    CANCEL,
+    SIGNAL
   }
 
   @Parameters(
       paramLabel = "ACTION",
-      description = "Action to perform: list, retry, skip, force or cancel.")
+      description = "Action to perform: list, retry, skip, force, cancel or signal.")
   private Verb verb = Verb.LIST;
 
   @Parameters(
@@ -70,6 +76,13 @@ public final class SagaCommand implements Callable<Integer> {
           "Saga key, as shown by list. Required for every action except list, unless --step or"
               + " --reason is given.")
   private @Nullable String saga;
+
+  @Parameters(
+      paramLabel = "SIGNAL",
+      arity = "0..1",
+      index = "2",
+      description = "Signal name, as shown by list --waiting. Required for signal.")
+  private @Nullable String signal;
 
   @Mixin private StoreOption store = new StoreOption();
 
@@ -91,9 +104,21 @@ public final class SagaCommand implements Callable<Integer> {
   @Option(
       names = "--open",
       description =
-          "Include sagas that are running or waiting for a retry, in addition to those that require"
+          "Include sagas that are running or waiting, in addition to those that require"
               + " operator action.")
   private boolean open;
+
+  @Option(names = "--waiting", description = "Select the sagas that await a signal or sleep.")
+  private boolean waiting;
+
+  @Option(
+      names = "--field",
+      paramLabel = "NAME=VALUE",
+      description = "A component of the signal's payload. Repeat the option for each component.")
+  private List<String> fields = new ArrayList<>();
+
+  @Option(names = "--json", description = "Print the list as JSON.")
+  private boolean json;
 
   public SagaCommand(Terminal terminal, Map<String, String> environment) {
     this.terminal = terminal;
@@ -108,14 +133,13 @@ public final class SagaCommand implements Callable<Integer> {
     if (saga != null && filter != null) {
       throw new BadInputException("saga: SAGA cannot be combined with --step or --because");
     }
+    checkSignalAndOutput();
     try (CoordinationStore opened = store.open("saga", environment)) {
       SagaOperator operator = SagaOperator.over(opened);
       if (who == null) {
-        list(operator);
-      } else if (saga != null) {
-        decide(operator, saga, who);
+        new SagaOutput(terminal).list(select(operator), json, nothing());
       } else {
-        decideAll(operator, who);
+        act(operator, who);
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
@@ -123,42 +147,72 @@ public final class SagaCommand implements Callable<Integer> {
     }
   }
 
-  private void list(SagaOperator operator) {
-    record Row(String key, String step, String because, List<String> decisions) {}
-    List<Row> rows = new ArrayList<>();
-    for (Page page : pages(operator)) {
-      for (Case each : page.cases()) {
-        String failed = (each.compensating() ? "compensating " : "") + each.step();
-        rows.add(new Row(each.key(), failed, each.reason(), each.interventions()));
-      }
-      for (String key : page.unreadable()) {
-        rows.add(new Row(key, "", "unreadable, or written by a newer version", List.of()));
-      }
+  private void checkSignalAndOutput() {
+    String command = "saga " + Words.of(verb);
+    if (verb == Verb.SIGNAL && (saga == null || signal == null)) {
+      throw new BadInputException(command + ": missing " + (saga == null ? "SAGA" : "SIGNAL"));
+    } else if (verb != Verb.SIGNAL && (signal != null || !fields.isEmpty())) {
+      throw new BadInputException(
+          command + ": unexpected argument " + (signal != null ? signal : "--field"));
+    } else if (verb != Verb.LIST && json) {
+      throw new BadInputException(command + ": --json applies only to list");
+    } else if (open && waiting) {
+      throw new BadInputException(command + ": --open cannot be combined with --waiting");
     }
-    if (rows.isEmpty()) {
-      terminal.line(open ? "No unfinished sagas." : "No sagas require operator action.");
-    }
-    terminal.table(
-        "",
-        Table.onlyPrinted(rows)
-            .words("Saga", Row::key)
-            .words("Step", Row::step)
-            .words("Reason", Row::because)
-            .words("Earlier actions", row -> String.join("; ", row.decisions)));
   }
 
-  /** All pages, each with its selected sagas. */
-  private List<Page> pages(SagaOperator operator) {
-    List<Page> pages = new ArrayList<>();
+  private String nothing() {
+    if (waiting) {
+      return "No sagas are waiting.";
+    }
+    return open ? "No unfinished sagas." : "No sagas require operator action.";
+  }
+
+  private void act(SagaOperator plain, String by) throws InterruptedException {
+    try (TaskStore tasks = tasks()) {
+      SagaOperator operator = tasks == null ? plain : plain.withQueues(TaskQueues.over(tasks));
+      if (saga == null) {
+        decideAll(operator, by);
+      } else if (signal == null) {
+        decide(operator, saga, by);
+      } else {
+        new SagaSignal(signal, fields).send(operator, find(operator, saga), by);
+        terminal.line("Signal '%s' was sent to %s".formatted(signal, saga));
+      }
+    }
+  }
+
+  /** Only a signal needs the task table. Other actions use it to remove a saga's timer early. */
+  private @Nullable TaskStore tasks() {
+    try {
+      return store.openTasks("saga", environment);
+    } catch (BadInputException unavailable) {
+      if (verb == Verb.SIGNAL) {
+        throw unavailable;
+      }
+      return null;
+    }
+  }
+
+  private SagaOutput.Selection select(SagaOperator operator) {
+    SagaOutput.Selection all =
+        new SagaOutput.Selection(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
-      Page page = open ? operator.listOpen(after.get(), PAGE) : operator.list(after.get(), PAGE);
-      List<Case> selected = page.cases().stream().filter(this::isSelected).toList();
-      List<String> unreadable = step == null && because == null ? page.unreadable() : List.of();
-      pages.add(new Page(selected, unreadable, page.next()));
+      Page page;
+      if (open || waiting) {
+        SagaOperator.Overview overview =
+            open ? operator.overview(after.get(), PAGE) : operator.listWaiting(after.get(), PAGE);
+        all.waits().putAll(overview.waits());
+        page = overview.summary().page();
+      } else {
+        page = operator.list(after.get(), PAGE);
+      }
+      page.cases().stream().filter(this::isSelected).forEach(all.cases()::add);
+      all.unreadable().addAll(step == null && because == null ? page.unreadable() : List.of());
       after = page.next();
     }
-    return pages;
+    return all;
   }
 
   private boolean isSelected(Case each) {
@@ -166,14 +220,17 @@ public final class SagaCommand implements Callable<Integer> {
         && (because == null || each.reason().contains(because));
   }
 
+  private static Case find(SagaOperator operator, String key) throws InterruptedException {
+    return operator
+        .findOpen(key)
+        .orElseThrow(() ->
+            new BadInputException(
+                "saga: \"%s\" not found. Run 'saga list --open' to see the unfinished sagas."
+                    .formatted(key)));
+  }
+
   private void decide(SagaOperator operator, String key, String by) throws InterruptedException {
-    Case found =
-        operator
-            .findOpen(key)
-            .orElseThrow(() ->
-                new BadInputException(
-                    "saga: \"%s\" not found. Run 'saga list --open' to see the unfinished sagas."
-                        .formatted(key)));
+    Case found = find(operator, key);
     if (!decide(operator, found, by)) {
       throw new BadInputException(
           "saga: \"%s\" has changed since it was read. List the sagas again.".formatted(key));
@@ -191,7 +248,7 @@ public final class SagaCommand implements Callable<Integer> {
         case SKIP -> operator.skip(each, by);
         case FORCE -> operator.force(each, by);
         case CANCEL -> operator.cancel(each, by);
-        case LIST -> true;
+        case LIST, SIGNAL -> throw new IllegalStateException("not a decision: " + verb);
       };
     } catch (IllegalArgumentException refused) {
       throw new BadInputException("saga " + refused.getMessage());
@@ -200,7 +257,7 @@ public final class SagaCommand implements Callable<Integer> {
 
   /** Decides about all selected sagas. One that cannot be decided does not stop the others. */
   private void decideAll(SagaOperator operator, String by) throws InterruptedException {
-    List<Case> selected = pages(operator).stream().flatMap(page -> page.cases().stream()).toList();
+    List<Case> selected = select(operator).cases();
     int decided = 0;
     for (Case each : selected) {
       try {

@@ -1,24 +1,46 @@
 package dev.synod.cli.transaction;
 
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.stores.jdbc.Schema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option that names the coordination store. */
+/** The options that name the database. */
 final class StoreOption {
 
   @Option(
       names = "--store",
       paramLabel = "URL",
       description =
-          "JDBC URL of the coordination store (PostgreSQL, MariaDB, MySQL or H2). Defaults to $"
+          "JDBC URL of the database (PostgreSQL, MariaDB, MySQL or H2). Defaults to $"
               + StoreUrl.VARIABLE
               + ", which keeps the password off the command line.")
   private @Nullable String url;
 
+  @Option(
+      names = "--schema",
+      paramLabel = "NAME",
+      description = "Schema that contains Synod's tables. Defaults to that of the connection.")
+  private @Nullable String schema;
+
   /** As {@link StoreUrl#open}. */
   CoordinationStore open(String command, Map<String, String> environment) {
-    return StoreUrl.open(command, url, environment);
+    return StoreUrl.open(command, url, schema(), environment);
+  }
+
+  /** As {@link StoreUrl#openTasks}. */
+  TaskStore openTasks(String command, Map<String, String> environment) {
+    return StoreUrl.openTasks(command, url, schema(), environment);
+  }
+
+  private Schema schema() {
+    try {
+      return schema == null ? Schema.DEFAULT : Schema.named(schema);
+    } catch (IllegalArgumentException invalid) {
+      throw new BadInputException("--schema: " + invalid.getMessage());
+    }
   }
 }

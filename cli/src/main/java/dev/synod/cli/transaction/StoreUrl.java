@@ -1,16 +1,23 @@
 package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.stores.h2.H2Tasks;
+import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.mariadb.MariadbStore;
+import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresStore;
+import dev.synod.stores.postgres.PostgresTasks;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jspecify.annotations.Nullable;
@@ -30,20 +37,49 @@ final class StoreUrl {
    * @param command the name for messages
    */
   static CoordinationStore open(
-      String command, @Nullable String option, Map<String, String> environment) {
+      String command, @Nullable String option, Schema schema, Map<String, String> environment) {
+    return open(
+        command,
+        option,
+        environment,
+        database ->
+            switch (database) {
+              case JdbcDataSource h2 -> H2Store.over(h2, Durability.POWER_LOSS, schema);
+              case MariaDbDataSource mariadb -> MariadbStore.over(mariadb, schema, Duration.ZERO);
+              default -> PostgresStore.over(database, PostgresOptions.DEFAULT, schema);
+            });
+  }
+
+  /** Opens the task table in the same way. A missing table is an error, and is not created. */
+  static TaskStore openTasks(
+      String command, @Nullable String option, Schema schema, Map<String, String> environment) {
+    return open(
+        command,
+        option,
+        environment,
+        database ->
+            switch (database) {
+              case JdbcDataSource h2 -> H2Tasks.over(h2, schema);
+              case MariaDbDataSource mariadb -> MariadbTasks.over(mariadb, schema);
+              default -> PostgresTasks.over(database, schema);
+            });
+  }
+
+  private static <S> S open(
+      String command,
+      @Nullable String option,
+      Map<String, String> environment,
+      Function<DataSource, S> store) {
     String url = option != null ? option : environment.get(VARIABLE);
     if (url == null) {
       throw new BadInputException(
           command + ": no coordination store specified. Pass --store URL or set " + VARIABLE + ".");
     }
     try {
-      if (url.startsWith("jdbc:h2:")) {
-        return H2Store.over(h2(url), Durability.POWER_LOSS);
-      }
-      DataSource server = server("--store", url, ", jdbc:mysql: or jdbc:h2:");
-      return server instanceof MariaDbDataSource
-          ? MariadbStore.over(server)
-          : PostgresStore.over(server, PostgresOptions.DEFAULT);
+      return store.apply(
+          url.startsWith("jdbc:h2:")
+              ? h2(url)
+              : server("--store", url, ", jdbc:mysql: or jdbc:h2:"));
     } catch (StoreException | IllegalArgumentException failure) {
       throw failed("--store", url, failure);
     }

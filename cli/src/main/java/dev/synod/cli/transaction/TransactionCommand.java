@@ -15,6 +15,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
+import dev.synod.stores.jdbc.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,8 @@ public final class TransactionCommand implements Callable<Integer> {
   public Integer call() {
     VerbArguments.check("transaction", verb, "TRANSACTION", transaction, who);
     Participant<?>[] all = participants();
-    try (CoordinationStore opened = StoreUrl.open("transaction", store, environment)) {
+    try (CoordinationStore opened =
+        StoreUrl.open("transaction", store, Schema.DEFAULT, environment)) {
       TwoPhaseCommit commit = TwoPhaseCommit.over(opened);
       Recovery recovery = commit.recovery(all);
       if (transaction == null || who == null) {

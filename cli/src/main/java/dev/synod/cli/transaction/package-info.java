@@ -1,6 +1,7 @@
 /**
- * {@code synod request}, {@code synod saga} and {@code synod transaction}: list idempotent
- * requests, sagas and two-phase commits that wait for an operator, and record the decision.
+ * {@code synod request}, {@code synod saga}, {@code synod task} and {@code synod transaction}: list
+ * idempotent requests, sagas, tasks and two-phase commits that wait for an operator, and record the
+ * decision.
  */
 @NullMarked
 package dev.synod.cli.transaction;

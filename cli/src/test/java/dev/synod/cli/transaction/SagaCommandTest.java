@@ -95,7 +95,8 @@ class SagaCommandTest {
     assertThat(saga("force").err()).isEqualTo("synod: saga force: missing SAGA\n");
     assertThat(saga("mend").err())
         .isEqualTo(
-            "synod: ACTION: found \"mend\", expected one of list, retry, skip, force, cancel\n");
+            "synod: ACTION: found \"mend\", expected one of list, retry, skip, force, cancel,"
+                + " signal\n");
     assertThat(saga("list", KEY, "--by", "ann").err())
         .isEqualTo("synod: saga list: unexpected argument " + KEY + "\n");
   }

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A server of MariaDB or MySQL on the loopback interface, which ends with the tests. */
-final class MysqlServer implements AutoCloseable {
+public final class MysqlServer implements AutoCloseable {
 
   private static final int POLLS = 3_000;
   private static final long POLL_NANOS = 20_000_000;
@@ -57,7 +57,7 @@ final class MysqlServer implements AutoCloseable {
   }
 
   /** Starts MariaDB. */
-  static MysqlServer mariadb(String... options) {
+  public static MysqlServer mariadb(String... options) {
     try {
       Path folder = Files.createTempDirectory("mariadb");
       String data = "--datadir=" + folder.resolve("data");
@@ -119,7 +119,7 @@ final class MysqlServer implements AutoCloseable {
     }
   }
 
-  String url(String database) {
+  public String url(String database) {
     return "jdbc:mariadb://127.0.0.1:%d/%s?allowPublicKeyRetrieval=true".formatted(port, database);
   }
 
@@ -131,7 +131,7 @@ final class MysqlServer implements AutoCloseable {
     return DriverManager.getConnection(url(database), "root", "");
   }
 
-  void execute(String database, String... statements) {
+  public void execute(String database, String... statements) {
     try (Connection connection = connect(database);
         Statement statement = connection.createStatement()) {
       for (String each : statements) {

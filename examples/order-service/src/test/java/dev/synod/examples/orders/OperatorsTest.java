@@ -113,7 +113,11 @@ class OperatorsTest {
                 (letter, receipt) -> new Letter(receipt.toString()));
     invoices =
         new Sagas<>(
-            shop.getBean(Leases.class), shop.getBean(SagaOptions.class), queues, invoice, List.of());
+            shop.getBean(Leases.class),
+            shop.getBean(SagaOptions.class),
+            queues,
+            invoice,
+            List.of());
     invoices.run("order-18", new Letter("Bob"));
   }
 
@@ -258,7 +262,9 @@ class OperatorsTest {
     browser.send("Page.navigate", Map.of("url", address("/page")));
   }
 
-  /** Clicks a button in a row, fills in the dialog with a script, and returns the page's message. */
+  /**
+   * Clicks a button in a row, fills in the dialog with a script, and returns the page's message.
+   */
   private static String act(Chromium browser, String row, String button, String script)
       throws InterruptedException {
     browser.await(
@@ -294,7 +300,8 @@ class OperatorsTest {
           .contains(MARKUP + " (blocked)", "Task queues", "signal paid");
       assertThat(browser.await("'' + document.images.length")).isEqualTo("0");
       assertThat(act(browser, "letters <img", "Cancel task", "")).endsWith("Recorded.");
-      assertThat(letters.find(MARKUP).orElseThrow().note()).startsWith("cancel by operator: by phone");
+      assertThat(letters.find(MARKUP).orElseThrow().note())
+          .startsWith("cancel by operator: by phone");
 
       String fields =
           "field('cents').value = 'many'; field('method').value = 'CASH';"

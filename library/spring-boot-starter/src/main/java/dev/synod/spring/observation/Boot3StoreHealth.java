@@ -47,8 +47,7 @@ final class Boot3StoreHealth implements FactoryBean<Object> {
     Object builder = load(HEALTH).getMethod("up").invoke(null);
     Class<?> type = builder.getClass();
     try {
-      type.getMethod("withDetails", Map.class)
-          .invoke(builder, probe.get().details());
+      type.getMethod("withDetails", Map.class).invoke(builder, probe.get().details());
     } catch (RuntimeException failure) {
       type.getMethod("down", Throwable.class).invoke(builder, failure);
     }

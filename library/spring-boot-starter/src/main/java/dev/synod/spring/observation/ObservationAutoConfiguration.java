@@ -95,7 +95,8 @@ public final class ObservationAutoConfiguration {
     @ConditionalOnExpression(
         "${management.health.synod.enabled:${management.health.defaults.enabled:true}}")
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
-    Boot3StoreHealth synodHealthIndicator(ObjectProvider<CoordinationStore> store, BeanFactory beans) {
+    Boot3StoreHealth synodHealthIndicator(
+        ObjectProvider<CoordinationStore> store, BeanFactory beans) {
       return new Boot3StoreHealth(() -> new StoreProbe(store.getObject(), new QueuesInUse(beans)));
     }
   }

@@ -43,7 +43,9 @@ public final class OperationAutoConfiguration {
       ApplicationEventPublisher events,
       BeanFactory beans) {
     return new OperationsEndpoint(
-        new StoreReader(leases, sagas.options(true), held, new QueuesInUse(beans)), OperatorAccess.of(settings), events);
+        new StoreReader(leases, sagas.options(true), held, new QueuesInUse(beans)),
+        OperatorAccess.of(settings),
+        events);
   }
 
   @Bean

@@ -30,8 +30,8 @@ import org.springframework.util.MimeType;
 /**
  * The {@code synod} Actuator endpoint, which shows the contents of the store as JSON and as a web
  * page, and performs operator actions. Each action is logged and published as an audit event; an
- * change to a saga or a task is also stored with it. This is a web endpoint, so it is not exposed over
- * JMX.
+ * change to a saga or a task is also stored with it. This is a web endpoint, so it is not exposed
+ * over JMX.
  */
 @WebEndpoint(id = "synod", defaultAccess = Access.NONE)
 public final class OperationsEndpoint {
@@ -108,7 +108,8 @@ public final class OperationsEndpoint {
    * Performs an operator action on a saga, a request, a dead letter or a queue.
    *
    * @param action {@code retry}, {@code skip}, {@code force} or {@code cancel} for a saga; {@code
-   *     free} or {@code done} for a request; {@code retry}, {@code cancel} or {@code payload} for a dead letter; {@code retry-all} for a queue
+   *     free} or {@code done} for a request; {@code retry}, {@code cancel} or {@code payload} for a
+   *     dead letter; {@code retry-all} for a queue
    * @param key the entry's key, from the overview
    * @param token the entry's token, from the overview; the action is rejected if the entry has
    *     changed since
@@ -181,7 +182,11 @@ public final class OperationsEndpoint {
     } catch (SignalNotSentException conflict) {
       return answer(CONFLICT, String.valueOf(conflict.getMessage()));
     } catch (StoreException failure) {
-      LOG.warn("{} '{}' by {} failed, and may have been applied", oneLine(action), oneLine(key), oneLine(who));
+      LOG.warn(
+          "{} '{}' by {} failed, and may have been applied",
+          oneLine(action),
+          oneLine(key),
+          oneLine(who));
       return unavailable(failure);
     }
     if (message.isEmpty()) {
@@ -219,7 +224,8 @@ public final class OperationsEndpoint {
         .map(result ->
             switch (result) {
               case ACCEPTED -> DONE;
-              case DUPLICATE -> throw new SignalNotSentException("The saga already has this signal.");
+              case DUPLICATE ->
+                  throw new SignalNotSentException("The saga already has this signal.");
               case TOO_LATE -> throw new SignalNotSentException("The wait has already ended.");
             });
   }

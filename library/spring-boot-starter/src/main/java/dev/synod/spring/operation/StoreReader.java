@@ -79,16 +79,17 @@ final class StoreReader {
     Reconciliation.Page open = unresolved.page();
     SagaListing unfinished =
         SagaListing.read(sagas, new SagaListing.Limits(most, MAX_WAITING, MAX_SCANNED));
-    Overview overview = new Overview(
-        new StoreDescription(store).toString(),
-        user,
-        locks.stream().map(lock -> withRunner(lock, jobs)).toList(),
-        jobs,
-        leaders,
-        open.cases().stream().map(each -> request(each, unresolved, isOperator)).toList(),
-        unfinished.active(),
-        Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
-        allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
+    Overview overview =
+        new Overview(
+            new StoreDescription(store).toString(),
+            user,
+            locks.stream().map(lock -> withRunner(lock, jobs)).toList(),
+            jobs,
+            leaders,
+            open.cases().stream().map(each -> request(each, unresolved, isOperator)).toList(),
+            unfinished.active(),
+            Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
+            allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
     return new Status(overview, unfinished.waiting(), tasks().read());
   }
 

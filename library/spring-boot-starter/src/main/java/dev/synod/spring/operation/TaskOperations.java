@@ -97,8 +97,8 @@ record TaskOperations(QueuesInUse inUse) {
     if (action.equals("payload")) {
       return dead.flatMap(operator::payload);
     }
-    return dead.filter(task ->
-            action.equals("retry") ? operator.retry(task, who) : operator.cancel(task, who))
+    return dead.filter(
+            task -> action.equals("retry") ? operator.retry(task, who) : operator.cancel(task, who))
         .map(task -> OperationsEndpoint.DONE);
   }
 

@@ -1,0 +1,111 @@
+package dev.synod.cli.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.stores.h2.H2Store;
+import dev.synod.stores.h2.H2Tasks;
+import dev.synod.stores.jdbc.Schema;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class SagaSignalTest {
+
+  private static final String KEY = "saga/order/17";
+
+  private final JdbcDataSource database = new JdbcDataSource();
+  private H2Store store;
+  private TaskQueues queues;
+  private Sagas<Order> orders;
+
+  private record Order(String paid) {}
+
+  private record Payment(int cents, String note) {}
+
+  @BeforeEach
+  void waitForThePayment(@TempDir Path folder) throws InterruptedException {
+    Schema shop = Schema.named("shop");
+    database.setURL("jdbc:h2:file:" + folder.resolve("store") + ";WRITE_DELAY=0;DB_CLOSE_DELAY=-1");
+    H2Store.createSchema(database, shop);
+    H2Tasks.createSchema(database, shop);
+    store = H2Store.over(database, Durability.PROCESS_CRASH, shop);
+    queues = TaskQueues.over(H2Tasks.over(database, shop));
+    queues.stop(Duration.ofMinutes(1));
+    Saga<Order> saga =
+        Saga.of("order", Order.class)
+            .await(
+                "paid",
+                Payment.class,
+                Duration.ofDays(3),
+                (order, payment) -> new Order(payment.cents() + " " + payment.note()));
+    orders =
+        new Sagas<>(Leases.over(store), SagaOptions.DEFAULT.onAnyStore(), queues, saga, List.of());
+    orders.run("17", new Order(""));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    queues.close();
+    store.close();
+    database.getConnection().createStatement().execute("shutdown");
+  }
+
+  private Synod.Outcome saga(String arguments) {
+    String url = database.getURL().replaceFirst(";.*", "");
+    return Synod.run(
+        Stream.concat(
+                Stream.of("saga", "--store", url, "--schema", "shop"),
+                Stream.of(arguments.split(" ", -1)))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void aWaitingSagaIsListedAndReceivesOneSignal() throws InterruptedException {
+    assertThat(saga("list").out()).isEqualTo("No sagas require operator action.\n");
+    assertThat(saga("list --waiting").out()).contains(KEY, "waiting for signal 'paid' until");
+    JsonNode wait = JsonMapper.shared().readTree(saga("list --open --json").out());
+    assertThat(wait.at("/sagas/0/wait/fields").findValuesAsString("name"))
+        .containsExactly("cents", "note");
+
+    String signal = "signal " + KEY + " paid --field cents=20 --field note=a=b --by ann";
+    assertThat(saga(signal).out()).isEqualTo("Signal 'paid' was sent to " + KEY + "\n");
+    Synod.Outcome again = saga(signal.replace("20", "30"));
+    assertThat(again.status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(again.err()).contains("already has this signal");
+
+    queues.start();
+    assertThat(orders.await("17", Duration.ofMinutes(1)))
+        .contains(new SagaOutcome.Completed<>(new Order("20 a=b")));
+    assertThat(saga("list --waiting").out()).isEqualTo("No sagas are waiting.\n");
+  }
+
+  @Test
+  void anInvalidSignalIsNotSent() {
+    String signal = "signal " + KEY + " paid --by ann --field note=cash ";
+    assertThat(saga(signal + "--field cents=many").err())
+        .contains("many", "Fields of 'paid': cents (int), note (String)");
+    assertThat(saga(signal + "--field note=card").err()).contains("once for each name");
+    assertThat(saga("signal " + KEY + " shipped --by ann").err())
+        .contains("is not waiting for signal 'shipped'");
+    assertThat(saga("signal " + KEY + " --by ann").err()).contains("missing SIGNAL");
+    assertThat(saga("skip " + KEY + " --field a=b --by ann").err()).contains("unexpected argument");
+    assertThat(saga(signal + "--field cents=1").status()).isEqualTo(ExitStatus.DONE);
+  }
+}

@@ -65,7 +65,15 @@ record AnnotatedMethod(Class<?> type, Method method, Idempotent how) {
   }
 
   boolean isKeyed() {
-    return !how.key().isEmpty();
+    return !how.key().isEmpty() || usesOutboxId();
+  }
+
+  /** Returns whether this is a Kafka listener whose key is the outbox's ID header. */
+  boolean usesOutboxId() {
+    return how.key().isEmpty()
+        && Stream.of("KafkaListener", "KafkaListeners", "KafkaHandler")
+            .anyMatch(
+                name -> annotations().isPresent("org.springframework.kafka.annotation." + name));
   }
 
   /**

@@ -22,6 +22,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerExceptionResolver;
@@ -110,6 +111,18 @@ public final class IdempotencyAutoConfiguration {
     @ConditionalOnClass(name = "jakarta.persistence.EntityManager")
     static CommitPoints synodCommitPoints() {
       return new CommitPoints();
+    }
+  }
+
+  /** For Kafka listeners. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(KafkaListenerEndpointRegistry.class)
+  static class Listeners {
+
+    @Bean
+    KafkaContainers synodKafkaContainers(
+        ObjectProvider<KafkaListenerEndpointRegistry> registries, IdempotentBeans beans) {
+      return new KafkaContainers(registries, beans);
     }
   }
 

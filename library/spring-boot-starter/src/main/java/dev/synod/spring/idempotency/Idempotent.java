@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
  * duplicate call is skipped and returns the stored value. The return type must be {@code void} or a
  * type that {@link dev.synod.patterns.idempotency.ResultCodec#ofValues} supports.
  *
+ * <p><b>On a Kafka listener</b>, the key defaults to the record's {@code synod-id} header, which a
+ * {@code KafkaOutbox} sets. The method otherwise behaves as it does with a {@link #key}.
+ *
  * @see IdempotencyScopeResolver
  */
 @Documented

@@ -138,6 +138,10 @@ final class IdempotentBeans implements BeanPostProcessor, Ordered, SmartInitiali
         .toList();
   }
 
+  boolean anyUsesOutboxId() {
+    return interceptors.keySet().stream().anyMatch(owner -> owner.method().usesOutboxId());
+  }
+
   private KeyedMethod interceptor(Owner owner) {
     String operation = operation(owner);
     Owner first = operations.putIfAbsent(operation, owner);

@@ -23,13 +23,13 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Intercepts one method of one bean that has a key expression. */
+/** Intercepts one method of one bean that has a key expression or is a Kafka listener. */
 final class KeyedMethod implements MethodInterceptor {
 
   private final AnnotatedMethod method;
   private final String operation;
   private final IdempotentBeans beans;
-  private final ParameterExpression key;
+  private final Optional<ParameterExpression> key;
   private final Optional<ParameterExpression> payload;
   private final ResultCodec<Optional<Object>> codec;
   private final boolean isListener;
@@ -50,13 +50,17 @@ final class KeyedMethod implements MethodInterceptor {
     this.method = method;
     this.operation = operation;
     this.beans = beans;
-    this.key = new ParameterExpression(method, method.how().key(), factory);
-    this.payload =
-        Optional.of(method.how().payload())
-            .filter(text -> !text.isEmpty())
-            .map(text -> new ParameterExpression(method, text, factory));
+    this.key = expression(method, method.how().key(), factory);
+    this.payload = expression(method, method.how().payload(), factory);
     this.codec = codec(method);
     this.isListener = KeyedMethodChecks.isListener(method);
+  }
+
+  private static Optional<ParameterExpression> expression(
+      AnnotatedMethod method, String text, BeanFactory factory) {
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ParameterExpression(method, text, factory));
   }
 
   AnnotatedMethod method() {
@@ -84,7 +88,9 @@ final class KeyedMethod implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
     @Nullable Object[] arguments = invocation.getArguments();
-    Optional<IdempotencyKey> found = CanonicalText.key(key.evaluate(arguments));
+    Optional<IdempotencyKey> found =
+        CanonicalText.key(
+            key.isPresent() ? key.get().evaluate(arguments) : OutboxId.of(method, arguments));
     if (found.isEmpty() && method.how().required()) {
       throw new IllegalArgumentException(
           "The idempotency key %s of %s is null or blank".formatted(method.how().key(), method));

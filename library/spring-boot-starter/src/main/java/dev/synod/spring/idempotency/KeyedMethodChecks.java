@@ -9,6 +9,7 @@ import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
@@ -17,7 +18,9 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 
 /** Fails the startup if a method with a key expression would not be protected. */
@@ -42,6 +45,9 @@ final class KeyedMethodChecks {
     if (isListener(method)) {
       requireSingleMessages(method);
     }
+    if (method.usesOutboxId()) {
+      requireRecord(method);
+    }
     for (Class<?> parameter : method.method().getParameterTypes()) {
       if (!DeferredAcknowledgment.supports(parameter)
           && (parameter.getName().equals("com.rabbitmq.client.Channel")
@@ -53,6 +59,21 @@ final class KeyedMethodChecks {
             "Let the listener container acknowledge messages, or move @Idempotent to a service that"
                 + " the listener calls.");
       }
+    }
+  }
+
+  /** Only the container's thread knows the current record. */
+  private static void requireRecord(AnnotatedMethod method) {
+    boolean async =
+        method.annotations().isPresent(Async.class)
+            || AnnotatedElementUtils.hasAnnotation(method.type(), Async.class);
+    if (async
+        && Stream.of(method.method().getParameterTypes())
+            .noneMatch(type ->
+                AnnotatedMethod.isA(type, "org.apache.kafka.clients.consumer.ConsumerRecord"))) {
+      throw method.refusal(
+          "is @Async, so it cannot read the ID header of its record",
+          "Remove @Async, which also commits the offset before the method has run.");
     }
   }
 
@@ -80,7 +101,7 @@ final class KeyedMethodChecks {
         .anyMatch(each ->
             each.getType()
                 .getSimpleName()
-                .matches("(Kafka|Rabbit|Jms|Sqs|Pulsar)(Listener|Handler)"));
+                .matches("(Kafka|Rabbit|Jms|Sqs|Pulsar)(Listeners?|Handler)"));
   }
 
   private static void requireSingleMessages(AnnotatedMethod method) {

@@ -1,24 +1,35 @@
 package dev.synod.spring.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.spring.Tracing;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.Tracer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,16 +42,24 @@ import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.backoff.FixedBackOff;
 
 /** The idempotent consumer, on a real broker. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KafkaListenerTest {
 
   private static final EmbeddedKafkaKraftBroker BROKER =
-      new EmbeddedKafkaKraftBroker(1, 1, "bookings");
+      new EmbeddedKafkaKraftBroker(1, 1, "bookings", "events");
   private static final List<String> MESSAGES = List.of("101", "101", "102", "101");
   private static final Set<String> FAILED = ConcurrentHashMap.newKeySet();
   private static final CountDownLatch CONSUMED = new CountDownLatch(3);
@@ -128,28 +147,147 @@ class KafkaListenerTest {
     }
   }
 
-  /** The last message is a duplicate, so the final offset shows that skipping does not stall. */
-  @Test
-  void eachMessageTakesEffectOnceAndAllOffsetsAreCommitted() throws Exception {
+  @BeforeAll
+  static void startBroker() {
     BROKER.brokerProperties(
         Map.of(
             "group.initial.rebalance.delay.ms", "0",
             "offsets.topic.num.partitions", "1",
             "log.cleaner.dedupe.buffer.size", "2097152"));
     BROKER.afterPropertiesSet();
-    try {
-      send();
-      try (ConfigurableApplicationContext application = Hotel.start(Application.class)) {
-        CONSUMED.await();
-        assertThat(FAILED).containsOnly("rooms", "manual", "sagas");
-        assertThat(
-                new JdbcTemplate(application.getBean(DataSource.class))
-                    .queryForList("select room from booking", String.class))
-            .containsExactlyInAnyOrder(
-                "101", "102", "manual 101", "manual 102", "saga 101", "saga 102");
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    BROKER.destroy();
+  }
+
+  /** The last message is a duplicate, so the final offset shows that skipping does not stall. */
+  @Test
+  void eachMessageTakesEffectOnceAndAllOffsetsAreCommitted() throws Exception {
+    send();
+    try (ConfigurableApplicationContext application = Hotel.start(Application.class)) {
+      CONSUMED.await();
+      assertThat(FAILED).containsOnly("rooms", "manual", "sagas");
+      assertThat(
+              new JdbcTemplate(application.getBean(DataSource.class))
+                  .queryForList("select room from booking", String.class))
+          .containsExactlyInAnyOrder(
+              "101", "102", "manual 101", "manual 102", "saga 101", "saga 102");
+    }
+  }
+
+  static class OutboxListener {
+
+    static final Map<String, String> TRACES = new ConcurrentHashMap<>();
+    static final CountDownLatch LAST = new CountDownLatch(1);
+
+    @Autowired Hotel.Desk desk;
+    @Autowired Tracer tracer;
+
+    @KafkaListener(topics = "events", groupId = "events")
+    @Idempotent
+    public void on(String room) {
+      desk.book(room);
+      TRACES.put(room, Tracing.traceId(tracer));
+      if (room.equals("last")) {
+        TransactionSynchronizationManager.registerSynchronization(
+            new TransactionSynchronization() {
+              @Override
+              public void afterCommit() {
+                LAST.countDown();
+              }
+            });
       }
-    } finally {
-      BROKER.destroy();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableKafka
+  @Import({Hotel.Database.class, Hotel.Jdbc.class, OutboxListener.class})
+  static class OutboxApplication {
+
+    final List<String> intercepted = new CopyOnWriteArrayList<>();
+    final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+    @Bean
+    ObservationRegistry observations() {
+      return ObservationRegistry.create();
+    }
+
+    @Bean
+    Tracer tracer(ObservationRegistry observations) {
+      return Tracing.tracer(observations);
+    }
+
+    @Bean
+    ProducerFactory<String, String> producers() {
+      return new DefaultKafkaProducerFactory<>(
+          Map.of("bootstrap.servers", BROKER.getBrokersAsString()),
+          new StringSerializer(),
+          new StringSerializer());
+    }
+
+    @Bean
+    ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() {
+      ConcurrentKafkaListenerContainerFactory<String, String> factory =
+          Application.containers(AckMode.RECORD);
+      factory.getContainerProperties().setCommitCallback((offsets, failure) -> {});
+      factory.getContainerProperties().setObservationEnabled(true);
+      factory.setRecordInterceptor((record, consumer) -> {
+        intercepted.add(record.value());
+        return record;
+      });
+      factory.setCommonErrorHandler(
+          new DefaultErrorHandler(
+              (record, failure) -> errors.add(failure.getCause()), new FixedBackOff(0, 0)));
+      return factory;
+    }
+  }
+
+  @Test
+  @SuppressWarnings("unchecked")
+  void anEventFromTheOutboxHasOneEffectAndContinuesItsTrace() throws Exception {
+    try (ConfigurableApplicationContext application = Hotel.start(OutboxApplication.class);
+        Producer<String, String> direct =
+            application.getBean(ProducerFactory.class).createProducer()) {
+      KafkaOutbox<String, String> outbox = application.getBean(KafkaOutbox.class);
+      TransactionTemplate transactions =
+          new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
+      ProducerRecord<String, String> copy = new ProducerRecord<>("events", "key", "101");
+      copy.headers().add("synod-id", "first".getBytes(StandardCharsets.UTF_8));
+      direct.send(copy).get();
+      direct.send(new ProducerRecord<>("events", "key", "no header")).get();
+
+      transactions.executeWithoutResult(status -> {
+        outbox.send("undone", new ProducerRecord<>("events", "key", "rolled back"));
+        status.setRollbackOnly();
+      });
+      String trace =
+          Observation.createNotStarted("request", application.getBean(ObservationRegistry.class))
+              .observe(() ->
+                  transactions.execute(status -> {
+                    outbox.send("first", new ProducerRecord<>("events", "key", "101"));
+                    outbox.send("second", new ProducerRecord<>("events", "key", "101"));
+                    outbox.send("third", new ProducerRecord<>("events", "key", "last"));
+                    return Tracing.traceId(application.getBean(Tracer.class));
+                  }));
+      OutboxListener.LAST.await();
+
+      assertThat(
+              new JdbcTemplate(application.getBean(DataSource.class))
+                  .queryForList("select room from booking", String.class))
+          .containsExactlyInAnyOrder("101", "101", "last");
+      assertThat(OutboxListener.TRACES.get("last")).isEqualTo(trace).isNotEqualTo("none");
+      OutboxApplication parts = application.getBean(OutboxApplication.class);
+      assertThat(parts.intercepted).startsWith("101", "no header", "101", "101");
+      assertThat(parts.errors)
+          .singleElement()
+          .asString()
+          .contains("offset 1 of events-0 has no 'synod-id' header");
+      assertThatIllegalStateException()
+          .isThrownBy(() -> application.getBean(OutboxListener.class).on("not from Kafka"))
+          .withMessageContaining("was not called for a record");
     }
   }
 

@@ -147,6 +147,21 @@ class StartupChecksTest {
     void on(Message<List<Event>> events) {}
   }
 
+  @Fails("receives batches")
+  static class BatchWithoutKey {
+    @KafkaListener(topics = "a")
+    @Idempotent
+    void on(List<Event> events) {}
+  }
+
+  @Fails("cannot read the ID header")
+  static class AsyncListenerWithoutKey {
+    @Async
+    @KafkaListener(topics = "a")
+    @Idempotent
+    void on(Event event) {}
+  }
+
   interface QueueAcknowledgement {}
 
   @Fails("acknowledges messages through QueueAcknowledgement")

@@ -80,7 +80,7 @@ final class Producers {
     return System.nanoTime() - respondedAt;
   }
 
-  @SuppressWarnings("ReferenceEquality")
+  @SuppressWarnings("ReferenceEquality") // Producers have no other equality.
   boolean isCurrent(Producer<byte[], byte[]> producer) {
     return current == producer;
   }

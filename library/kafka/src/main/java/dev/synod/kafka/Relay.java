@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
@@ -44,7 +45,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   /** Stands for the partition that the producer chooses for a record without a key. */
   private static final int ANY = -1;
 
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final long PAUSE_MILLIS = 50;
   private static final long CHECK_MILLIS = 250;
 
   /** How long a destination can fail before its tasks make room for others. */
@@ -67,9 +68,9 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   private final int attempts;
   private final Producers producers;
   private final Destinations destinations = new Destinations();
+  private final CountDownLatch closing = new CountDownLatch(1);
 
   private volatile long lastOutage = System.nanoTime();
-  private volatile boolean closing;
 
   /** Creates a relay for a queue that allows the given number of attempts. */
   Relay(TaskQueues queues, ProducerSettings settings, int attempts) {
@@ -98,7 +99,9 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
           throw new TaskPostponedException(
               Duration.ofNanos(Math.clamp(alone / 4, MIN_DELAY_NANOS, MAX_DELAY_NANOS)));
         }
-        Thread.sleep(PAUSE);
+        if (closing.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+          break;
+        }
       }
     } catch (InterruptedException interrupt) {
       // A timeout must not use up an attempt either.
@@ -107,7 +110,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   }
 
   private boolean isStopping() {
-    return closing || !queues.isRunning();
+    return closing.getCount() == 0 || !queues.isRunning();
   }
 
   /** Silence means an outage only if a request has been waiting. An idle producer is silent too. */
@@ -277,7 +280,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
 
   /** Returns the running tasks to the queue within a few seconds, and closes the producer. */
   void close(String queue) {
-    closing = true;
+    closing.countDown();
     try {
       queues.removeHandler(queue, Duration.ofNanos(2 * STOP_NANOS));
     } catch (InterruptedException interrupt) {

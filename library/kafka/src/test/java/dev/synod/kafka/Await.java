@@ -2,6 +2,7 @@ package dev.synod.kafka;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Waits for something that another process does. The limit only keeps a failure from hanging. */
 final class Await {
@@ -13,7 +14,7 @@ final class Await {
       if (System.nanoTime() - deadline > 0) {
         throw new AssertionError("timed out waiting until " + what);
       }
-      Thread.sleep(pause);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
     }
   }
 }

@@ -82,6 +82,11 @@ final class Books {
         id);
   }
 
+  /** Keeps a transaction open, as slow statements would. */
+  static void linger(Connection connection, int millis) throws SQLException {
+    query(connection, "select pg_sleep(?)", millis / 1000.0);
+  }
+
   static void countRollback(Connection connection) throws SQLException {
     query(connection, "insert into rolled_back default values");
   }

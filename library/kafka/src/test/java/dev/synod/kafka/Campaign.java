@@ -4,6 +4,7 @@ import dev.synod.kafka.Member.Role;
 import dev.synod.kafka.Member.Work;
 import java.io.IOException;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 
 /** Runs a producer, two workers and a consumer, and kills and pauses them and the broker. */
 final class Campaign implements AutoCloseable {
@@ -63,7 +65,7 @@ final class Campaign implements AutoCloseable {
         if (kills < wanted || !hits.containsKey(target)) {
           // The successor starts up in the meantime, and costs the kill no time.
           spare = spare == null ? new Member(databasePort, broker.servers()) : spare;
-          Thread.sleep(random.nextInt(500));
+          pass(Duration.ofMillis(random.nextInt(500)));
           kills++;
           if (target == Target.BROKER ? killBroker() : kill(target)) {
             hits.merge(target, 1, Integer::sum);
@@ -109,11 +111,16 @@ final class Campaign implements AutoCloseable {
   private void pause(Jvm jvm) throws Exception {
     jvm.pause();
     try {
-      Thread.sleep(MemberProgram.LEASE.multipliedBy(2).plusMillis(random.nextInt(1000)));
+      pass(MemberProgram.LEASE.multipliedBy(2).plusMillis(random.nextInt(1000)));
     } finally {
       jvm.resume();
     }
     pauses++;
+  }
+
+  /** The length of a fault and the gap before it are part of the plan. No check depends on them. */
+  private static void pass(Duration time) {
+    LockSupport.parkNanos(time.toNanos());
   }
 
   private void awaitProgress() throws Exception {

@@ -74,7 +74,9 @@ final class Member {
   }
 
   void assign(Role role, long seed) throws IOException {
-    jvm.process().getOutputStream().write((role + " " + seed + "\n").getBytes(StandardCharsets.UTF_8));
+    jvm.process()
+        .getOutputStream()
+        .write((role + " " + seed + "\n").getBytes(StandardCharsets.UTF_8));
     jvm.process().getOutputStream().flush();
   }
 

@@ -9,11 +9,16 @@ import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
 import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.stores.postgres.PostgresEngine;
+import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.postgres.PostgresTasks;
 import java.io.BufferedReader;
@@ -21,11 +26,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.observation.Event;
-import dev.synod.patterns.saga.SagaOptions;
-import dev.synod.patterns.saga.Sagas;
-import dev.synod.stores.postgres.PostgresOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -138,20 +138,21 @@ final class MemberProgram {
     Sagas<OrderSaga.Order> sagas =
         Sagas.producer(leases, SAGAS, queues, OrderSaga.definition(database));
     for (SplittableRandom own : List.of(random.split(), random.split())) {
-      Thread.ofPlatform().start(() -> {
-        try (Connection connection = database.getConnection()) {
-          connection.setAutoCommit(false);
-          for (int count = 0; ; count++) {
-            while (count % 20 == 0 && Books.backlog(connection) > MAX_BACKLOG) {
-              connection.rollback();
-              Thread.sleep(100);
+      Thread.ofPlatform()
+          .start(() -> {
+            try (Connection connection = database.getConnection()) {
+              connection.setAutoCommit(false);
+              for (int count = 0; ; count++) {
+                while (count % 20 == 0 && Books.backlog(connection) > MAX_BACKLOG) {
+                  connection.rollback();
+                  Books.linger(connection, 100);
+                }
+                transaction(outbox, sagas, connection, own);
+              }
+            } catch (SQLException failure) {
+              throw new IllegalStateException(failure);
             }
-            transaction(outbox, sagas, connection, own);
-          }
-        } catch (SQLException | InterruptedException failure) {
-          throw new IllegalStateException(failure);
-        }
-      });
+          });
     }
   }
 
@@ -160,7 +161,7 @@ final class MemberProgram {
       Sagas<OrderSaga.Order> sagas,
       Connection connection,
       SplittableRandom random)
-      throws SQLException, InterruptedException {
+      throws SQLException {
     Runnable end = begin(Work.PRODUCE);
     // The lock on the key's counter defines the order. A rolled-back number is used again.
     String key = "key-" + random.nextInt(Books.KEYS);
@@ -173,7 +174,7 @@ final class MemberProgram {
     } else {
       OrderSaga.pay(sagas, connection);
     }
-    Thread.sleep(random.nextInt(80));
+    Books.linger(connection, random.nextInt(80));
     if (random.nextInt(5) == 0) {
       connection.rollback();
       Books.countRollback(connection);
@@ -191,7 +192,7 @@ final class MemberProgram {
         relay.withConcurrency(4).withBackoff(backoff),
         (event, task, connection) -> {
           Books.apply(connection, "handler", task.id(), event.key(), event.number());
-          Thread.sleep(5);
+          Books.linger(connection, 5);
         });
     new Sagas<>(leases, SAGAS, queues, OrderSaga.definition(database), List.of());
   }
@@ -201,11 +202,16 @@ final class MemberProgram {
     Idempotency idempotency = Idempotency.over(leases.store());
     Map<String, Object> config =
         Map.of(
-            "bootstrap.servers", servers,
-            "group.id", "effects",
-            "auto.offset.reset", "earliest",
-            "auto.commit.interval.ms", 1000,
-            "reconnect.backoff.max.ms", 200);
+            "bootstrap.servers",
+            servers,
+            "group.id",
+            "effects",
+            "auto.offset.reset",
+            "earliest",
+            "auto.commit.interval.ms",
+            1000,
+            "reconnect.backoff.max.ms",
+            200);
     try (KafkaConsumer<String, String> consumer =
             new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         Connection connection = database.getConnection()) {
@@ -236,8 +242,9 @@ final class MemberProgram {
                 new IdempotencyKey(id),
                 "",
                 () -> {
-                  Books.apply(connection, "kafka", id, record.key(), Long.parseLong(record.value()));
-                  Thread.sleep(2);
+                  Books.apply(
+                      connection, "kafka", id, record.key(), Long.parseLong(record.value()));
+                  Books.linger(connection, 2);
                   return "";
                 });
     if (!(outcome instanceof Outcome.Completed<String>)) {

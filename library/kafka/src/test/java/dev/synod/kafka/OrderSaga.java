@@ -50,7 +50,7 @@ final class OrderSaga {
       Runnable end = MemberProgram.begin(Work.STEP);
       try {
         Books.query(connection, "insert into step (id, what) values (?, ?)", id, what);
-        Thread.sleep(5);
+        Books.linger(connection, 5);
       } finally {
         end.run();
       }

@@ -3,12 +3,11 @@ package dev.synod.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.postgres.PostgresEngine;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
-import dev.synod.patterns.queue.QueueStatistics;
-import dev.synod.patterns.queue.TaskState;
-import dev.synod.patterns.queue.TaskStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -54,7 +53,8 @@ class OutboxProcessFaultTest {
         campaign.await("the consumer has seen all copies", () -> consumed(admin) >= log.size());
       }
 
-      System.out.printf("seed %d: %s; %s; %s%n", seed, campaign, Books.totals(connection), copies(log));
+      System.out.printf(
+          "seed %d: %s; %s; %s%n", seed, campaign, Books.totals(connection), copies(log));
       assertThat(Books.violations(connection)).as("seed %d", seed).isEmpty();
       assertThat(Books.number(connection, "select count(*) from rolled_back")).isPositive();
       eachCheckFindsItsViolation(connection);
@@ -70,19 +70,30 @@ class OutboxProcessFaultTest {
           () ->
               Books.backlog(connection) <= 0
                   && Books.unfinishedSagas(connection) == 0
-                  && QUEUES.stream().map(tasks::statistics).allMatch(OutboxProcessFaultTest::isIdle));
+                  && QUEUES.stream().allMatch(queue -> isIdle(tasks, queue)));
     } catch (AssertionError stuck) {
       throw new AssertionError(
-          Books.violations(connection) + " " + QUEUES.stream().map(tasks::statistics).toList(), stuck);
+          Books.violations(connection) + " " + QUEUES.stream().map(tasks::statistics).toList(),
+          stuck);
     }
   }
 
-  private static boolean isIdle(QueueStatistics queue) {
-    return queue.backlog() == 0 && queue.running() == 0;
+  /**
+   * If a worker is killed just after its saga has taken an early signal, the signal's task remains
+   * until its next look at the saga, ten minutes later.
+   */
+  private static boolean isIdle(TaskStore tasks, String queue) {
+    return tasks.list(queue, TaskState.WAITING, 0, 500).stream()
+            .allMatch(task -> task.id().startsWith("signal/"))
+        && tasks.statistics(queue).running() == 0;
   }
 
   private static long consumed(Admin admin) throws Exception {
-    return admin.listConsumerGroupOffsets("effects").partitionsToOffsetAndMetadata().get().values()
+    return admin
+        .listConsumerGroupOffsets("effects")
+        .partitionsToOffsetAndMetadata()
+        .get()
+        .values()
         .stream()
         .filter(Objects::nonNull)
         .mapToLong(OffsetAndMetadata::offset)

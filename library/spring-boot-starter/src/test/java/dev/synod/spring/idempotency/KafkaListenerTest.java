@@ -246,7 +246,7 @@ class KafkaListenerTest {
   }
 
   @Test
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings("unchecked") // There is one bean of each of these types.
   void anEventFromTheOutboxHasOneEffectAndContinuesItsTrace() throws Exception {
     try (ConfigurableApplicationContext application = Hotel.start(OutboxApplication.class);
         Producer<String, String> direct =

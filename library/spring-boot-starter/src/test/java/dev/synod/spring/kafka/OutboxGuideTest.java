@@ -1,0 +1,21 @@
+package dev.synod.spring.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.testing.GuideCode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OutboxGuideTest {
+
+  /** The examples only declare classes. Other tests run the same calls against a broker. */
+  @Test
+  void theExamplesCompile() throws Exception {
+    List<GuideCode> blocks = GuideCode.of("docs/guides/outbox.md");
+
+    assertThat(blocks).hasSize(2);
+    for (GuideCode block : blocks) {
+      assertThat(block.run()).isEmpty();
+    }
+  }
+}

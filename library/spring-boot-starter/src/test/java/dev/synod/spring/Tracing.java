@@ -12,6 +12,8 @@ import io.micrometer.tracing.otel.bridge.OtelTracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 
 /** An OpenTelemetry tracer that propagates W3C headers and exports nothing. */
 public final class Tracing {
@@ -23,7 +25,12 @@ public final class Tracing {
   }
 
   public static Tracer tracer(ObservationRegistry observations) {
-    var otel = SdkTracerProvider.builder().build().get("test");
+    // Without a span processor, the SDK creates no spans, and all trace IDs are equally absent.
+    var otel =
+        SdkTracerProvider.builder()
+            .addSpanProcessor(SimpleSpanProcessor.create(SpanExporter.composite()))
+            .build()
+            .get("test");
     Tracer tracer = new OtelTracer(otel, new OtelCurrentTraceContext(), event -> {});
     var propagator =
         new OtelPropagator(

@@ -2,6 +2,7 @@ package dev.synod.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.SagaOutcome;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "management.endpoint.health.show-details=always",
       "management.endpoints.web.exposure.include=health,metrics,synod",
       "management.endpoint.synod.access=unrestricted",
+      "spring.kafka.producer.value-serializer=org.apache.kafka.common.serialization.LongSerializer",
       "synod.operations.role=OPERATOR"
     })
 class ApplicationTest {
@@ -47,6 +50,7 @@ class ApplicationTest {
   @Autowired Stock stock;
   @Autowired Reports reports;
   @Autowired Inbox inbox;
+  @Autowired KafkaOutbox<String, Long> outbox;
   @Autowired DistributedLock lock;
   @Autowired Tasks<Deliveries.Delivery> deliveries;
   @Autowired TransactionTemplate transactions;
@@ -72,6 +76,19 @@ class ApplicationTest {
 
   private String get(String path) throws Exception {
     return send("operator", "GET", path, "").body();
+  }
+
+  /** Nothing commits, so the relay does not look for a broker. */
+  @Test
+  void theOutboxHasTheConfiguredSerializerAndJoinsTheTransaction() {
+    ProducerRecord<String, Long> record = new ProducerRecord<>("stock", "hats", 3L);
+    for (int round = 0; round < 2; round++) {
+      transactions.executeWithoutResult(status -> {
+        status.setRollbackOnly();
+        assertThat(outbox.send("1", record)).isTrue();
+        assertThat(outbox.send("1", record)).isFalse();
+      });
+    }
   }
 
   @Test

@@ -31,8 +31,8 @@ final class H2Rows {
    * transaction, and if that is long, leases would end too early.
    */
   static final String STATEMENT_START =
-      "(select cast(extract(epoch from executing_statement_start) * 1000000 as bigint)"
-          + " from information_schema.sessions where session_id = session_id())";
+      "(select cast(extract(epoch from EXECUTING_STATEMENT_START) * 1000000 as bigint)"
+          + " from INFORMATION_SCHEMA.SESSIONS where SESSION_ID = session_id())";
 
   private static final H2Rows JOINED = new H2Rows(STATEMENT_START);
 

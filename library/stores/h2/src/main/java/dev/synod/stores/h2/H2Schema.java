@@ -19,8 +19,8 @@ final class H2Schema {
   /** H2 lists the configured and the effective write delay; both have to be 0. */
   private static final String SETTINGS =
       "select database_path() is null as in_memory,"
-          + " (select max(cast(setting_value as int)) from information_schema.settings"
-          + " where setting_name = 'WRITE_DELAY') as write_delay";
+          + " (select max(cast(SETTING_VALUE as int)) from INFORMATION_SCHEMA.SETTINGS"
+          + " where SETTING_NAME = 'WRITE_DELAY') as write_delay";
 
   private static final String TABLES =
       ", (select count(*) from synod_floor) as floors,"
@@ -33,9 +33,9 @@ final class H2Schema {
       Pattern.compile("create (?:table|index) if not exists (\\w+)");
 
   private static final String OBJECTS =
-      "select lower(table_name) from information_schema.tables where table_schema = :schema"
-          + " union select lower(index_name) from information_schema.indexes"
-          + " where index_schema = :schema";
+      "select lower(TABLE_NAME) from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = :schema"
+          + " union select lower(INDEX_NAME) from INFORMATION_SCHEMA.INDEXES"
+          + " where INDEX_SCHEMA = :schema";
 
   private H2Schema() {}
 
@@ -54,7 +54,7 @@ final class H2Schema {
     try (Statement statement = connection.createStatement()) {
       String name = schema.name().map(given -> "'" + given + "'").orElse("current_schema");
       List<String> found = column(statement, OBJECTS.replace(":schema", name));
-      String schemas = "select 1 from information_schema.schemata where schema_name = " + name;
+      String schemas = "select 1 from INFORMATION_SCHEMA.SCHEMATA where SCHEMA_NAME = " + name;
       if (schema.name().isPresent() && column(statement, schemas).isEmpty()) {
         statement.execute("create schema if not exists \"" + schema.name().get() + "\"");
       }

@@ -3,6 +3,10 @@ package dev.synod.stores.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.Bytes;
@@ -78,6 +82,8 @@ class H2MigrationTest {
       H2Store.createSchema(restricted, Schema.DEFAULT); // The user could not run any DDL.
       use(H2Store.over(restricted, Durability.MEMORY), restricted);
       step(restricted);
+      H2Tasks.createSchema(restricted);
+      useTasks(H2Tasks.over(restricted));
     }
   }
 
@@ -107,7 +113,11 @@ class H2MigrationTest {
     Flyway.configure()
         .dataSource(owner)
         .defaultSchema(schema)
-        .locations("classpath:db/synod/h2", "classpath:db/synod/grants/h2")
+        .locations(
+            "classpath:db/synod/h2",
+            "classpath:db/synod/grants/h2",
+            "classpath:db/synod/tasks/h2",
+            "classpath:db/synod/tasks/grants/h2")
         .placeholders(Map.of("synod_user", USER))
         .load()
         .migrate();
@@ -115,7 +125,9 @@ class H2MigrationTest {
 
   private static void liquibase(DataSource owner, String schema) throws Exception {
     System.setProperty("liquibase.analytics.enabled", "false");
-    for (String directory : List.of("db/synod/h2", "db/synod/grants/h2")) {
+    for (String directory :
+        List.of(
+            "db/synod/h2", "db/synod/grants/h2", "db/synod/tasks/h2", "db/synod/tasks/grants/h2")) {
       try (Connection connection = owner.getConnection()) {
         Database database =
             DatabaseFactory.getInstance()
@@ -158,6 +170,16 @@ class H2MigrationTest {
     assertThat(store.orderedScan().orElseThrow().byKey("", "", 10))
         .extracting(Entry::key)
         .containsExactly("b", "c", "d");
+  }
+
+  /** Calls each routine of the task store. */
+  private static void useTasks(TaskStore tasks) throws Exception {
+    NewTask task = new NewTask("q", "a", "key", Bytes.EMPTY, Duration.ZERO);
+    tasks.transaction(connection -> tasks.add(connection, List.of(task, task)));
+    Poll poll = new Poll("q", List.of(), List.of(), Duration.ofHours(1), 1, 0);
+    TaskLease lease = tasks.poll(poll).claimed().getFirst().lease();
+    tasks.transaction(connection -> tasks.complete(connection, "q", lease));
+    assertThat(tasks.cleanUp("q", Duration.ZERO, 9)).isOne();
   }
 
   private static CoordinationStore join(CoordinationStore store, Connection connection)

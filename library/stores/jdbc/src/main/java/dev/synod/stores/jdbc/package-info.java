@@ -4,6 +4,9 @@
  * implements reads and scans. A {@link dev.synod.stores.jdbc.Dialect} provides the
  * database-specific parts: the atomic operation, transactions and error codes.
  *
+ * <p>Task stores share {@link dev.synod.stores.jdbc.TaskCalls}, and those for H2 and MariaDB also
+ * {@link dev.synod.stores.jdbc.TaskTable}.
+ *
  * <p>Applications use the H2, PostgreSQL or MariaDB store, and need only {@link
  * dev.synod.stores.jdbc.Schema} from this package.
  */

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.Bytes;
@@ -23,6 +27,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import liquibase.Liquibase;
@@ -76,6 +81,8 @@ class MariadbMigrationTest {
       MariadbStore.createSchema(restricted); // The user could not run any DDL.
       use(MariadbStore.over(restricted), restricted);
       step(restricted);
+      MariadbTasks.createSchema(restricted);
+      useTasks(MariadbTasks.over(restricted));
     }
   }
 
@@ -127,12 +134,35 @@ class MariadbMigrationTest {
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void schemasAreSeparate(MariadbServer server) throws SQLException {
+  void schemasAreSeparate(MariadbServer server) throws Exception {
     server.execute("create database neighbors");
     DataSource database = server.source("neighbors");
     for (Schema schema : List.of(Schema.DEFAULT, Schema.named("order-synod_1"))) {
       MariadbStore.createSchema(database, schema);
       use(MariadbStore.over(database, schema, Duration.ZERO), database);
+      assertThatThrownBy(() -> MariadbTasks.over(database, schema))
+          .hasMessageContaining("MariadbTasks.createSchema");
+      MariadbTasks.createSchema(database, schema);
+      useTasks(MariadbTasks.over(database, schema));
+    }
+  }
+
+  @Test
+  void tasksRejectAServerThatIsOneOfSeveralPrimaries() {
+    Map<String, String> single = Map.of("read_only", "OFF", "max_allowed_packet", "16777216");
+    new MariadbSettings(single, 0).checkForTasks();
+    for (Map<String, String> cluster :
+        List.of(
+            Map.of("wsrep_on", "ON"),
+            Map.of(
+                "group_replication_group_name",
+                "g",
+                "group_replication_single_primary_mode",
+                "OFF"))) {
+      Map<String, String> values = new TreeMap<>(single);
+      values.putAll(cluster);
+      assertThatThrownBy(new MariadbSettings(values, 0)::checkForTasks)
+          .hasMessageContaining("require a single primary");
     }
   }
 
@@ -140,7 +170,11 @@ class MariadbMigrationTest {
     Flyway.configure()
         .dataSource(owner)
         .defaultSchema(schema)
-        .locations("classpath:db/synod/mysql", "classpath:db/synod/grants/mysql")
+        .locations(
+            "classpath:db/synod/mysql",
+            "classpath:db/synod/grants/mysql",
+            "classpath:db/synod/tasks/mysql",
+            "classpath:db/synod/tasks/grants/mysql")
         .placeholders(Map.of("synod_user", USER))
         .load()
         .migrate();
@@ -148,7 +182,12 @@ class MariadbMigrationTest {
 
   private static void liquibase(DataSource owner, String schema) throws Exception {
     System.setProperty("liquibase.analytics.enabled", "false");
-    for (String directory : List.of("db/synod/mysql", "db/synod/grants/mysql")) {
+    for (String directory :
+        List.of(
+            "db/synod/mysql",
+            "db/synod/grants/mysql",
+            "db/synod/tasks/mysql",
+            "db/synod/tasks/grants/mysql")) {
       try (Connection connection = owner.getConnection()) {
         Database database =
             DatabaseFactory.getInstance()
@@ -191,6 +230,16 @@ class MariadbMigrationTest {
     assertThat(store.orderedScan().orElseThrow().byKey("", "", 10))
         .extracting(Entry::key)
         .containsExactly("b", "c", "d");
+  }
+
+  /** Calls each routine of the task store. */
+  private static void useTasks(TaskStore tasks) throws Exception {
+    NewTask task = new NewTask("q", "a", "key", Bytes.EMPTY, Duration.ZERO);
+    tasks.transaction(connection -> tasks.add(connection, List.of(task, task)));
+    Poll poll = new Poll("q", List.of(), List.of(), Duration.ofHours(1), 1, 0);
+    TaskLease lease = tasks.poll(poll).claimed().getFirst().lease();
+    tasks.transaction(connection -> tasks.complete(connection, "q", lease));
+    assertThat(tasks.cleanUp("q", Duration.ZERO, 9)).isOne();
   }
 
   private static CoordinationStore join(CoordinationStore store, Connection connection)

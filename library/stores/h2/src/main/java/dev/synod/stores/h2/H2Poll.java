@@ -62,6 +62,7 @@ final class H2Poll {
       """
           .formatted(FIRST_SEQ, FIRST.formatted(PARKED), PARKED, MUST_WAKE);
 
+  /** Rows are chosen before they are locked, because H2 also locks the rows beyond a limit. */
   private static final String ROUND =
       """
       set @synod_now = %5$s;
@@ -69,11 +70,16 @@ final class H2Poll {
         where queue = @synod_queue;
       set @synod_token = (select token from synod_task_queue where queue = @synod_queue);
       set @synod_rows = array(select seq %1$s wake_at between %6$s and -1
-        order by queue, wake_at, seq limit %2$s for update skip locked);
+        order by queue, wake_at, seq limit %2$s);
+      set @synod_rows = array(select seq from synod_task
+        where seq = any(@synod_rows) and wake_at < 0 for update skip locked);
       set @synod_more = cardinality(@synod_rows) = %2$s;
       %3$s
-      set @synod_rows = array(select seq %1$s wake_at between 0 and @synod_now
-        order by queue, wake_at, seq limit @synod_scan for update skip locked);
+      set @synod_due = array(select seq %1$s wake_at between 0 and @synod_now
+        order by queue, wake_at, seq offset @synod_locked rows fetch first @synod_scan rows only);
+      set @synod_rows = array(select seq from synod_task
+        where seq = any(@synod_due) and wake_at between 0 and @synod_now for update skip locked);
+      set @synod_locked = @synod_locked + cardinality(@synod_due) - cardinality(@synod_rows);
       set @synod_claimed = array(select seq from synod_task t
         where seq = any(@synod_rows) and (task_key is null or seq = %4$s)
         qualify sum(octet_length(payload)) over (order by wake_at, seq) - octet_length(payload)
@@ -83,7 +89,7 @@ final class H2Poll {
         token = @synod_token, due_at = %5$s + @synod_lease, wake_at = %5$s + @synod_lease
         where seq = any(@synod_claimed);
       %3$s
-      set @synod_more = @synod_more or (@synod_scan > 0 and cardinality(@synod_rows) = @synod_scan);
+      set @synod_more = @synod_more or (@synod_scan > 0 and cardinality(@synod_due) = @synod_scan);
       commit
       """
           .formatted(BY_WAKE, BATCH, REST, FIRST_SEQ, H2Rows.NOW, -Long.MAX_VALUE);
@@ -103,7 +109,9 @@ final class H2Poll {
       set @synod_rows = array(select seq from synod_task use index (synod_task_by_since)
         where queue = @synod_queue and state = @synod_state
           and since <= @synod_before and wake_at is null
-        order by queue, state, since limit @synod_limit for update skip locked);
+        order by queue, state, since limit @synod_limit);
+      set @synod_rows = array(select seq from synod_task
+        where seq = any(@synod_rows) for update skip locked);
       delete from synod_task where seq = any(@synod_rows);
       commit
       """;
@@ -114,6 +122,7 @@ final class H2Poll {
   H2Poll(Connection connection, String queue) throws SQLException {
     this.connection = connection;
     set("queue", queue);
+    set("locked", 0);
   }
 
   Poll.Response poll(Poll request) throws SQLException {
@@ -145,9 +154,14 @@ final class H2Poll {
     } while (more
         && claimed.size() < request.limit()
         && bytesLeft(claimed) > 0
-        && ++rounds < ROUNDS);
+        && ++rounds < ROUNDS + lockedRows() / BATCH);
     boolean stoppedEarly = more || claimed.size() == request.limit() || bytesLeft(claimed) <= 0;
     return new Poll.Response(claimed, lost, skipped, 0, nextDue(stoppedEarly));
+  }
+
+  /** Rows that open transactions have locked do not use up the rounds of a poll. */
+  private long lockedRows() throws SQLException {
+    return Sql.numbers(connection, "select @synod_locked").getFirst();
   }
 
   private static int bytesLeft(List<ClaimedTask> claimed) {

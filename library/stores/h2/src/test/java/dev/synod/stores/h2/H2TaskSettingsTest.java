@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
@@ -13,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +95,25 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
         .hasMessageContaining("H2Tasks.createSchema");
     H2Tasks.createSchema(database);
     assertThatThrownBy(() -> H2Tasks.over(database)).hasMessageContaining("Set WRITE_DELAY=0");
+  }
+
+  @Test
+  void aClaimLocksOnlyItsTasksAndPassesAnyNumberOfLockedOnes() throws SQLException {
+    try (Connection open = open("mem:task-cost")) {
+      add(IntStream.range(0, 2_000).mapToObj(n -> task("" + n)).toArray(NewTask[]::new));
+      Sql.update(open, "set query_statistics true");
+      assertThat(ids(poll(1, LONG).claimed())).containsExactly("0");
+      String locking =
+          "select sql_statement from information_schema.query_statistics"
+              + " where sql_statement like '%skip locked%'";
+      assertThat(Sql.query(open, locking, row -> row.getString(1)))
+          .isNotEmpty()
+          .allMatch(sql -> sql.contains("where seq = any("));
+
+      open.setAutoCommit(false);
+      Sql.numbers(open, "select seq from synod_task where seq < 2000 for update");
+      assertThat(ids(poll(1, LONG).claimed())).containsExactly("1999");
+    }
   }
 
   @Test

@@ -28,8 +28,9 @@ final class TaskListener {
   /** Not a valid queue name. */
   private static final String PROBE = "?";
 
-  private static final int WAIT_MILLIS = 250;
-  private static final int WAITS_BEFORE_CHECK = 40;
+  private static final int WAIT_MILLIS = 100;
+  private static final int WAITS_BEFORE_CHECK = 100;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final long PROBE_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long RECONNECT_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long FIRST_RETRY_NANOS = Duration.ofSeconds(15).toNanos();
@@ -70,9 +71,18 @@ final class TaskListener {
     return listening;
   }
 
+  /** Waits for the connection to be returned, because the pool is often closed next. */
   void close() {
     watchers.clear();
-    LockSupport.unpark(thread);
+    Thread running = thread;
+    if (running != null) {
+      LockSupport.unpark(running);
+      try {
+        running.join(CLOSE_TIMEOUT);
+      } catch (InterruptedException interrupt) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private void run() {

@@ -171,6 +171,17 @@ class PostgresTaskEnvironmentTest {
   }
 
   @Test
+  void aClosedStoreNoLongerListens() throws InterruptedException {
+    Semaphore connected = new Semaphore(0);
+    PostgresTasks store = PostgresTasks.over(SharedEngine.pool());
+    try (store) {
+      store.watch("closed", connected::release);
+      connected.acquire();
+    }
+    assertThat(store.isListening()).isFalse();
+  }
+
+  @Test
   void theListenerReturnsTheOnlyConnectionOfAPool() throws Exception {
     try (HikariDataSource pool = pool(1, config -> {});
         PostgresTasks store = PostgresTasks.over(pool)) {

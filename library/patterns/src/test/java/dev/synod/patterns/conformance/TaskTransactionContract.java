@@ -104,7 +104,10 @@ public interface TaskTransactionContract extends TaskStoreUnderTest {
       claimOnly("other");
       assertThat(renew(lease, LONG)).isEmpty();
       // A worker sends this when its connection breaks before the server notices.
-      settle(new Settlement.Retry(lease, LONG, "connection lost"));
+      Settlement retry = new Settlement.Retry(lease, LONG, "connection lost");
+      Poll.Response response = store().poll(new Poll(QUEUE, List.of(retry), List.of(), LONG, 0, 0));
+      assertThat(response.lost()).isEmpty();
+      assertThat(response.skipped()).containsExactly(retry);
       open.commit();
     }
     awaitOnly("b");

@@ -65,11 +65,12 @@ record TaskPoll(Poll request) {
       try (ResultSet row = call.executeQuery()) {
         Session.checkReplicated(call.getWarnings());
         row.next();
-        List<TaskLease> lost = new ArrayList<>(at(row.getArray("unsettled"), settled));
-        lost.addAll(at(row.getArray("unrenewed"), request.renewals()));
+        List<TaskLease> lost = new ArrayList<>(at(row.getArray("unsettled"), 1, settled));
+        lost.addAll(at(row.getArray("unrenewed"), 1, request.renewals()));
+        List<Settlement> skipped = at(row.getArray("unsettled"), -1, request.settlements());
         long nextDue = row.getLong("next_due");
         Optional<Duration> wait = row.wasNull() ? Optional.empty() : Optional.of(duration(nextDue));
-        return new Poll.Response(claimed(row), lost, row.getLong("reached"), wait);
+        return new Poll.Response(claimed(row), lost, skipped, row.getLong("reached"), wait);
       }
     }
   }
@@ -80,11 +81,17 @@ record TaskPoll(Poll request) {
     call.setObject(index + 1, leases.stream().mapToLong(TaskLease::token).toArray());
   }
 
-  private static List<TaskLease> at(@Nullable Array positions, List<TaskLease> leases)
+  /** Selects the elements whose positions, counted from 1, have the given sign. */
+  private static <T> List<T> at(@Nullable Array positions, int sign, List<T> elements)
       throws SQLException {
     return positions == null
         ? List.of()
-        : Stream.of((Integer[]) positions.getArray()).sorted().map(n -> leases.get(n - 1)).toList();
+        : Stream.of((Integer[]) positions.getArray())
+            .map(n -> sign * n)
+            .filter(n -> n > 0)
+            .sorted()
+            .map(n -> elements.get(n - 1))
+            .toList();
   }
 
   private static List<ClaimedTask> claimed(ResultSet row) throws SQLException {

@@ -148,9 +148,9 @@ begin
 end ';
 
 -- Applies settlements. Another poll can lock a leased row for a moment, and an abandoned
--- transaction for long, so a locked row is tried for half a second and then counts as lost.
+-- transaction for long, so a locked row is tried for 14 ms and then left to a later poll.
 --   kinds  0 completed, 1 retry, 2 postponed, 3 dead and blocking, 4 dead
---   lost   the positions of the settlements that had no effect, from 1
+--   lost   the positions of the settlements that had no effect, from 1; negative for locked rows
 create or replace function synod_task_settle(
   q text, ids bytea[], tokens bigint[], kinds integer[], delays bigint[], notes bytea[],
   out lost integer[], out woken tid[])
@@ -162,7 +162,7 @@ declare
   places tid[] := ''{}'';
   busy bytea[];
 begin
-  for pause in 0..8 loop
+  for pause in 0..3 loop
     with changed as (
       update synod_task t set lease_end = null,
           state = case r.kind when 0 then 2 when 1 then 0 when 2 then 0 else 1 end,
@@ -181,10 +181,11 @@ begin
         places || array_agg(place) filter (where left_key is not null)
       into applied, keys, places from changed;
     exit when cardinality(applied) = cardinality(ids);
-    lost := array(select generate_series(1, cardinality(ids)) except select unnest(applied));
-    exit when pause = 8 or not exists (select from unnest(lost) n where (
-      select l.token = tokens[n] and l.lease_end is not null from synod_task l
-        where l.queue = q and l.id = ids[n]));
+    lost := array(select case when (
+        select l.token = tokens[n] and l.lease_end is not null from synod_task l
+          where l.queue = q and l.id = ids[n]) then -n else n end
+      from (select generate_series(1, cardinality(ids)) except select unnest(applied)) u(n));
+    exit when pause = 3 or 0 < all(lost);
     lost := null;
     perform pg_sleep(0.002 * 2 ^ pause);
   end loop;

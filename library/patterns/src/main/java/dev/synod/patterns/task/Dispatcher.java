@@ -29,6 +29,7 @@ final class Dispatcher {
   private final HeldTasks held;
   private final CleanUp cleanUp;
   private final SearchPosition position = new SearchPosition();
+  private final Pace pace = new Pace();
   private final AtomicBoolean notified = new AtomicBoolean();
   private final AtomicBoolean expecting = new AtomicBoolean();
 
@@ -146,7 +147,7 @@ final class Dispatcher {
     }
   }
 
-  private void poll() {
+  private void poll() throws InterruptedException {
     HeldTasks.Report report = held.report();
     long sent = host.nanoTime();
     boolean hinted = notified.getAndSet(false);
@@ -180,6 +181,10 @@ final class Dispatcher {
     failures = 0;
     if (limit > 0) {
       schedule(request, response, sent);
+    }
+    long rest = pace.restNanos(request, response, sent);
+    if (rest > 0) {
+      host.signal().awaitUntil(sent + rest); // Neither new tasks nor finished ones end a rest.
     }
   }
 

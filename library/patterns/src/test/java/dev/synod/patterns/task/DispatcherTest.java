@@ -8,6 +8,8 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,28 @@ class DispatcherTest {
       world.mails().handle(world::record);
       world.pass(1);
       assertThat(world.handled).containsExactlyInAnyOrder("c", "d", "e");
+    });
+  }
+
+  @Test
+  void aSteadyStreamIsClaimedInBatchesWithLittleDelay() {
+    world.host.run(() -> {
+      AtomicInteger polls = new AtomicInteger();
+      List<Duration> ages = new ArrayList<>();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            polls.addAndGet(method.equals("poll") ? 1 : 0);
+            return request.call();
+          });
+      Tasks<Mail> mails = world.mails(queues).handle((mail, task) -> ages.add(task.age()));
+      for (int id = 0; id < 1_000; id++) {
+        add(mails, "task " + id);
+        world.host.sleep(Duration.ofMillis(1));
+      }
+      world.pass(1);
+      assertThat(ages).hasSize(1_000).allMatch(age -> age.toMillis() <= 12);
+      assertThat(ages.getFirst()).isLessThan(Duration.ofMillis(1));
+      assertThat(polls).hasValueLessThan(200);
     });
   }
 

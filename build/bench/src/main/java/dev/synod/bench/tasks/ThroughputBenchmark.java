@@ -4,6 +4,7 @@ import static dev.synod.bench.tasks.TaskBenchmarks.print;
 import static dev.synod.bench.tasks.TaskBenchmarks.quantile;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -22,7 +23,15 @@ final class ThroughputBenchmark {
     Turn.Rate[][][] rates = new Turn.Rate[kinds.size()][ROUNDS][];
     for (int round = -1; round < ROUNDS; round++) { // The first round only warms up the JVM.
       for (int kind = 0; kind < kinds.size(); kind++) {
+        long began = System.nanoTime();
         rates[kind][Math.max(0, round)] = turn(server, kinds.get(kind), scale);
+        System.err.printf(
+            Locale.ROOT,
+            "round %d of %d: %s took %.0f s%n",
+            round + 2,
+            ROUNDS + 1,
+            kinds.get(kind).name(),
+            (System.nanoTime() - began) / 1e9);
       }
     }
     print("Throughput: one order and one task per transaction, or a stored backlog");
@@ -39,7 +48,7 @@ final class ThroughputBenchmark {
   private static Turn.Rate[] turn(Server server, Contender.Kind kind, Scale scale)
       throws Exception {
     try (Turn turn = new Turn(server, kind, scale)) {
-      Turn.Rate backlog = turn.drain(scale.count(8_000));
+      Turn.Rate backlog = turn.drain(scale.count(5_000));
       return new Turn.Rate[] {
         turn.endToEnd(1, scale.seconds(1)), turn.endToEnd(8, scale.seconds(2)), backlog
       };

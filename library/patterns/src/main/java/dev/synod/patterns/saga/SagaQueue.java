@@ -57,10 +57,21 @@ final class SagaQueue {
   }
 
   static SignalResult signal(Tasks<SagaMessage> transaction, Signal signal) {
+    return offer(transaction, signal, signal);
+  }
+
+  /** Refuses a signal whose wait is over, unless another sender was told that it is accepted. */
+  static SignalResult refuse(Tasks<SagaMessage> transaction, Signal signal) {
+    SignalResult result = offer(transaction, signal, new Closed(signal.id()));
+    return result == SignalResult.ACCEPTED ? SignalResult.TOO_LATE : result;
+  }
+
+  private static SignalResult offer(
+      Tasks<SagaMessage> transaction, Signal signal, SagaMessage message) {
     String taskId = signalId(signal.id(), signal.name());
     // The second round is for a task whose retention ends between the two statements.
     for (int round = 0; round < 2; round++) {
-      if (transaction.add(taskId, signal)) {
+      if (transaction.add(taskId, message)) {
         return SignalResult.ACCEPTED;
       }
       Optional<StoredTask> first = transaction.find(taskId);
@@ -131,7 +142,8 @@ final class SagaQueue {
       }
       for (String signal : after.signals()) {
         if (after.hasReceived(signal)) {
-          if (!before.hasReceived(signal)) {
+          // The process that received the signal may have crashed before it got here.
+          if (!before.hasReceived(signal) || to.phase().isOver()) {
             findSignal(id, signal).ifPresent(this::makeDue);
           }
         } else if (!after.mayReceive(signal)

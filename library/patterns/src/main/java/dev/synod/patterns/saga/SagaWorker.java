@@ -44,6 +44,8 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration LATER = Duration.ofSeconds(5);
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration FIRST_LOOK = Duration.ofSeconds(30);
+  private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration REMINDER = Duration.ofHours(1);
   private static final int MAX_REASONS = 100;
 
@@ -180,7 +182,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
     }
     Duration left = runner.earlySignals().minus(task.age());
     if (left.isPositive()) {
-      throw new TaskPostponedException(left);
+      throw new TaskPostponedException(clamp(untilNextLook(task), Duration.ZERO, left));
     }
     Optional<StoredTask> start = queue.findStart(signal.id());
     if (start.isPresent() && !SagaQueue.isFinished(start.get())) {
@@ -195,11 +197,12 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
   }
 
   /**
-   * The saga fetches an early signal itself, so these looks only cover a crash. One of them must
-   * fall within the retention of the saga, or the signal could reach a later saga with its ID.
+   * The saga fetches an early signal itself, so these looks only cover a crash, or a saga that did
+   * so while this handler was running. They begin soon, because the task counts as backlog. One
+   * must fall within the saga's retention, or the signal could reach a later saga with its ID.
    */
   private Duration untilNextLook(Task task) {
-    return clamp(task.age(), Duration.ofMinutes(10), retention.dividedBy(4));
+    return clamp(task.age(), FIRST_LOOK, clamp(retention.dividedBy(4), SOON, HOUR));
   }
 
   private static String fate(Progress progress) {

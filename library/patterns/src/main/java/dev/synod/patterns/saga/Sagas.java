@@ -28,6 +28,7 @@ public final class Sagas<T> {
   private final Leases leases;
   private final Definitions<T> definitions;
   private final SagaRunner<T> runner;
+  private final SignalSender sender;
   private final boolean producer;
 
   /**
@@ -107,6 +108,7 @@ public final class Sagas<T> {
     this.leases = leases;
     this.definitions = definitions;
     this.runner = new SagaRunner<>(leases, options, definitions);
+    this.sender = new SignalSender(runner);
     this.producer = producer;
   }
 
@@ -240,7 +242,7 @@ public final class Sagas<T> {
   /**
    * Sends a signal to a saga if the connection's transaction commits. The signal is kept until the
    * saga waits for it, and may precede the start. This takes one round trip on that connection, or
-   * two if the signal is not accepted.
+   * two if the signal is not accepted. It also reads the saga's entry, for at most a second.
    *
    * @throws IllegalArgumentException if no definition awaits a signal with this name and payload
    *     type
@@ -251,7 +253,7 @@ public final class Sagas<T> {
 
   private SignalResult signal(Tasks<SagaMessage> tasks, String id, String name, Record payload) {
     runner.checkId(id);
-    return SagaQueue.signal(tasks, definitions.signal(name, payload).message(id, payload));
+    return sender.send(tasks, definitions.signal(name, payload).message(id, payload));
   }
 
   /** Returns the number of sagas running in this process, which a graceful shutdown can poll. */

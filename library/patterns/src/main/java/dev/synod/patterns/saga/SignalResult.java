@@ -11,7 +11,8 @@ public enum SignalResult {
   DUPLICATE,
   /**
    * The saga will not receive the signal, because the wait has timed out or was skipped, or the
-   * saga was compensated. Nothing is stored, so the sender must undo what the signal announces.
+   * saga was compensated. The payload is dropped, so the sender must undo what the signal
+   * announces.
    */
   TOO_LATE
 }

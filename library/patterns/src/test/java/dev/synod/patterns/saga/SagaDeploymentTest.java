@@ -5,14 +5,18 @@ import static dev.synod.patterns.saga.Orders.PAYMENT;
 import static dev.synod.patterns.saga.Orders.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.saga.Orders.Order;
 import dev.synod.patterns.saga.Orders.Payment;
 import dev.synod.patterns.saga.SagaOutcome.Compensated;
 import dev.synod.patterns.saga.SagaOutcome.Completed;
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.StoreException;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +77,63 @@ class SagaDeploymentTest {
       assertThat(orders.pay(sagas, "17")).isEqualTo(SignalResult.TOO_LATE);
       orders.skip(TIMEOUT);
       assertThat(orders.effects).containsExactly("reserve", "-reserve");
+    });
+  }
+
+  /** Stores a group in which one branch has changed the data, and the other waits for a retry. */
+  private Sagas<Order> halfwayThroughAGroup() throws InterruptedException {
+    orders.hooks.put(
+        "pack",
+        () -> {
+          throw new IOException("no boxes");
+        });
+    Saga<Order> saga =
+        orders
+            .reserved
+            .parallel(group ->
+                group
+                    .step("charge", (o, key) -> orders.act(o, key).with(PAYMENT), orders::undo)
+                    .step("pack", orders::act, orders::undo))
+            .pivot("ship", orders::act)
+            .withForwardRecovery(1_000);
+    Orders.Process mortal = orders.process();
+    mortal.diesAtWrite = 4;
+    assertThatThrownBy(() -> mortal.idle(saga, List.of()).run("17", HAT))
+        .isInstanceOf(StoreException.class);
+    orders.recover();
+    orders.hooks.clear();
+    GroupProgress stored =
+        Progress.decode(KEY, orders.entries.read(KEY).orElseThrow().value()).group();
+    assertThat(stored.done()).containsExactly(0);
+    assertThat(stored.before()).isPresent();
+    return orders.idle(saga);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"af4c9a05", "4b79ef9e"})
+  void aReleasedInstanceReadsAHalfFinishedGroupAndLeavesItAlone(String commit) {
+    orders.threads.run(() -> {
+      Sagas<Order> sagas = halfwayThroughAGroup();
+      ReleasedInstance released = released(commit);
+      assertThat(released.recover()).isZero();
+      assertThat(released.find("17")).startsWith("UnderWay").contains("reserve,charge&pack,ship!");
+      assertThat(released.problems()).isEmpty();
+      assertThat(sagas.recover()).isOne();
+      assertThat(orders.effects).containsExactly("reserve", "charge", "pack", "ship");
+      assertThat(released.find("17")).startsWith("Completed").contains("paid=2000");
+    });
+  }
+
+  @Test
+  void allBranchesAreCompensatedAfterTheOperatorOfAReleaseCancelsAHalfFinishedGroup() {
+    orders.threads.run(() -> {
+      Sagas<Order> sagas = halfwayThroughAGroup();
+      ReleasedInstance released = released("4b79ef9e");
+      assertThat(released.cancel(KEY)).isTrue();
+      orders.recover();
+      assertThat(sagas.recover()).isOne();
+      assertThat(orders.effects).containsExactly("reserve", "charge", "-charge", "-reserve");
+      assertThat(released.find("17")).startsWith("Compensated").contains("paid=2000");
     });
   }
 

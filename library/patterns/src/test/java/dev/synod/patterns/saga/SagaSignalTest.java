@@ -6,7 +6,10 @@ import static dev.synod.patterns.saga.Orders.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.Orders.Order;
@@ -15,8 +18,11 @@ import dev.synod.patterns.saga.SagaOutcome.Compensated;
 import dev.synod.patterns.saga.SagaOutcome.Completed;
 import dev.synod.patterns.saga.SagaOutcome.Parked;
 import dev.synod.patterns.saga.SagaOutcome.UnderWay;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -110,7 +116,7 @@ class SagaSignalTest {
   }
 
   @Test
-  void anEarlySignalIsNotPolledAndIsReceivedAsSoonAsTheSagaReachesItsStep() {
+  void anEarlySignalIsRarelyPolledAndIsReceivedAsSoonAsTheSagaReachesItsStep() {
     orders.threads.run(() -> {
       Orders.Process process = orders.process();
       Sagas<Order> sagas = process.running(orders.prepaid);
@@ -119,7 +125,7 @@ class SagaSignalTest {
       orders.settle();
       orders.start(sagas, "17");
       orders.threads.sleep(Duration.ofSeconds(99));
-      assertThat(process.reads).isEqualTo(1);
+      assertThat(process.reads).as("the sender, and looks at 0, 30 and 60 s").isEqualTo(4);
       orders.settle();
       assertThat(sagas.find("17")).contains(new Completed<>(HAT.with(PAYMENT)));
       assertThat(orders.tasks(TaskState.WAITING)).isEmpty();
@@ -169,7 +175,7 @@ class SagaSignalTest {
   }
 
   @Test
-  void afterTheRetentionOfItsTaskASignalStillCountsOnceOrBecomesADeadLetter() {
+  void afterTheRetentionOfItsTaskTheSagaStillTellsADuplicateFromALateSignal() {
     orders.threads.run(() -> {
       Sagas<Order> sagas =
           orders.running(
@@ -183,15 +189,80 @@ class SagaSignalTest {
       orders.skip(TIMEOUT);
       orders.skip(Duration.ofDays(8));
       orders.threads.sleep(Duration.ofMinutes(1));
-      assertThat(orders.pay(sagas, "paid")).isEqualTo(SignalResult.ACCEPTED);
-      assertThat(orders.pay(sagas, "unpaid")).isEqualTo(SignalResult.ACCEPTED);
+      assertThat(orders.tasks(TaskState.COMPLETED)).isEmpty();
+      assertThat(orders.pay(sagas, "paid")).isEqualTo(SignalResult.DUPLICATE);
+      assertThat(orders.pay(sagas, "unpaid")).isEqualTo(SignalResult.TOO_LATE);
       orders.settle();
       orders.skip(Duration.ofDays(23));
       assertThat(sagas.find("paid")).contains(new Completed<>(HAT.with(PAYMENT)));
-      assertThat(orders.deadLetters())
-          .singleElement()
-          .asString()
-          .contains("order/unpaid", "had stopped waiting");
+      assertThat(orders.deadLetters()).isEmpty();
+    });
+  }
+
+  @Test
+  void aSignalIsTooLateForASagaThatWasCanceledWithoutQueuesUnlessOneWasAccepted() {
+    orders.threads.run(() -> {
+      Orders.Process process = orders.process();
+      Sagas<Order> sagas = process.idle(orders.prepaid, List.of());
+      sagas.run("paid", HAT);
+      sagas.run("unpaid", HAT);
+      orders.pay(sagas, "paid");
+      SagaOperator operator = new SagaOperator(process.leases, Shop.OPTIONS);
+      for (SagaOperator.Case open : operator.listOpen("", 2).cases()) {
+        operator.cancel(open, "Ada");
+      }
+      assertThat(orders.pay(sagas, "paid")).isEqualTo(SignalResult.DUPLICATE);
+      assertThat(orders.pay(sagas, "unpaid")).isEqualTo(SignalResult.TOO_LATE);
+    });
+  }
+
+  @Test
+  void aStoreWithoutAFreeConnectionDelaysOneSignalByASecondAndIsReported() {
+    orders.threads.run(() -> {
+      CoordinationStore exhausted =
+          Orders.intercepted(
+              CoordinationStore.class,
+              orders.entries,
+              (method, call) -> {
+                if (method.equals("read")) {
+                  orders.threads.sleep(Duration.ofSeconds(20));
+                }
+                return call.call();
+              });
+      List<String> calls = new ArrayList<>();
+      Host host =
+          Orders.intercepted(
+              Host.class,
+              orders.host,
+              (method, call) -> method.equals("report") ? calls.add(method) : call.call());
+      Sagas<Order> sagas =
+          Sagas.producer(
+              Leases.over(exhausted, host), Shop.OPTIONS, orders.process().queues, orders.prepaid);
+      Instant start = orders.now();
+      assertThat(orders.pay(sagas, "17")).isEqualTo(SignalResult.ACCEPTED);
+      assertThat(orders.pay(sagas, "17")).isEqualTo(SignalResult.DUPLICATE);
+      assertThat(orders.now()).isEqualTo(start.plusSeconds(1));
+      assertThat(calls).containsExactly("report");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false", "2, true", "3, true", "4, true"})
+  void anEarlySignalLeavesTheBacklogSoonAfterACrash(int write, boolean takesEffect) {
+    orders.threads.run(() -> {
+      Saga<Order> saga = orders.prepaid.withForwardRecovery(3);
+      Sagas<Order> sagas = orders.running(saga);
+      orders.pay(sagas, "17");
+      orders.settle();
+      Orders.Process mortal = orders.process();
+      mortal.diesAtWrite = write;
+      mortal.lastWriteTakesEffect = takesEffect;
+      assertThatThrownBy(() -> mortal.idle(saga, List.of()).run("17", HAT))
+          .isInstanceOf(StoreException.class);
+      assertThat(mortal.dead).isTrue();
+      orders.recover();
+      assertThat(sagas.find("17")).contains(new Completed<>(HAT.with(PAYMENT)));
+      assertThat(orders.tasks.statistics("saga/order").backlog()).isZero();
     });
   }
 

@@ -40,6 +40,16 @@ public interface TaskStore extends AutoCloseable {
   Optional<StoredTask> find(String queue, String id);
 
   /**
+   * Runs a task's handler in the connection's transaction, before {@link #complete}. A store in a
+   * database throws if the handler has tried to end the transaction, or has caught an exception
+   * that rolled it back. The task would otherwise be completed without the handler's changes.
+   */
+  default void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
+      throws Exception {
+    handler.run(connection);
+  }
+
+  /**
    * Completes a claimed task together with the changes of its handler. At REPEATABLE READ and
    * SERIALIZABLE, a renewal since the transaction's snapshot can cause a serialization failure.
    *

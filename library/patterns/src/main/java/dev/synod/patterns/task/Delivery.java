@@ -121,7 +121,15 @@ record Delivery<T>(
           runtime
               .transactions()
               .inNew(connection -> {
-                code.handle(payload, task, connection);
+                runtime
+                    .store()
+                    .runHandler(
+                        connection,
+                        lease,
+                        lent -> {
+                          code.handle(payload, task, lent);
+                          return true;
+                        });
                 if (!runtime.store().complete(connection, queue, lease)) {
                   throw new TakenOverException();
                 }

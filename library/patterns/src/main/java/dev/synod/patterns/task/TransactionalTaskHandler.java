@@ -14,7 +14,8 @@ public interface TransactionalTaskHandler<T> {
    * Runs one attempt. Any exception rolls the transaction back, and is then treated as {@link
    * TaskHandler#handle} describes.
    *
-   * @param connection the transaction's connection; do not commit, roll back or close it
+   * @param connection the transaction's connection; an attempt that commits, rolls back or closes
+   *     it fails
    */
   void handle(T payload, Task task, Connection connection) throws Exception;
 }

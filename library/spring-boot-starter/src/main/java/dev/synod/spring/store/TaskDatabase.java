@@ -177,6 +177,11 @@ public final class TaskDatabase {
     if (!routed && (origin == null || origin.equals(resourceKey()) || origin.equals(pool))) {
       return true;
     }
+    return isLocationOf(connection);
+  }
+
+  /** Like {@link #isReachedBy}, for a connection whose data source says nothing about it. */
+  public boolean isLocationOf(Connection connection) {
     try {
       return locate(connection).equals(location);
     } catch (SQLException failure) {

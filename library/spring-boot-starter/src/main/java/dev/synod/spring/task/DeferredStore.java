@@ -54,6 +54,12 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   }
 
   @Override
+  public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
+      throws Exception {
+    table.store().runHandler(connection, lease, handler);
+  }
+
+  @Override
   public boolean complete(Connection connection, String queue, TaskLease lease) {
     return storeFor(connection).complete(connection, queue, lease);
   }

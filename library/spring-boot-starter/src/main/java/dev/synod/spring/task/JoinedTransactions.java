@@ -36,6 +36,14 @@ final class JoinedTransactions implements TaskTransactions {
       "the current transaction does not use the database that holds the tasks, or its transaction"
           + " manager is not a JDBC or JPA transaction manager bean. Use a transaction on that"
           + " database, set synod.tasks.data-source, or pass a connection with in(connection)";
+  private static final String TENANT =
+      "the current transaction uses a database or schema that no worker polls. If Hibernate"
+          + " switches schemas for tenants, set synod.store.schema; if it switches databases,"
+          + " create TaskQueues for each tenant and pass the connection with in(connection)";
+  private static final String KAFKA =
+      "the thread has a Kafka transaction but no database transaction, so the change would commit"
+          + " by itself. Use @Transactional with the database's transaction manager";
+  private static final String KAFKA_HOLDER = "org.springframework.kafka.core.KafkaResourceHolder";
   private static final String READ_ONLY =
       "the current transaction is read-only. Remove readOnly = true, or use a REQUIRES_NEW"
           + " transaction";
@@ -51,11 +59,13 @@ final class JoinedTransactions implements TaskTransactions {
   private final TaskStore store;
   private final HandlerTransactions handlers;
   private final SingletonSupplier<Boolean> reactive;
+  private final SingletonSupplier<Boolean> tenants;
 
   JoinedTransactions(TaskTable table, TaskStore store, ListableBeanFactory beans) {
     this.table = table;
     this.store = store;
     this.handlers = new HandlerTransactions(table, beans);
+    this.tenants = SingletonSupplier.of(() -> JpaTenants.exist(beans));
     this.reactive =
         SingletonSupplier.of(() ->
             BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
@@ -94,6 +104,9 @@ final class JoinedTransactions implements TaskTransactions {
   }
 
   private boolean holdsTasks(ThreadTransaction.Jdbc open) {
+    if (tenants.obtain()) {
+      return on(open.source(), table.database()::isLocationOf);
+    }
     // The store checks where the application's own data source has routed a connection.
     return open.source().equals(table.database().resourceKey())
         || on(open.source(), joined -> table.database().isReachedBy(joined, open.source()));
@@ -104,7 +117,7 @@ final class JoinedTransactions implements TaskTransactions {
       throw rejected(READ_ONLY);
     }
     if (!holdsTasks(open)) {
-      throw rejected(FOREIGN);
+      throw rejected(tenants.obtain() ? TENANT : FOREIGN);
     }
     try {
       return on(open.source(), work);
@@ -119,6 +132,11 @@ final class JoinedTransactions implements TaskTransactions {
   private void checkAlone(DataSource own) {
     if (reactive.obtain()) {
       throw rejected(REACTIVE);
+    }
+    // A listener container's transaction shows only in the producer that it binds to the thread.
+    if (TransactionSynchronizationManager.getResourceMap().values().stream()
+        .anyMatch(bound -> bound.getClass().getName().equals(KAFKA_HOLDER))) {
+      throw rejected(KAFKA);
     }
     if (TransactionSynchronizationManager.hasResource(own)
         && !on(own, JoinedTransactions::autoCommits)) {

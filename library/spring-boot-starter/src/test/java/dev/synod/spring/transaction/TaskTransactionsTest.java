@@ -12,6 +12,8 @@ import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Await;
+import dev.synod.stores.postgres.PostgresTaskSchema;
+import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.apache.kafka.clients.producer.Producer;
+import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
+import org.hibernate.engine.jdbc.connections.spi.AbstractDataSourceBasedMultiTenantConnectionProviderImpl;
+import org.hibernate.engine.jdbc.connections.spi.MultiTenantConnectionProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -33,9 +40,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.interceptor.MatchAlwaysTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -62,6 +74,56 @@ class TaskTransactionsTest {
     @Bean
     JdbcTransactionManager paymentTransactions(@Qualifier("payments") DataSource other) {
       return new JdbcTransactionManager(other);
+    }
+  }
+
+  /** Gives every transaction a connection to the database of one tenant. */
+  @Configuration(proxyBeanMethods = false)
+  static class Tenants {
+
+    @Bean
+    LocalContainerEntityManagerFactoryBean entityManagerFactory(
+        DataSource database, @Qualifier("payments") DataSource tenant) {
+      MultiTenantConnectionProvider<String> connections =
+          new AbstractDataSourceBasedMultiTenantConnectionProviderImpl<>() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected DataSource selectAnyDataSource() {
+              return database;
+            }
+
+            @Override
+            protected DataSource selectDataSource(String name) {
+              return tenant;
+            }
+          };
+      MethodInterceptor resolver =
+          call -> call.getMethod().getReturnType() == boolean.class ? false : "acme";
+      var factory = new Shop.Jpa().entityManagerFactory(database);
+      factory.setJpaPropertyMap(
+          Map.of(
+              "hibernate.multi_tenant_connection_provider",
+              connections,
+              "hibernate.tenant_identifier_resolver",
+              ProxyFactory.getProxy(CurrentTenantIdentifierResolver.class, resolver)));
+      return factory;
+    }
+
+    @Bean
+    PlatformTransactionManager transactionManager(EntityManagerFactory factory) {
+      return new JpaTransactionManager(factory);
+    }
+  }
+
+  @Test
+  void aTaskIsNotStoredInTheTableOfAHibernateTenant() {
+    try (Shop shop = Shop.start(Tenants.class)) {
+      PostgresTaskSchema.create(shop.database("payments"));
+      Tasks<Note> notes = shop.bean(TaskQueues.class).of("notes", Note.class);
+
+      assertThatThrownBy(() -> shop.in().required(() -> notes.add("lost", new Note("hello"))))
+          .hasMessageContaining("that no worker polls");
     }
   }
 
@@ -356,6 +418,45 @@ class TaskTransactionsTest {
 
       assertThatThrownBy(((Runnable) method.getProxy())::run)
           .hasMessageContaining("does not use the database that holds the tasks");
+    }
+
+    @Test
+    void aHandlerThatRollsBackItsConnectionDoesNotSucceed() throws Exception {
+      Tasks<Note> careless =
+          shop.bean(TaskQueues.class)
+              .of("careless", Note.class)
+              .handleInTransaction(
+                  TaskOptions.DEFAULT.withAttempts(1),
+                  (note, task, connection) -> connection.rollback());
+      careless.add("one", new Note("hello"));
+
+      assertThat(Await.finished(careless, "one").note()).contains("must not call");
+    }
+
+    @Test
+    void aListenerContainersKafkaTransactionNeedsADatabaseTransaction() throws Exception {
+      String id = newId();
+      Producer<?, ?> producer =
+          ProxyFactory.getProxy(Producer.class, (MethodInterceptor) call -> null);
+      ProducerFactory<?, ?> producers =
+          ProxyFactory.getProxy(
+              ProducerFactory.class,
+              (MethodInterceptor)
+                  call ->
+                      switch (call.getMethod().getName()) {
+                        case "transactionCapable" -> true;
+                        case "createProducer" -> producer;
+                        default -> null;
+                      });
+      KafkaTransactionManager<?, ?> kafka = new KafkaTransactionManager<>(producers);
+      TransactionStatus container = kafka.getTransaction(null);
+      try {
+        assertThatThrownBy(() -> add(id)).hasMessageContaining("has a Kafka transaction");
+        shop.in().required(() -> add(shop.insert(id)));
+      } finally {
+        kafka.rollback(container);
+      }
+      assertStored(id, true, true);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Dialect.Action;
+import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
@@ -175,6 +176,24 @@ public final class H2Tasks implements TaskStore {
   public Optional<StoredTask> find(String queue, String id) {
     return own("read a task", session -> H2Poll.TABLE.select(session, BY_ID, id, queue)).stream()
         .findFirst();
+  }
+
+  @Override
+  public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
+      throws Exception {
+    // H2 cannot test for a savepoint without rolling back to it, so an uncommitted row marks the
+    // transaction. No queue has a name like this.
+    String mark = "\0" + lease.sequence() + "/" + lease.token();
+    String insert = "insert into synod_task_queue (queue, token) values (?, 0)";
+    String delete = "delete from synod_task_queue where queue = ?";
+    calls.joined("begin a handler", connection, session -> Sql.update(session, insert, mark));
+    HandlerConnection.lend(connection, handler);
+    if (!calls.joined(
+        "check a handler's transaction",
+        connection,
+        session -> Sql.update(session, delete, mark) > 0)) {
+      throw HandlerConnection.ended();
+    }
   }
 
   @Override

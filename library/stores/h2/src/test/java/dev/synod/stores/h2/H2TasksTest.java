@@ -1,5 +1,6 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
@@ -13,7 +14,7 @@ import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-class H2TasksTest implements TaskStoreContract, TaskPollContract {
+class H2TasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
   private JdbcConnectionPool pool;
   private H2Tasks store;
 

@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Dialect.Action;
+import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.jdbc.TaskCalls;
@@ -47,6 +48,7 @@ public final class MariadbTasks implements TaskStore {
           "synod_task force index (primary)");
 
   private static final int TRANSACTION_IN_PROGRESS = 1568;
+  private static final int NO_SUCH_SAVEPOINT = 1305;
 
   private static final String BY_ID = "from synod_task_payload where queue = ? and task_id = ?";
 
@@ -241,6 +243,30 @@ public final class MariadbTasks implements TaskStore {
     String clause = "where seq = (select seq " + BY_ID + ")";
     return committed("read a task", session -> TABLE.select(session, clause, queue, id)).stream()
         .findFirst();
+  }
+
+  @Override
+  public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
+      throws Exception {
+    // A savepoint disappears with its transaction, and the next statement silently begins another.
+    calls.joined(
+        "begin a handler", connection, session -> Sql.update(session, "savepoint before_handler"));
+    HandlerConnection.lend(connection, handler);
+    if (!calls.joined("check a handler's transaction", connection, MariadbTasks::release)) {
+      throw HandlerConnection.ended();
+    }
+  }
+
+  private static boolean release(Connection connection) throws SQLException {
+    try {
+      Sql.update(connection, "release savepoint before_handler");
+      return true;
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == NO_SUCH_SAVEPOINT) {
+        return false;
+      }
+      throw failure;
+    }
   }
 
   @Override

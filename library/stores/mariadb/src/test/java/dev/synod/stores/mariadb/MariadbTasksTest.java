@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
-class MariadbTasksTest implements TaskStoreContract, TaskPollContract {
+class MariadbTasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
   private final MariadbServer server;
   private TaskDatabase database;
 

@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -140,6 +141,13 @@ public final class PostgresTasks implements TaskStore {
   @Override
   public Optional<StoredTask> find(String queue, String id) {
     return session.own("read a task", connection -> TaskRows.find(connection, queue, id));
+  }
+
+  @Override
+  public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
+      throws Exception {
+    // After an error that the handler has caught, PostgreSQL rejects the completion by itself.
+    HandlerConnection.lend(connection, handler);
   }
 
   @Override

@@ -6,33 +6,35 @@ import java.time.Duration;
 /**
  * Spaces out the polls of a worker that keeps up with a steady stream of tasks.
  *
- * <p>Such a worker would otherwise poll for every one or two tasks, and its commits would cost the
- * database more than those of the producers. After a burst of claims, each further claim is
- * therefore followed by a short rest. A worker that is falling behind never rests.
+ * <p>Such a worker would otherwise poll two or three times for every task, and its polls would cost
+ * the database more than the producers do. While more than 100 tasks per second arrive, each poll
+ * is therefore followed by a short rest. A worker that is falling behind never rests.
  */
 final class Pace {
-  private static final long INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long BURST_NANOS = 8 * INTERVAL_NANOS;
+  private static final long DEBT_PER_TASK_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long BURST_NANOS = 16 * DEBT_PER_TASK_NANOS;
+  private static final long REST_NANOS = Duration.ofMillis(25).toNanos();
 
   /** A claimed task that is older than this shows that the worker is behind. */
-  private static final Duration FRESH = Duration.ofMillis(25);
+  private static final Duration FRESH = Duration.ofMillis(100);
 
-  /** Grows by one interval with each claim, and shrinks as time passes. */
+  /** Grows with each claimed task, and shrinks as time passes. */
   private long debtNanos;
 
-  private long lastClaimAt;
+  private long lastPollAt;
+  private boolean behind;
 
   /** Returns how long to rest after a poll that was sent at the given time. */
   long restNanos(Poll request, Poll.Response response, long sent) {
-    if (response.claimed().isEmpty()) {
-      return 0;
+    int claimed = response.claimed().size();
+    long remaining = debtNanos == 0 ? 0 : Math.max(0, debtNanos - (sent - lastPollAt));
+    debtNanos = Math.min(remaining + claimed * DEBT_PER_TASK_NANOS, BURST_NANOS + 2 * REST_NANOS);
+    lastPollAt = sent;
+    if (claimed > 0) {
+      behind =
+          claimed == request.limit()
+              || response.claimed().stream().anyMatch(task -> task.age().compareTo(FRESH) > 0);
     }
-    long remaining = debtNanos == 0 ? 0 : Math.max(0, debtNanos - (sent - lastClaimAt));
-    debtNanos = Math.min(remaining, BURST_NANOS) + INTERVAL_NANOS;
-    lastClaimAt = sent;
-    boolean behind =
-        response.claimed().size() == request.limit()
-            || response.claimed().stream().anyMatch(task -> task.age().compareTo(FRESH) > 0);
-    return behind ? 0 : Math.max(0, debtNanos - BURST_NANOS);
+    return behind || debtNanos <= BURST_NANOS ? 0 : REST_NANOS;
   }
 }

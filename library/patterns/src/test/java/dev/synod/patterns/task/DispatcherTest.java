@@ -66,9 +66,9 @@ class DispatcherTest {
         world.host.sleep(Duration.ofMillis(1));
       }
       world.pass(1);
-      assertThat(ages).hasSize(1_000).allMatch(age -> age.toMillis() <= 12);
+      assertThat(ages).hasSize(1_000).allMatch(age -> age.toMillis() <= 25);
       assertThat(ages.getFirst()).isLessThan(Duration.ofMillis(1));
-      assertThat(polls).hasValueLessThan(200);
+      assertThat(polls).hasValueLessThan(100);
     });
   }
 

@@ -44,6 +44,9 @@ final class TaskNotifier {
   /** The pause after a notification, which limits the rate under load. */
   private static final long RATE_NANOS = Duration.ofMillis(10).toNanos();
 
+  /** Workers poll no more often than this while tasks arrive in a steady stream. */
+  private static final long BUSY_RATE_NANOS = Duration.ofMillis(25).toNanos();
+
   private static final long FAILURE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long FORGET_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long IDLE_NANOS = Duration.ofSeconds(30).toNanos();
@@ -132,7 +135,7 @@ final class TaskNotifier {
           pending.remove(change.getKey(), change.getValue());
         }
       }
-      return notified ? RATE_NANOS : 0;
+      return !notified ? 0 : sent.size() > 2 ? BUSY_RATE_NANOS : RATE_NANOS;
     } catch (RuntimeException failure) { // The workers report an outage, and poll without this.
       System.getLogger(TaskNotifier.class.getPackageName())
           .log(System.Logger.Level.DEBUG, "could not notify task workers", failure);

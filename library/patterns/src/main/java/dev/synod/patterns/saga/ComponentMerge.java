@@ -49,12 +49,14 @@ final class ComponentMerge<T> implements ParallelSteps.Merge<T> {
     if (Objects.equals(ours, original)) {
       return theirs;
     }
-    if (Objects.equals(theirs, original) || Objects.equals(theirs, ours)) {
+    // Equal amounts or lists are no agreement: both branches may have added the same to a total.
+    boolean isLabel = ours instanceof Boolean || ours instanceof Enum<?> || ours instanceof String;
+    if (Objects.equals(theirs, original) || (isLabel && Objects.equals(theirs, ours))) {
       return ours;
     }
     // The values stay out of the message, because it is logged.
     throw new IllegalArgumentException(
-        ("two branches changed the component '%s' to different values; give each"
+        ("two branches changed the component '%s'; give each"
                 + " branch its own component, or specify a function with mergeWith()")
             .formatted(component.getName()));
   }

@@ -68,7 +68,7 @@ public final class ParallelSteps<T> {
   /**
    * Sets the function that merges the results of the branches, which a saga with a custom codec
    * requires. By default, records are merged by component, and a branch fails if another one has
-   * changed the same component to a different value.
+   * changed the same component, unless both have set it to the same boolean, enum or string.
    */
   public ParallelSteps<T> mergeWith(Merge<T> function) {
     return new ParallelSteps<>(branches, function);

@@ -145,7 +145,7 @@ class ParallelStepsTest {
         assertThat(reason(run(writing("one", "two").withForwardRecovery(5))))
             .startsWith(
                 "b: cannot merge the result with that of a: two branches changed the component"
-                    + " 'hotel' to different values"));
+                    + " 'hotel';"));
     assertThat(travel.calls).containsExactlyInAnyOrder("-a", "-b");
     assertThat(travel.events).filteredOn(TransactionEvent.StepFailed.class::isInstance).hasSize(1);
   }
@@ -155,6 +155,15 @@ class ParallelStepsTest {
     travel.host.run(() ->
         assertThat(run(writing("one", "one")))
             .isEqualTo(new SagaOutcome.Completed<>(new Trip("one", "", ""))));
+  }
+
+  @Test
+  void twoEqualAdditionsToATotalAreAConflict() {
+    record Bill(int cents) {}
+    Bill added = new Bill(100);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new ComponentMerge<Bill>().merge(new Bill(0), added, added))
+        .withMessageContaining("two branches changed the component 'cents'");
   }
 
   @Test

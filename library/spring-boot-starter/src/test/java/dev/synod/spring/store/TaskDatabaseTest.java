@@ -21,6 +21,7 @@ import dev.synod.testing.RequiresTool;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -135,6 +136,30 @@ class TaskDatabaseTest {
           assertThat(database.queryForList("select 1 from billing.synod_task")).hasSize(1);
           assertThat(log).contains("up to 9 connections, and notifications use 1");
         });
+  }
+
+  @Test
+  void theListenerReturnsItsConnectionBeforeThePoolCloses() {
+    AtomicInteger borrowedAtClose = new AtomicInteger(-1);
+    HikariDataSource pool =
+        new HikariDataSource() {
+          @Override
+          public void close() {
+            borrowedAtClose.set(getHikariPoolMXBean().getActiveConnections());
+            super.close();
+          }
+        };
+    pool.setJdbcUrl(Postgres.newDatabase());
+    pool.setMinimumIdle(0);
+    String listeners =
+        "select 1 from pg_stat_activity where datname = current_database()"
+            + " and (query like 'listen %' or query = 'select 1')";
+
+    withTasks(pool)
+        .run(application ->
+            Await.until(() -> !new JdbcTemplate(pool).queryForList(listeners).isEmpty()));
+
+    assertThat(borrowedAtClose).hasValue(0);
   }
 
   @Test

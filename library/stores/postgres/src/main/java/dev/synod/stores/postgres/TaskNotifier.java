@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends {@code NOTIFY} for transactions that have changed tasks, after they have ended.
@@ -50,6 +51,7 @@ final class TaskNotifier {
   private static final long FAILURE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long FORGET_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long IDLE_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
   private static final int MAX_PENDING = 10_000;
 
   private record Change(String queue, long transaction) {}
@@ -61,6 +63,7 @@ final class TaskNotifier {
 
   private final Semaphore arrived = new Semaphore(0);
   private final AtomicBoolean running = new AtomicBoolean();
+  private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
   TaskNotifier(TaskSession session) {
@@ -82,20 +85,31 @@ final class TaskNotifier {
   private void startIfNeeded() {
     if (!running.get() && !closed && !pending.isEmpty() && running.compareAndSet(false, true)) {
       try {
-        Thread.ofPlatform()
-            .daemon()
-            .inheritInheritableThreadLocals(false)
-            .name("synod-task-notifier")
-            .start(this::run);
+        thread =
+            Thread.ofPlatform()
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .name("synod-task-notifier")
+                .start(this::run);
       } catch (OutOfMemoryError noThread) { // The next change tries again.
         running.set(false);
       }
     }
   }
 
+  /** Waits for a notification that is being sent, because the pool is often closed next. */
   void close() {
     closed = true;
     arrived.release();
+    Thread sending = thread;
+    if (sending != null) {
+      LockSupport.unpark(sending);
+      try {
+        sending.join(CLOSE_TIMEOUT);
+      } catch (InterruptedException interrupt) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private void run() {

@@ -37,6 +37,7 @@ record TaskOutput(Terminal terminal, boolean json) {
               .numbers("Running", queue -> queue.statistics.running())
               .numbers("Dead letters", queue -> queue.statistics.dead()),
           "Queue");
+      terminal.line("Delayed tasks are not counted. Run 'task list QUEUE --state waiting'.");
     }
   }
 
@@ -87,6 +88,13 @@ record TaskOutput(Terminal terminal, boolean json) {
     field("Key", key(task));
     field("State", Words.of(task.state()));
     blocker.ifPresent(dead -> field("Blocked by", "dead letter " + dead.id()));
+    if (blocker.isEmpty() && task.state() == TaskState.WAITING && task.key() != null) {
+      // Finding the head of the key would take a scan of the queue's waiting tasks.
+      field(
+          "Order",
+          "Earlier tasks of its key may hold it back. To list them, run\n"
+              + "'task list QUEUE --key KEY' with --state running or --state waiting.");
+    }
     field("Attempts", Integer.toString(task.attempts()));
     field("Age", time(task.age()));
     if (task.state() == TaskState.WAITING || task.state() == TaskState.RUNNING) {

@@ -150,6 +150,24 @@ class TaskCommandTest {
   }
 
   @Test
+  void tasksThatAreDelayedOrBehindTheirKeyAreExplained() throws Exception {
+    try (TaskStore store = create(h2())) {
+      Tasks<Mail> mails = TaskQueues.over(store).of("mail", Mail.class);
+      Mail mail = new Mail("ann@example.com");
+      store.transaction(connection -> {
+        mails.in(connection).inOrderOf("ann").after(Duration.ofDays(1)).add("delayed", mail);
+        mails.in(connection).inOrderOf("ann").add("behind", mail);
+        return mails.in(connection).add("unordered", mail);
+      });
+    }
+
+    assertThat(out("list")).contains("Delayed tasks are not counted", "--state waiting");
+    assertThat(out("show", "mail", "behind")).contains("Earlier tasks of its key may hold it back");
+    assertThat(out("show", "mail", "unordered")).doesNotContain("Earlier tasks");
+    assertThat(out("list", "mail", "--key", "ann", "--state", "waiting")).contains("delayed");
+  }
+
+  @Test
   void aTruncatedListSaysHowToContinue() throws Exception {
     fill(create(h2()));
     JsonNode page = json("list", "mail", "--limit", "2");

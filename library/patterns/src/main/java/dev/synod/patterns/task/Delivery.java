@@ -22,6 +22,7 @@ record Delivery<T>(
     TaskOptions options,
     Handler<T> handler) {
   private static final int MAX_REASON_CHARS = 1_000;
+  private static final String ELLIPSIS = "...";
 
   /** The application's code. */
   sealed interface Handler<T> {}
@@ -166,9 +167,11 @@ record Delivery<T>(
   /** A reason that the database rejected would fail the whole poll, again and again. */
   static String storable(String reason) {
     StringBuilder text = new StringBuilder();
-    reason
-        .substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
-        .codePoints()
+    String kept =
+        reason.length() <= MAX_REASON_CHARS
+            ? reason
+            : reason.substring(0, MAX_REASON_CHARS - ELLIPSIS.length()) + ELLIPSIS;
+    kept.codePoints()
         .map(
             c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? ' ' : c)
         .forEach(text::appendCodePoint);

@@ -48,6 +48,12 @@ class DeliveryTest {
   }
 
   @Test
+  void aTruncatedReasonEndsWithAnEllipsis() {
+    assertThat(Delivery.storable("x".repeat(1_000))).isEqualTo("x".repeat(1_000));
+    assertThat(Delivery.storable("x".repeat(1_001))).isEqualTo("x".repeat(997) + "...");
+  }
+
+  @Test
   void aDeadLetterBlocksItsKeyUntilItIsRetried() {
     world.host.run(() -> {
       AtomicBoolean broken = new AtomicBoolean(true);

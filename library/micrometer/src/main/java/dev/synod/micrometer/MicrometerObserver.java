@@ -130,6 +130,7 @@ public final class MicrometerObserver implements Observer {
           meters.counter("synod.task.dead.lettered", NAME, queue).increment();
       case TaskEvent.LeaseLost lost ->
           meters.counter("synod.task.lease.lost", NAME, queue).increment();
+      case TaskEvent.CanceledIdReused reused -> {} // This is only logged.
     }
   }
 

@@ -43,6 +43,7 @@ record LoggingObserver(System.Logger log) implements Observer {
       case TaskEvent.Failed failed -> log.log(Level.WARNING, failed.message(), failed.failure());
       case TaskEvent.DeadLettered dead -> log.log(Level.ERROR, dead.message());
       case TaskEvent.LeaseLost lost -> log.log(Level.WARNING, lost.message());
+      case TaskEvent.CanceledIdReused reused -> log.log(Level.WARNING, reused.message());
     }
   }
 

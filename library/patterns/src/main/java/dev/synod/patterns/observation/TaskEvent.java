@@ -23,6 +23,10 @@ public sealed interface TaskEvent {
                   event.reason());
       case LeaseLost event ->
           "Task '%s' in queue '%s' was taken over by another worker".formatted(event.id(), queue());
+      case CanceledIdReused event ->
+          ("Task '%s' was not added to queue '%s' and will not run, because a canceled task has"
+                  + " this ID. To reschedule a task, use a new ID")
+              .formatted(event.id(), queue());
     };
   }
 
@@ -59,4 +63,7 @@ public sealed interface TaskEvent {
 
   /** Another worker took over a task that this process had claimed, so it may run twice. */
   record LeaseLost(String queue, String id) implements TaskEvent {}
+
+  /** A task was not added, because a canceled task has its ID. */
+  record CanceledIdReused(String queue, String id) implements TaskEvent {}
 }

@@ -2,8 +2,10 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the payload type
  */
 public final class Tasks<T> {
+  private static final String SAGA_QUEUES = "saga/";
+
+  /** Each look-up takes a round trip, and a repeated batch consists only of duplicates. */
+  private static final int MAX_EXAMINED_DUPLICATES = 10;
+
   private final TaskQueues queues;
   private final String name;
   private final ResultCodec<T> codec;
@@ -105,7 +113,8 @@ public final class Tasks<T> {
 
   /**
    * Adds a task, which exists only if the transaction commits. This takes one round trip. If
-   * another open transaction has added the same ID, the call waits for it.
+   * another open transaction has added the same ID, the call waits for it. A duplicate is then
+   * read, and a warning is logged if it is a canceled task.
    *
    * @param id unique within the queue: 1 to 600 bytes of UTF-8, without control characters
    * @param payload at most 1,000,000 bytes when encoded
@@ -118,7 +127,8 @@ public final class Tasks<T> {
   }
 
   /**
-   * Adds tasks in the map's order, in fewer round trips than {@link #add} takes.
+   * Adds tasks in the map's order, in fewer round trips than {@link #add} takes. Only the first ten
+   * duplicates are checked for canceled tasks.
    *
    * @param payloads the payloads by task ID
    * @return the number of tasks whose IDs were new
@@ -150,12 +160,27 @@ public final class Tasks<T> {
 
   private int add(List<NewTask> tasks) {
     List<Boolean> added = change(joined -> queues.runtime().store().add(joined, tasks));
+    // Sagas cancel their own tasks, and expect to meet those IDs again.
+    if (added.contains(false) && !name.startsWith(SAGA_QUEUES)) {
+      IntStream.range(0, tasks.size())
+          .filter(index -> !added.get(index))
+          .limit(MAX_EXAMINED_DUPLICATES)
+          .forEach(index -> reportIfCanceled(tasks.get(index).id()));
+    }
     return Collections.frequency(added, true);
+  }
+
+  /** A caller that cancels a task and adds its ID again probably expects the new task to run. */
+  private void reportIfCanceled(String id) {
+    if (find(id).filter(task -> task.state() == TaskState.CANCELED).isPresent()) {
+      queues.runtime().observer().happened(new TaskEvent.CanceledIdReused(name, id));
+    }
   }
 
   /**
    * Cancels a task that is waiting or dead-lettered, if the transaction commits. An earlier attempt
-   * may already have had an effect. The ID remains in use until the task's retention expires.
+   * may already have had an effect. The ID remains in use until the task's retention expires, so
+   * reschedule a task with a new ID.
    *
    * @return false if the task does not exist, is running, or has finished
    */

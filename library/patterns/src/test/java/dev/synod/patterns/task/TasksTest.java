@@ -4,9 +4,11 @@ import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,52 @@ class TasksTest {
       assertThat(world.handled).containsExactly("next");
       assertThat(mails.cancel("next")).isFalse();
       assertThat(mails.cancel("unknown")).isFalse();
+    });
+  }
+
+  @Test
+  void addingTheIdOfACanceledTaskIsReportedAndDoesNotReviveIt() {
+    world.host.run(() -> {
+      Connection transaction = world.store.connect();
+      Tasks<Mail> mails = world.mails().in(transaction);
+      add(mails, "reminder", "reminder");
+      transaction.commit();
+      assertThat(world.events).isEmpty();
+
+      mails.cancel("reminder");
+      assertThat(mails.add("reminder", new Mail("later"))).isFalse();
+      transaction.commit();
+      assertThat(world.events).containsExactly(new TaskEvent.CanceledIdReused("mail", "reminder"));
+      assertThat(world.events.getFirst().message()).contains("use a new ID");
+      mails.handle(world::record);
+      world.pass(5);
+      assertThat(world.handled).isEmpty();
+    });
+  }
+
+  @Test
+  void onlyAFewDuplicatesAreLookedUpAndNoneInTheQueueOfASaga() {
+    world.host.run(() -> {
+      List<String> calls = new ArrayList<>();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            calls.add(method);
+            return request.call();
+          });
+      Tasks<Mail> saga = queues.of("saga/order", Mail.class).in(world.store.connect());
+      add(saga, "timer");
+      saga.cancel("timer");
+      add(saga, "timer");
+      var batch = new LinkedHashMap<String, Mail>();
+      for (int number = 0; number < 50; number++) {
+        batch.put("mail-" + number, new Mail("hello"));
+      }
+      world.mails(queues).addAll(batch);
+      assertThat(calls).doesNotContain("find");
+
+      world.mails(queues).addAll(batch);
+      assertThat(calls).filteredOn("find"::equals).hasSize(10);
+      assertThat(world.events).isEmpty();
     });
   }
 

@@ -58,6 +58,7 @@ final class LogObserver implements Observer {
       case TaskEvent.Failed failed -> LOG.warn("{}", failed.message(), failed.failure());
       case TaskEvent.DeadLettered dead -> LOG.error("{}", dead.message());
       case TaskEvent.LeaseLost lost -> LOG.warn("{}", lost.message());
+      case TaskEvent.CanceledIdReused reused -> LOG.warn("{}", reused.message());
       default -> {} // ordinary events, which metrics count
     }
   }

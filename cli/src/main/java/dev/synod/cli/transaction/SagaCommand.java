@@ -235,10 +235,12 @@ public final class SagaCommand implements Callable<Integer> {
       throw new BadInputException(
           "saga: \"%s\" has changed since it was read. List the sagas again.".formatted(key));
     }
-    terminal.line(
-        verb == Verb.FORCE
-            ? key + " was terminated"
-            : key + " will resume at the next recovery pass");
+    terminal.line(key + (verb == Verb.FORCE ? " was terminated" : " " + prospect()));
+  }
+
+  private String prospect() {
+    return (verb == Verb.CANCEL ? "will be compensated" : "will resume")
+        + " at the next recovery pass";
   }
 
   private boolean decide(SagaOperator operator, Case each, String by) throws InterruptedException {
@@ -273,8 +275,6 @@ public final class SagaCommand implements Callable<Integer> {
     terminal.line(
         "%d of %d sagas %s"
             .formatted(
-                decided,
-                selected.size(),
-                verb == Verb.FORCE ? "were terminated" : "will resume at the next recovery pass"));
+                decided, selected.size(), verb == Verb.FORCE ? "were terminated" : prospect()));
   }
 }

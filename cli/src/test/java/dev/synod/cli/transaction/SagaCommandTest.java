@@ -83,7 +83,7 @@ class SagaCommandTest {
     Synod.Outcome cancelled = saga("cancel", "--step", "letter", "--by", "ann");
     assertThat(cancelled.out())
         .contains("at step 'letter': the saga can no longer be compensated")
-        .contains("0 of 1 sagas will resume");
+        .contains("0 of 1 sagas will be compensated at the next recovery pass");
     assertThat(saga("force", "--step", "letter", "--because", "paper", "--by", "ann").out())
         .isEqualTo("1 of 1 sagas were terminated\n");
     assertThat(saga("list", "--open").out()).isEqualTo("No unfinished sagas.\n");

@@ -219,8 +219,11 @@ public final class SagaOperator {
     SagaQueue queue = new SagaQueue(queues, saga.name());
     return unchanged(open)
         .flatMap(SagaCases::progress)
-        .map(progress -> saga.signal(progress, fields, who))
-        .map(signal -> queue.committed(tasks -> SagaQueue.signal(tasks, signal)));
+        .map(progress -> {
+          SagaMessage.Signal signal = saga.signal(progress, fields, who);
+          return queue.committed(tasks ->
+              SagaQueue.signal(tasks, signal, progress.waits(), leases.host().timeOfDay()));
+        });
   }
 
   private Page list(String after, int most, Predicate<Progress> which) {

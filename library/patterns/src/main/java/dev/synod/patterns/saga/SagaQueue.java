@@ -7,10 +7,12 @@ import dev.synod.patterns.saga.SagaMessage.Closed;
 import dev.synod.patterns.saga.SagaMessage.Signal;
 import dev.synod.patterns.saga.SagaMessage.Start;
 import dev.synod.patterns.saga.SagaMessage.Timer;
+import dev.synod.patterns.saga.StoredWaits.Waiting;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,11 +21,15 @@ import java.util.function.Function;
  *
  * <p>A signal of a saga has one task ID. Its sender adds a {@link Signal} under that ID, and
  * whoever ends the wait without the signal adds a {@link Closed}. The database accepts only the
- * first, which decides the race, and tells the sender so in the sender's own transaction.
+ * first, which decides the race, and tells the sender so in the sender's own transaction. A sender
+ * that finds the wait's timer due adds the {@code Closed} itself, because no worker may be running.
  */
 final class SagaQueue {
 
   private static final int CLEAN_UP_BATCH = 1_000;
+
+  /** Before a deadline is this close by the sender's clock, the database is not asked about it. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final TaskQueues queues;
   private final TaskStore store;
@@ -60,8 +66,46 @@ final class SagaQueue {
     return offer(transaction, signal, signal);
   }
 
+  /**
+   * Sends a signal to a saga whose entry the sender has read.
+   *
+   * @param now the sender's time of day, if it has a wall clock
+   */
+  static SignalResult signal(
+      Tasks<SagaMessage> transaction, Signal signal, WaitProgress waits, Optional<Instant> now) {
+    if (waits.hasReceived(signal.name())) {
+      return SignalResult.DUPLICATE;
+    }
+    boolean late =
+        !waits.mayReceive(signal.name())
+            || waits
+                .lastChanceFor(signal.name())
+                .filter(wait -> isOverdue(transaction, signal.id(), wait, now))
+                .isPresent();
+    return late ? refuse(transaction, signal) : signal(transaction, signal);
+  }
+
+  /** The sender's clock decides only if the timer is newer than the transaction's snapshot. */
+  private static boolean isOverdue(
+      Tasks<SagaMessage> transaction, String id, Waiting wait, Optional<Instant> now) {
+    Optional<Duration> left =
+        now.flatMap(time -> wait.deadline().map(end -> Duration.between(time, end)));
+    if (left.filter(time -> time.compareTo(CLOCK_SKEW) > 0).isPresent()) {
+      return false;
+    }
+    return transaction
+        .find(timerId(id, wait.timer()))
+        .map(SagaQueue::hasComeDue)
+        .orElseGet(() -> left.filter(time -> !time.isPositive()).isPresent());
+  }
+
+  /** After a claim, {@code dueIn} refers to the lease or the next attempt, not to the deadline. */
+  private static boolean hasComeDue(StoredTask timer) {
+    return timer.state() != TaskState.CANCELED && (timer.token() != 0 || timer.dueIn().isZero());
+  }
+
   /** Refuses a signal whose wait is over, unless another sender was told that it is accepted. */
-  static SignalResult refuse(Tasks<SagaMessage> transaction, Signal signal) {
+  private static SignalResult refuse(Tasks<SagaMessage> transaction, Signal signal) {
     SignalResult result = offer(transaction, signal, new Closed(signal.id()));
     return result == SignalResult.ACCEPTED ? SignalResult.TOO_LATE : result;
   }

@@ -242,7 +242,8 @@ public final class Sagas<T> {
   /**
    * Sends a signal to a saga if the connection's transaction commits. The signal is kept until the
    * saga waits for it, and may precede the start. This takes one round trip on that connection, or
-   * two if the signal is not accepted. It also reads the saga's entry, for at most a second.
+   * two if the signal is not accepted, and one more if the wait's deadline is less than five
+   * minutes away or has passed. It also reads the saga's entry, for at most a second.
    *
    * @throws IllegalArgumentException if no definition awaits a signal with this name and payload
    *     type

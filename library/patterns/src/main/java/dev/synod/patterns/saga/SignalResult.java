@@ -10,8 +10,8 @@ public enum SignalResult {
   /** A signal with this name was accepted earlier. The first payload counts. */
   DUPLICATE,
   /**
-   * The saga will not receive the signal, because the wait has timed out or was skipped, or the
-   * saga was compensated. The payload is dropped, so the sender must undo what the signal
+   * The saga will not receive the signal, because its deadline has passed, the wait was skipped, or
+   * the saga was compensated. The payload is dropped, so the sender must undo what the signal
    * announces.
    */
   TOO_LATE

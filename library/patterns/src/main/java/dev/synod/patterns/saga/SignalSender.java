@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Sends the signals of the application. The task that has decided a wait can be deleted long before
- * the saga is, so the sender first reads the saga's entry.
+ * the saga is, so the sender first reads the saga's entry. The entry also names the wait's timer.
  *
  * <p>The caller holds a connection, and the read may need a second one from the same pool. If all
  * callers waited for that, none would get one. The read therefore runs in another thread and has a
@@ -33,13 +33,9 @@ final class SignalSender {
   }
 
   SignalResult send(Tasks<SagaMessage> transaction, Signal signal) {
-    Optional<WaitProgress> waits = look(signal.id());
-    if (waits.isPresent() && waits.get().hasReceived(signal.name())) {
-      return SignalResult.DUPLICATE;
-    }
-    return waits.isPresent() && !waits.get().mayReceive(signal.name())
-        ? SagaQueue.refuse(transaction, signal)
-        : SagaQueue.signal(transaction, signal);
+    return look(signal.id())
+        .map(waits -> SagaQueue.signal(transaction, signal, waits, host.timeOfDay()))
+        .orElseGet(() -> SagaQueue.signal(transaction, signal));
   }
 
   /** Returns the waits of a saga, or empty if it is not retained or cannot be read in time. */
@@ -84,7 +80,7 @@ final class SignalSender {
     if (now - readsResumeAt >= 0) {
       readsResumeAt = now + SUSPENSION.toNanos();
       host.report(
-          "could not read saga '%s' before a signal; a very late signal can become a dead letter"
+          "could not read saga '%s' before a signal; a late signal can be accepted"
               .formatted(runner.key(id)),
           failure);
     }

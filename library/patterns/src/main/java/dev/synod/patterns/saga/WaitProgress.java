@@ -50,6 +50,13 @@ record WaitProgress(Progress progress) {
     return stored().current().filter(wait -> isAtWait() && wait.step().equals(progress.step()));
   }
 
+  /** The wait that has begun, if it is the last one for a signal. */
+  Optional<Waiting> lastChanceFor(String signal) {
+    return current()
+        .filter(wait -> signal(progress.index()).equals(Optional.of(signal)))
+        .filter(wait -> !signalsFrom(progress.index() + 1).contains(signal));
+  }
+
   Optional<SagaWait> visible() {
     return current().map(waiting -> waiting.visible(signal(progress.index())));
   }

@@ -3,6 +3,9 @@ package dev.synod.patterns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.SagaOutcome;
@@ -11,6 +14,8 @@ import dev.synod.patterns.saga.SignalResult;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TaskRuntime;
+import dev.synod.patterns.task.TaskTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -67,6 +72,32 @@ public interface TaskSagaContract extends TaskStoreUnderTest {
         assertThat(accept(one, sender, "" + id))
             .isEqualTo(late ? SignalResult.TOO_LATE : SignalResult.DUPLICATE);
       }
+    }
+  }
+
+  @Test
+  default void aSignalIsTooLateOnceItsTimerIsDueAlthoughNoWorkerRuns() throws Exception {
+    Saga<Offer> saga =
+        Saga.of("offer", Offer.class)
+            .await("accepted", Offer.class, Duration.ofMinutes(4), (offer, signal) -> signal);
+    Leases leases = Leases.over(new MemoryStore(InstantSource.system()));
+    TaskRuntime runtime =
+        new TaskRuntime(
+            store(),
+            TaskTransactions.explicit(store()),
+            leases.host(),
+            leases.observer(),
+            TaskRuntime.Settings.NONE);
+    try (TaskQueues stopped = new TaskQueues(runtime);
+        Connection sender = connection()) {
+      Sagas<Offer> sagas =
+          new Sagas<>(leases, SagaOptions.DEFAULT.onAnyStore(), stopped, saga, List.of());
+      sagas.run("late", new Offer(Instant.EPOCH, false));
+      StoredTask timer = store().list("saga/offer", TaskState.WAITING, 0, 1).getFirst();
+      assertThat(store().resolve(timer, TaskStore.Resolution.RETRY, "due now")).isTrue();
+      sagas.run("early", new Offer(Instant.EPOCH, false));
+      assertThat(accept(sagas, sender, "late")).isEqualTo(SignalResult.TOO_LATE);
+      assertThat(accept(sagas, sender, "early")).isEqualTo(SignalResult.ACCEPTED);
     }
   }
 

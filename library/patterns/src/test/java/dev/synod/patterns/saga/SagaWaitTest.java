@@ -290,12 +290,10 @@ class SagaWaitTest {
       mortal.running(orders.prepaid);
       orders.skip(TIMEOUT);
       assertThat(mortal.dead).isTrue();
-      boolean accepted = orders.pay(sagas, "17") == SignalResult.ACCEPTED;
-      assertThat(accepted).isEqualTo(write == 1 && !takesEffect);
+      assertThat(orders.pay(sagas, "17")).isEqualTo(SignalResult.TOO_LATE);
       orders.running(orders.prepaid);
       orders.recover();
-      assertThat(String.join(" ", orders.effects))
-          .isEqualTo(accepted ? "reserve pack ship" : "reserve -reserve");
+      assertThat(orders.effects).containsExactly("reserve", "-reserve");
     });
   }
 }

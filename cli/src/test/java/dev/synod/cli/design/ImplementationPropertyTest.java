@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Random requirements on every engine, held against the files that are generated for them. */
 class ImplementationPropertyTest {
 
-  private static final int SEEDS = Integer.getInteger("synod.implementation.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("synod.implementation.seeds", 100);
 
   private static final List<String> RULES =
       List.of(

@@ -99,7 +99,10 @@ final class SagaParticipants {
     if (++done.times[step] > 1) {
       broke(SagaScenario.ONE_EFFECT, saga, step, "took effect twice");
     }
-    if (done.undone) {
+    // Parallel steps are compensated concurrently, so a delayed action can follow the compensation
+    // of another branch. Its own compensation must still undo it before the saga ends.
+    boolean isBranch = shape.parallel() > 1 && step < shape.parallel();
+    if (done.undone && !isBranch) {
       broke(SagaScenario.ONE_END, saga, step, "took effect after compensation had started");
     }
   }

@@ -73,8 +73,8 @@ public final class SagaCommand implements Callable<Integer> {
       arity = "0..1",
       index = "1",
       description =
-          "Saga key, as shown by list. Required for every action except list, unless --step or"
-              + " --reason is given.")
+          "Saga key, as shown by list. Required for every action except list, unless --step,"
+              + " --reason or --waiting is given.")
   private @Nullable String saga;
 
   @Parameters(
@@ -127,11 +127,11 @@ public final class SagaCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    String filter = step != null ? step : because;
+    String filter = filterOption();
     VerbArguments.check(
         "saga", verb, "SAGA", saga != null || verb == Verb.LIST ? saga : filter, who);
     if (saga != null && filter != null) {
-      throw new BadInputException("saga: SAGA cannot be combined with --step or --because");
+      throw new BadInputException("saga: SAGA cannot be combined with " + filter);
     }
     checkSignalAndOutput();
     try (CoordinationStore opened = store.open("saga", environment)) {
@@ -145,6 +145,16 @@ public final class SagaCommand implements Callable<Integer> {
     } catch (StoreException failure) {
       throw new BadInputException("--store: " + failure.getMessage());
     }
+  }
+
+  /** Returns an option that narrows the selection, which can take the place of SAGA. */
+  private @Nullable String filterOption() {
+    if (step != null) {
+      return "--step";
+    } else if (because != null) {
+      return "--reason";
+    }
+    return waiting ? "--waiting" : null;
   }
 
   private void checkSignalAndOutput() {

@@ -15,7 +15,6 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.report.html.Table;
 import dev.synod.report.html.Words;
-import dev.synod.stores.jdbc.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,6 +31,8 @@ import picocli.CommandLine.Parameters;
     name = "transaction",
     description = "Lists and resolves in-doubt two-phase commit transactions.",
     footer = {
+      "",
+      "--store names the coordination store that holds the commit decisions.",
       "",
       "Use commit only if every database has prepared the transaction; rollback is always safe. The"
           + " application applies the decision at its next recovery pass.",
@@ -64,15 +66,7 @@ public final class TransactionCommand implements Callable<Integer> {
       description = "Transaction ID, as shown by list. Required for commit and rollback.")
   private @Nullable String transaction;
 
-  @Option(
-      names = "--store",
-      paramLabel = "URL",
-      description =
-          "JDBC URL of the coordination store that holds the commit decisions (PostgreSQL, MariaDB,"
-              + " MySQL or H2). Defaults to $"
-              + StoreUrl.VARIABLE
-              + ", which keeps the password off the command line.")
-  private @Nullable String store;
+  @Mixin private StoreOption store = new StoreOption();
 
   @Option(
       names = "--database",
@@ -118,8 +112,7 @@ public final class TransactionCommand implements Callable<Integer> {
   public Integer call() {
     VerbArguments.check("transaction", verb, "TRANSACTION", transaction, who);
     Participant<?>[] all = participants();
-    try (CoordinationStore opened =
-        StoreUrl.open("transaction", store, Schema.DEFAULT, environment)) {
+    try (CoordinationStore opened = store.open("transaction", environment)) {
       TwoPhaseCommit commit = TwoPhaseCommit.over(opened);
       Recovery recovery = commit.recovery(all);
       if (transaction == null || who == null) {

@@ -97,6 +97,19 @@ class SagaSignalTest {
   }
 
   @Test
+  void waitingSelectsTheSagasToCancelInPlaceOfAKey() throws InterruptedException {
+    Synod.Outcome both = saga("cancel " + KEY + " --waiting --by ann");
+    assertThat(both.status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(both.err()).isEqualTo("synod: saga: SAGA cannot be combined with --waiting\n");
+    assertThat(saga("cancel --waiting").err()).isEqualTo("synod: saga cancel: missing --by\n");
+
+    assertThat(saga("cancel --waiting --by ann").out())
+        .isEqualTo("1 of 1 sagas will be compensated at the next recovery pass\n");
+    orders.recover();
+    assertThat(orders.find("17")).containsInstanceOf(SagaOutcome.Compensated.class);
+  }
+
+  @Test
   void anInvalidSignalIsNotSent() {
     String signal = "signal " + KEY + " paid --by ann --field note=cash ";
     assertThat(saga(signal + "--field cents=many").err())

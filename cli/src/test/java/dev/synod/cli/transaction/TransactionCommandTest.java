@@ -15,6 +15,7 @@ import dev.synod.patterns.commit.TwoPhaseCommit;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.stores.jdbc.Schema;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,21 @@ class TransactionCommandTest {
     try (H2Store store = H2Store.open(folder.resolve("store"), Durability.POWER_LOSS)) {
       assertThat(TwoPhaseCommit.over(store).decision(ID)).contains(Decision.COMMITTED);
     }
+  }
+
+  @Test
+  void aDecisionIsRecordedInTheNamedSchema() {
+    JdbcDataSource database = new JdbcDataSource();
+    database.setURL("jdbc:h2:file:" + folder.resolve("store") + ";WRITE_DELAY=0");
+    database.setUser("synod");
+    H2Store.createSchema(database, Schema.named("shop"));
+
+    assertThat(transaction("commit", ID.toString(), "--schema", "shop", "--by", "ann"))
+        .startsWith("0 ");
+
+    assertThat(transaction("list", "--schema", "shop")).contains("committed");
+    assertThat(transaction("list")).contains("none").doesNotContain("committed");
+    assertThat(transaction("list", "--schema", "a;b")).startsWith("2 --schema: ");
   }
 
   @Test

@@ -26,8 +26,12 @@ class StorefrontTest {
         .contains(
             "disaster recovery replica in us-west-2",
             "Cache in front of `products`",
-            "`storefront.orders`")
+            "`storefront.orders`",
+            "They need a Kafka cluster in each of us-east-1 and us-west-2.")
         .doesNotContain("VIOLATED");
+    assertThat(directory.resolve("out/build/README.md"))
+        .content()
+        .contains("Kafka must run in each of `us-east-1` and `us-west-2`. The cost assumes");
   }
 
   @Test

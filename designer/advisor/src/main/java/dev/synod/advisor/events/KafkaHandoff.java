@@ -18,6 +18,12 @@ final class KafkaHandoff {
   static Handoff of(List<PlannedTopic> topics, List<KafkaCluster> clusters) {
     List<String> requires = new ArrayList<>();
     topics.forEach(each -> requires.add(topic(each.topic()) + conditions(each)));
+    if (clusters.size() > 1 && clusters.getFirst().shared()) {
+      requires.add(
+          ("Kafka must run in each of %s. The cost assumes that it already does, and includes no"
+                  + " new cluster.")
+              .formatted(code(clusters.stream().map(KafkaCluster::region).toList())));
+    }
     clusters.forEach(each -> requires.add(cluster(each)));
     requires.add(
         "Each broker must set `broker.rack` to its zone, and allow consumers to fetch from the"

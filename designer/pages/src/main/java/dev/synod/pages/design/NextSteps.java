@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.design.architecture.Formatting;
+import dev.synod.design.architecture.KafkaCluster;
 import dev.synod.design.architecture.Quantity;
 import dev.synod.design.architecture.Totals.Growth;
 import dev.synod.report.html.Words;
@@ -91,7 +92,12 @@ final class NextSteps {
       steps.add("Follow build/README.md to set up %s.".formatted(Formatting.list(engines)));
     }
     if (!design.topics().isEmpty()) {
-      steps.add("Give build/kafka to the team that operates Kafka, to create the topics.");
+      List<String> regions = design.kafkaClusters().stream().map(KafkaCluster::region).toList();
+      steps.add(
+          "Give build/kafka to the team that operates Kafka, to create the topics."
+              + (regions.size() > 1
+                  ? " They need a Kafka cluster in each of %s.".formatted(Formatting.list(regions))
+                  : ""));
     }
     design.classes().stream().findFirst().ifPresent(first -> steps.add(rehearse(design, first)));
     design.deployments().stream()

@@ -123,6 +123,8 @@ final class H2Poll {
     this.connection = connection;
     set("queue", queue);
     set("locked", 0);
+    // A round that finds work reads the clock again, because the client may have paused.
+    Sql.update(connection, "set @synod_now = " + H2Rows.NOW);
   }
 
   Poll.Response poll(Poll request) throws SQLException {
@@ -206,7 +208,6 @@ final class H2Poll {
 
   /** Hands over, claims and parks. Returns whether it has left rows unexamined. */
   private boolean round(int limit, int scan, List<ClaimedTask> claimed) throws SQLException {
-    Sql.update(connection, "set @synod_now = " + H2Rows.NOW);
     String work =
         "select 1 "
             + BY_WAKE

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -30,6 +31,7 @@ public final class TaskQueues implements AutoCloseable {
   private final List<Companion> companions = new ArrayList<>();
   private final List<Scope> accompanying = new ArrayList<>();
   private final Set<String> declared = ConcurrentHashMap.newKeySet();
+  private final List<Runnable> handlerListeners = new CopyOnWriteArrayList<>();
   private volatile boolean running;
 
   /** Background work that runs while the handlers do. */
@@ -136,6 +138,13 @@ public final class TaskQueues implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+    handlerListeners.forEach(Runnable::run);
+  }
+
+  /** Registers a listener that runs after each registration of a handler, in the same thread. */
+  @Internal
+  public void onHandler(Runnable listener) {
+    handlerListeners.add(listener);
   }
 
   /** Starts and stops background work together with the handlers. */

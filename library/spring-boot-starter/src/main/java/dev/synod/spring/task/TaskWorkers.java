@@ -49,6 +49,7 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
   private volatile @Nullable CountDownLatch run;
 
   private boolean working;
+  private boolean keptAlive;
 
   TaskWorkers(
       TaskQueues queues, TaskTable table, TaskUse use, boolean enabled, Duration shutdownTimeout) {
@@ -59,6 +60,7 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
     Duration half = shutdownTimeout.dividedBy(2);
     this.grace = shutdownTimeout.minus(half.compareTo(RESERVE) < 0 ? half : RESERVE);
     table.onOpen(this::work);
+    queues.onHandler(this::keepAliveIfHandling);
   }
 
   /** Returns the store if the application uses tasks. This never accesses the database. */
@@ -95,14 +97,27 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
   private void work() {
     lock.lock();
     try {
-      CountDownLatch current = run;
-      if (current == null || working || !enabled) {
+      if (run == null || working || !enabled) {
         return;
       }
       working = true;
       queues.start();
+      keepAliveIfHandling();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The workers are daemon threads, so a non-web application would exit after its startup. */
+  private void keepAliveIfHandling() {
+    lock.lock();
+    try {
+      CountDownLatch current = run;
+      if (current == null || keptAlive || !enabled) {
+        return;
+      }
       if (!queues.handled().isEmpty() && use.isDeclared()) {
-        // The workers are daemon threads, so a non-web application would exit after its startup.
+        keptAlive = true;
         Thread.ofPlatform().daemon(false).name("synod-tasks").start(() -> keepAlive(current));
       }
     } finally {
@@ -149,6 +164,7 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
       current = run;
       run = null;
       working = false;
+      keptAlive = false;
     } finally {
       lock.unlock();
     }

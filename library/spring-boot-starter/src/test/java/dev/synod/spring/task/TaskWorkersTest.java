@@ -135,6 +135,25 @@ class TaskWorkersTest {
   }
 
   @Test
+  void handlersThatRegisterAfterTheStartupKeepTheProcessAliveToo() {
+    Set<Thread> before = threads("synod-tasks");
+    Applications.withDatabase()
+        .withPropertyValues("spring.datasource.url=" + url)
+        .run(application -> {
+          assertThat(before).containsAll(threads("synod-tasks"));
+          TaskQueues queues = application.getBean(TaskQueues.class);
+          queues.of("first", Note.class, (note, task) -> {});
+          queues.of("second", Note.class, (note, task) -> {});
+          List<Thread> own =
+              threads("synod-tasks").stream().filter(each -> !before.contains(each)).toList();
+          assertThat(own).singleElement().matches(thread -> !thread.isDaemon());
+
+          application.close();
+          own.getFirst().join();
+        });
+  }
+
+  @Test
   void aProducerAddsTasksAndStartsNoThreads() {
     Set<Thread> before = threads("tasks notes");
     application()

@@ -3,6 +3,7 @@ package dev.synod.cli.transaction;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
@@ -247,7 +248,7 @@ public final class TaskCommand implements Callable<Integer> {
   }
 
   private void protectSagas(String name, TaskState selected) {
-    if (name.startsWith("saga/") && selected == TaskState.WAITING) {
+    if (name.startsWith(SagaNames.PREFIX) && selected == TaskState.WAITING) {
       throw invalid(
           "the waiting tasks in \"%s\" are the starts, signals and timers of sagas.".formatted(name)
               + " Use 'saga skip' or 'saga cancel' instead.");

@@ -49,7 +49,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   private static final long CHECK_MILLIS = 250;
 
   /** How long a destination can fail before its tasks make room for others. */
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** The client repeats a request that has failed at least once a second. */
   private static final long SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -94,7 +94,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
         // This is for how long the destination has failed although brokers were responding.
         long alone =
             Math.min(destinations.failingNanos(failing.get(), now), now - lastOutage) - silence;
-        if (!isStopping() && (alone >= PATIENCE_NANOS || now - began >= HOLD_NANOS)) {
+        if (!isStopping() && (alone >= GRACE_NANOS || now - began >= HOLD_NANOS)) {
           report(task, failing.get(), silence < SILENCE_NANOS, now - began);
           throw new TaskPostponedException(
               Duration.ofNanos(Math.clamp(alone / 4, MIN_DELAY_NANOS, MAX_DELAY_NANOS)));
@@ -117,7 +117,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   private long checkSilence(long waitingSince) {
     long silence = producers.silenceNanos();
     long now = System.nanoTime();
-    if (silence >= SILENCE_NANOS && now - waitingSince >= PATIENCE_NANOS) {
+    if (silence >= SILENCE_NANOS && now - waitingSince >= GRACE_NANOS) {
       lastOutage = now;
     }
     return silence;
@@ -190,7 +190,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
   }
 
   /**
-   * Some errors leave a producer in a fatal state for good. A callback's plain {@link
+   * Some errors leave a producer in a permanent fatal state. A callback's plain {@link
    * KafkaException} is not among them: it means that another record spoiled the batch.
    */
   private static boolean leavesProducerUsable(Throwable failure, boolean answered) {
@@ -234,7 +234,7 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
     long sent = System.nanoTime();
     long running = sent;
     // The producer does not expire records while it waits for its producer ID.
-    long limit = settings.deliveryTimeout().toNanos() + PATIENCE_NANOS;
+    long limit = settings.deliveryTimeout().toNanos() + GRACE_NANOS;
     while (true) {
       try {
         return result.get(CHECK_MILLIS, TimeUnit.MILLISECONDS);

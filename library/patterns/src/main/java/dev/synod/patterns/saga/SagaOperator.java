@@ -1,6 +1,7 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SagaOperator {
 
-  static final String PREFIX = "saga/";
+  static final String PREFIX = SagaNames.PREFIX;
 
   private static final String CANCEL = "cancel";
   private static final String RETRY = "retry";

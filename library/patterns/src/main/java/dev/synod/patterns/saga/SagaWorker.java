@@ -39,7 +39,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
   private static final int MAX_WOKEN = 2 * MAX_STARTED;
 
   private static final int CONCURRENCY = 8;
-  private static final Duration PATIENCE = Duration.ofMillis(50);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(50);
   private static final Duration SOON = Duration.ofMillis(5);
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration LATER = Duration.ofSeconds(5);
@@ -108,7 +108,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
       case SagaRunner.Existing<T>(Entry entry) -> {
         if (mayBeWithdrawn(entry)) {
           Duration longest = clamp(retention.dividedBy(4), Duration.ZERO, MINUTE);
-          throw new TaskPostponedException(clamp(task.age(), PATIENCE, longest));
+          throw new TaskPostponedException(clamp(task.age(), SHORT_WAIT, longest));
         }
       }
     }
@@ -227,7 +227,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
       }
       Optional<StoredWaits.Waiting> waiting = found.waits().current();
       if (waiting.isEmpty()) { // The process that added the timer can still write the entry.
-        throw new TaskPostponedException(entry.get().held() ? PATIENCE : LATER);
+        throw new TaskPostponedException(entry.get().held() ? SHORT_WAIT : LATER);
       }
       if (!waiting.get().timer().equals(timer.token())
           || wake(timer.id(), entry.get(), found, WaitAttempt::expire).isPresent()) {
@@ -273,7 +273,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
 
   private void linger(Host.Task steps) {
     try {
-      steps.joinUntil(leases.deadlineIn(PATIENCE));
+      steps.joinUntil(leases.deadlineIn(SHORT_WAIT));
     } catch (InterruptedException shutdown) {
       // The task is done, and must not be delivered again.
     }

@@ -4,6 +4,7 @@ import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the payload type
  */
 public final class Tasks<T> {
-  private static final String SAGA_QUEUES = "saga/";
-
   /** Each look-up takes a round trip, and a repeated batch consists only of duplicates. */
   private static final int MAX_EXAMINED_DUPLICATES = 10;
 
@@ -161,7 +160,7 @@ public final class Tasks<T> {
   private int add(List<NewTask> tasks) {
     List<Boolean> added = change(joined -> queues.runtime().store().add(joined, tasks));
     // Sagas cancel their own tasks, and expect to meet those IDs again.
-    if (added.contains(false) && !name.startsWith(SAGA_QUEUES)) {
+    if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {
       IntStream.range(0, tasks.size())
           .filter(index -> !added.get(index))
           .limit(MAX_EXAMINED_DUPLICATES)

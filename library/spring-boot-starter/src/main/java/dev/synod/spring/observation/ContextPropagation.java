@@ -3,6 +3,7 @@ package dev.synod.spring.observation;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.SagaNames;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
@@ -32,7 +33,6 @@ public final class ContextPropagation implements DiagnosticContext {
 
   private static final String MDC_KEY = "m.";
   private static final String HEADER = "t.";
-  private static final String SAGA_QUEUE = "saga/";
 
   /** Those of the running applications; the newest applies. */
   private static final List<Settings> RUNNING = new CopyOnWriteArrayList<>();
@@ -72,7 +72,7 @@ public final class ContextPropagation implements DiagnosticContext {
     return send(
         "synod.task.add",
         queue,
-        settings -> queue.startsWith(SAGA_QUEUE) ? settings.forSagas : settings.forTasks);
+        settings -> queue.startsWith(SagaNames.PREFIX) ? settings.forSagas : settings.forTasks);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.synod.spring.operation;
 
 import dev.synod.patterns.idempotency.Reconciliation;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.store.StoreException;
@@ -42,7 +43,6 @@ public final class OperationsEndpoint {
   private static final int FORBIDDEN = 403;
   private static final int CONFLICT = 409;
   private static final int NOT_IMPLEMENTED = 501;
-  private static final String SAGA = "saga/";
 
   private final StoreReader store;
   private final OperatorAccess access;
@@ -247,7 +247,7 @@ public final class OperationsEndpoint {
   }
 
   private Optional<Case> findSaga(String key, long token) throws InterruptedException {
-    if (!key.startsWith(SAGA)) {
+    if (!key.startsWith(SagaNames.PREFIX)) {
       throw new IllegalArgumentException("key: found \"%s\", expected a saga key".formatted(key));
     }
     return store.sagas().findOpen(key).filter(found -> found.token() == token);

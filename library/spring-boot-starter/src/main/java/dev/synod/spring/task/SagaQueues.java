@@ -1,5 +1,6 @@
 package dev.synod.spring.task;
 
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.TaskQueues;
 import java.util.Set;
@@ -9,8 +10,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /** Gives the application's queues to the {@code Sagas} beans that were created without any. */
 final class SagaQueues implements BeanPostProcessor {
-
-  static final String PREFIX = "saga/";
 
   private final ObjectProvider<TaskQueues> queues;
   private final Set<String> optional = ConcurrentHashMap.newKeySet();
@@ -33,7 +32,7 @@ final class SagaQueues implements BeanPostProcessor {
   }
 
   private void connect(Sagas<?> sagas, TaskQueues unique) {
-    String queue = PREFIX + sagas.name();
+    String queue = SagaNames.PREFIX + sagas.name();
     if (unique.handled().contains(queue) || sagas.isProducer()) {
       return;
     }

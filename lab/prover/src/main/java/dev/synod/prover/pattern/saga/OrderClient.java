@@ -43,8 +43,10 @@ record OrderClient(
     member.start(
         "caller",
         () -> {
-          long patience = member.random().between(0, LEASE_NANOS / 10);
-          member.world().at(member.world().now() + patience, member.process().current()::interrupt);
+          long timeoutNanos = member.random().between(0, LEASE_NANOS / 10);
+          member
+              .world()
+              .at(member.world().now() + timeoutNanos, member.process().current()::interrupt);
           checker.permit(number);
           try {
             checker.reported(number, sagas.run(SHAPE.id(number), Order.begin(number)));

@@ -108,7 +108,7 @@ final class SagaParticipants {
   }
 
   /**
-   * Compensates a step, or prevents it for good.
+   * Compensates a step, or prevents it permanently.
    *
    * @return whether there was an effect
    */

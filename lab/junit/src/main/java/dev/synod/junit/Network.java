@@ -1,6 +1,6 @@
 package dev.synod.junit;
 
-import dev.synod.simulator.random.Prng;
+import dev.synod.junit.run.RunThreads;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class Network {
 
   private static final Duration LONGEST = Duration.ofHours(1);
+
+  /** The number of different delays. */
+  private static final int DELAYS = 1 << 20;
 
   private final long shortestNanos;
   private final long longestNanos;
@@ -62,22 +65,26 @@ public final class Network {
   }
 
   /** The time of a message. StrictMath gives the same one on every machine. */
-  long delayNanos(Prng random) {
+  long delayNanos(RunThreads threads) {
     // The range from 0 has no lowest order of magnitude; three are enough.
     long offset = shortestNanos == 0 ? longestNanos / 1000 + 1 : 0;
     double low = (double) (shortestNanos + offset);
-    double drawn = low * StrictMath.pow((longestNanos + offset) / low, random.unit());
+    double drawn = low * StrictMath.pow((longestNanos + offset) / low, unit(threads));
     return Math.clamp(Math.round(drawn) - offset, shortestNanos, longestNanos);
   }
 
   /** How long a request takes that arrives after its caller has given up. */
-  long lateNanos(Prng random) {
-    return random.between(0, 4 * longestNanos);
+  long lateNanos(RunThreads threads) {
+    return Math.round(4 * longestNanos * unit(threads));
+  }
+
+  private static double unit(RunThreads threads) {
+    return (double) threads.choose(DELAYS) / DELAYS;
   }
 
   /** Whether a call fails. */
-  boolean fails(Prng random) {
-    return random.unit() < probability;
+  boolean fails(RunThreads threads) {
+    return threads.occurs(probability);
   }
 
   /** A new exception; null if calls never fail. */

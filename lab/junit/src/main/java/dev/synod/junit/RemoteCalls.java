@@ -1,6 +1,10 @@
 package dev.synod.junit;
 
-import dev.synod.simulator.random.Prng;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -23,22 +27,19 @@ final class RemoteCalls implements InvocationHandler {
   }
 
   private final RunThreads threads;
-  private final Prng random;
   private final String name;
   private final Object target;
   private final Network network;
 
-  private RemoteCalls(
-      RunThreads threads, Prng random, String name, Object target, Network network) {
+  private RemoteCalls(RunThreads threads, String name, Object target, Network network) {
     this.threads = threads;
-    this.random = random;
     this.name = name;
     this.target = target;
     this.network = network;
   }
 
   /** See {@link SimulatedRun#remote}. */
-  static <T> T proxy(RunThreads threads, Prng random, Class<T> type, T target, Network network) {
+  static <T> T proxy(RunThreads threads, Class<T> type, T target, Network network) {
     if (!type.isInterface()) {
       throw new IllegalArgumentException(
           "%s is not an interface; only interfaces can be called remotely"
@@ -48,7 +49,7 @@ final class RemoteCalls implements InvocationHandler {
     if (failure != null && !(failure instanceof RuntimeException)) {
       requireDeclared(type, failure);
     }
-    RemoteCalls calls = new RemoteCalls(threads, random, type.getSimpleName(), target, network);
+    RemoteCalls calls = new RemoteCalls(threads, type.getSimpleName(), target, network);
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
@@ -75,15 +76,14 @@ final class RemoteCalls implements InvocationHandler {
         default -> name;
       };
     }
-    threads.interleave();
-    threads.mark(method.getName().hashCode());
+    threads.step(name + "." + method.getName());
     Call call = new Call(method, arguments);
-    if (network.fails(random)) {
-      throw fail(call, Loss.values()[(int) random.between(0, Loss.values().length - 1)]);
+    if (network.fails(threads)) {
+      throw fail(call, Loss.values()[threads.choose(Loss.values().length)]);
     }
-    travel(network.delayNanos(random), call);
+    travel(network.delayNanos(threads), call);
     Answer answer = arrive(call);
-    travel(network.delayNanos(random), call);
+    travel(network.delayNanos(threads), call);
     threads.noteIfOvertaken(() -> "receives response");
     if (answer.thrown != null) {
       throw answer.thrown;
@@ -91,17 +91,19 @@ final class RemoteCalls implements InvocationHandler {
     return answer.result;
   }
 
-  private Exception fail(Call call, Loss loss) throws IllegalAccessException {
-    travel(network.delayNanos(random), call);
+  private Exception fail(Call call, Loss loss) throws ReflectiveOperationException {
+    travel(network.delayNanos(threads), call);
     if (loss == Loss.ANSWER) {
       arrive(call);
     }
-    travel(network.delayNanos(random), call);
+    travel(network.delayNanos(threads), call);
     if (loss == Loss.LATE_REQUEST) {
       threads.start(
           "network",
+          Runner.Role.FOREGROUND,
+          threads.testNode(),
           () -> {
-            travel(network.lateNanos(random), call);
+            travel(network.lateNanos(threads), call);
             return arrive(call);
           });
     }
@@ -112,7 +114,11 @@ final class RemoteCalls implements InvocationHandler {
           case ANSWER -> "response lost";
           case LATE_REQUEST -> "request delayed";
         };
-    threads.note(() -> "%s: %s, %s".formatted(call, cause, Trace.name(failure)));
+    Fault fault = loss == Loss.REQUEST ? Fault.CALL_FAILURE : Fault.CALL_RESPONSE_LOSS;
+    threads.faults().count(fault);
+    threads.me().meetFault();
+    threads.record(
+        () -> new Event.Injected(fault, "%s: %s, %s".formatted(call, cause, Trace.name(failure))));
     return failure;
   }
 
@@ -124,11 +130,14 @@ final class RemoteCalls implements InvocationHandler {
 
   private record Answer(@Nullable Object result, @Nullable Exception thrown) {}
 
-  private Answer arrive(Call call) throws IllegalAccessException {
+  private Answer arrive(Call call) throws ReflectiveOperationException {
     // The interface of a test is often not public.
     call.method.trySetAccessible();
+    threads.steps().effect(threads.me());
     try {
-      Object result = call.method.invoke(target, call.arguments);
+      Object result =
+          threads.<@Nullable Object, ReflectiveOperationException>withoutPreemption(
+              () -> call.method.invoke(target, call.arguments));
       boolean none = call.method.getReturnType() == void.class;
       threads.note(() -> call + (none ? "" : " → " + Trace.words(result)));
       return new Answer(result, null);

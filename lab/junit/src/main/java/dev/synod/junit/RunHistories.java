@@ -2,6 +2,9 @@ package dev.synod.junit;
 
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Operation;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
 import dev.synod.report.CallWords;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +33,7 @@ final class RunHistories {
   }
 
   private long instant() {
-    String thread = threads.enter().name;
+    String thread = threads.enter().name();
     last = Math.max(last + 1, threads.now());
     readers.put(last, thread);
     return last;
@@ -49,10 +52,12 @@ final class RunHistories {
             call.operation() instanceof Operation.Transaction
                 ? "a transaction"
                 : call.operation().toString();
-        trace.add(new Trace.Line(call.invoked(), thread, "invokes " + operation, ""));
+        trace.add(
+            new Trace.Line(call.invoked(), thread, new Event.Note("invokes " + operation), ""));
         if (call.completed() != Call.NEVER) {
           trace.add(
-              new Trace.Line(call.completed(), thread, "completes " + CallWords.of(call), ""));
+              new Trace.Line(
+                  call.completed(), thread, new Event.Note("completes " + CallWords.of(call)), ""));
         }
       }
     }

@@ -2,9 +2,17 @@ package dev.synod.junit;
 
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
+import dev.synod.junit.run.RunSummary;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.TestScope;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision;
+import dev.synod.junit.search.DecisionLog;
+import dev.synod.junit.trace.Trace;
 import dev.synod.simulator.threads.Outcome;
 import dev.synod.simulator.threads.RunLimits;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,29 +22,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a test ran with one seed.
  *
- * @param fingerprint equal for equal runs
- * @param interleaved whether threads could overlap within their operations
+ * @param plan the decisions that repeat the run
  * @param vacuities for each recorder, why its calls could not have violated its guarantee
  * @param failure null if the test passed
  */
 record SeedRun(
-    long fingerprint,
-    boolean interleaved,
+    RunSummary summary,
+    List<Decision> plan,
+    List<RequestOutcome> requests,
     List<Optional<String>> vacuities,
     @Nullable Failure failure) {
+
+  /** This many frames reach through an assertion library to the line that called it. */
+  private static final int FRAMES = 8;
 
   private static final String ENDLESS = "Stop looping threads with cancel(true) or shutdownNow.";
 
   /**
    * Why a test failed.
    *
+   * @param kind equal for failures of the same check, whatever the values
    * @param text makes the message from the name of the test, and may write a page
    * @param untilNanos the instant up to which the message shows events
    */
-  record Failure(UnaryOperator<String> text, @Nullable Throwable cause, long untilNanos) {
+  record Failure(
+      String kind, UnaryOperator<String> text, @Nullable Throwable cause, long untilNanos) {
 
-    Failure(String text, @Nullable Throwable cause) {
-      this(name -> text, cause, Long.MAX_VALUE);
+    Failure(String kind, String text, @Nullable Throwable cause) {
+      this(kind, name -> text, cause, Long.MAX_VALUE);
     }
   }
 
@@ -46,28 +59,27 @@ record SeedRun(
    * @param trace gets the events, unless it is null
    */
   static SeedRun of(
-      Simulation.Test test, long seed, RunLimits limits, EscapeWatch watch, @Nullable Trace trace) {
-    RunThreads threads = new RunThreads(seed, limits, watch, trace);
+      Simulation.Test test, long seed, Decider decider, TestScope scope, @Nullable Trace trace) {
+    DecisionLog decisions = new DecisionLog(decider);
+    RunThreads threads = new RunThreads(seed, decisions, scope, trace);
     RunHistories histories = new RunHistories(threads);
-    Outcome outcome =
-        threads.run(() -> {
-          test.run(new SimulatedRun(seed, threads, histories));
-          return true;
-        });
+    SimulatedRun run = new SimulatedRun(threads, histories);
+    Outcome outcome = threads.run(SimulatedRun.withoutResult(() -> test.run(run)));
     if (outcome instanceof Outcome.Blocked blocked) {
-      watch.blocked(blocked);
+      scope.watch().blocked(blocked);
     }
-    if (watch.found() != null) {
-      return new SeedRun(0, false, List.of(), null);
+    if (scope.watch().found() != null) {
+      return new SeedRun(threads.summary(), List.of(), List.of(), List.of(), null);
     }
     if (trace != null) {
       histories.addTo(trace);
     }
-    Failure failure = failure(outcome, threads, limits);
+    Failure failure = failure(outcome, threads, scope.settings().limits());
     failure = failure == null ? violation(histories) : failure;
     return new SeedRun(
-        threads.fingerprint(),
-        threads.hasInterleaved(),
+        threads.summary(),
+        decisions.plan(),
+        run.requests(),
         failure == null
             ? histories.recorders().stream().map(HistoryRecorder::vacuity).toList()
             : List.of(),
@@ -75,7 +87,7 @@ record SeedRun(
   }
 
   private static @Nullable Failure failure(Outcome outcome, RunThreads threads, RunLimits limits) {
-    RunThreads.Thrown thrown = threads.thrown();
+    RunSummary.Thrown thrown = threads.summary().thrown();
     if (thrown != null) {
       return threw(thrown.thread(), thrown.failure());
     }
@@ -83,25 +95,36 @@ record SeedRun(
     return switch (outcome) {
       case Outcome.Ended ended -> null;
       case Outcome.Deadlocked all ->
-          threads.waitsForTime()
+          threads.roster().waitsForTime()
               ? endless(hours, threads)
-              : new Failure("deadlock\n" + threads.unfinished(), null);
+              : new Failure("deadlock", "deadlock\n" + threads.roster().describe(), null);
       case Outcome.OutOfTime late -> endless(hours, threads);
       case Outcome.OutOfSteps busy ->
           endless(String.format(Locale.ROOT, "%,d steps (see withSteps)", limits.steps()), threads);
       case Outcome.Threw(String thread, Throwable failure) -> threw(thread, failure);
-      case Outcome.Stopped(String reason) -> new Failure(reason + "\n", null);
-      case Outcome.Blocked blocked -> new Failure(blocked.thread() + " is blocked\n", null);
+      case Outcome.Stopped(String reason) -> new Failure(reason, reason + "\n", null);
+      case Outcome.Blocked blocked ->
+          new Failure("blocked", blocked.thread() + " is blocked\n", null);
     };
   }
 
   private static Failure threw(String thread, Throwable failure) {
-    return new Failure(thread + " threw " + failure.toString().strip() + "\n", failure);
+    List<StackTraceElement> stack = Arrays.stream(failure.getStackTrace()).limit(FRAMES).toList();
+    return new Failure(
+        failure.getClass().getName() + stack,
+        thread + " threw " + failure.toString().strip() + "\n",
+        failure);
   }
 
   private static Failure endless(String limit, RunThreads threads) {
     return new Failure(
-        "the run did not finish within " + limit + ". " + ENDLESS + "\n" + threads.unfinished(),
+        "endless",
+        "the run did not finish within "
+            + limit
+            + ". "
+            + ENDLESS
+            + "\n"
+            + threads.roster().describe(),
         null);
   }
 
@@ -111,12 +134,13 @@ record SeedRun(
         Witness witness = recorder.violation();
         if (witness != null) {
           return new Failure(
+              "violation",
               name -> recorder.explain(witness, name, WitnessText.Times.VIRTUAL),
               null,
               end(witness));
         }
       } catch (AssertionError undecided) {
-        return new Failure(undecided.getMessage() + "\n", null);
+        return new Failure("undecided", undecided.getMessage() + "\n", null);
       }
     }
     return null;
@@ -139,6 +163,12 @@ record SeedRun(
 
   /** Whether another run of the same seed went the same way. */
   boolean isLike(SeedRun other) {
-    return fingerprint == other.fingerprint && (failure == null) == (other.failure == null);
+    return summary.fingerprint() == other.summary.fingerprint()
+        && (failure == null) == (other.failure == null);
+  }
+
+  /** Whether another run failed the same check. */
+  boolean failsLike(SeedRun other) {
+    return failure != null && other.failure != null && failure.kind.equals(other.failure.kind);
   }
 }

@@ -1,110 +1,169 @@
 package dev.synod.junit;
 
-import dev.synod.simulator.threads.RunLimits;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.synod.junit.escape.EscapeWatch;
+import dev.synod.junit.escape.ReachableCode;
+import dev.synod.junit.run.StepLog;
+import dev.synod.junit.run.TestScope;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision;
+import dev.synod.junit.search.Enumeration;
+import dev.synod.junit.search.PlanShrinker;
+import dev.synod.junit.search.PlannedDecider;
+import dev.synod.junit.search.RandomDecider;
+import dev.synod.junit.trace.Trace;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a test with one seed after the other until one fails, and explains that one. */
-final class SeedSearch implements AutoCloseable {
+/**
+ * Runs a test with one seed after the other, and then in every order of its steps if there are few
+ * enough. It shrinks and explains the first failure.
+ *
+ * <p>A negative seed stands for a run of the exhaustive search: -7 is the seventh order.
+ */
+final class SeedSearch {
 
-  private static final int SHOWN_EVENTS = 30;
+  /** Lock waits exclude many of the orders that the step counts alone would allow. */
+  private static final int ESTIMATE_SLACK = 4;
+
+  private static final int MOST_SHRINKING_RUNS = 300;
+  private static final int FEWEST_SHRINKING_RUNS = 12;
+
+  /** The thread switches that shrinking may spend. */
+  private static final long SHRINKING_WORK = 1_000_000;
 
   private final Simulation.Test test;
-  private final String name;
-  private final RunLimits limits;
-  private final Path folder;
-  private final OwnCode own;
+  private final TestScope scope;
+  private final FailureReport report;
   private final ReachableCode code;
-  private final EscapeWatch watch;
+  private final Tally tally = new Tally();
 
-  /**
-   * A search that has not begun.
-   *
-   * @param name of the test, for files
-   * @param folder where traces go
-   */
-  SeedSearch(Simulation.Test test, String name, RunLimits limits, Path folder, OwnCode own) {
+  SeedSearch(Simulation.Test test, TestScope scope, FailureReport report) {
     this.test = test;
-    this.name = name;
-    this.limits = limits;
-    this.folder = folder;
-    this.own = own;
-    this.code = new ReachableCode(own);
-    this.watch = EscapeWatch.start(own);
+    this.scope = scope;
+    this.report = report;
+    this.code = new ReachableCode(scope.own());
   }
 
-  /** Tries the seeds from 1 to this one. */
-  void tryUpTo(int seeds) {
+  /** Tries the seeds from 1 to this one, and at most as many orders. */
+  Coverage tryUpTo(int seeds) {
     // The trace of the first run shows which code there is; the loop repeats it for comparison.
-    SeedRun first = run(1, new Trace(own));
-    boolean interleaved = false;
-    // Faults may leave a seed without a successful read, but one seed has to test each recorder.
-    SortedMap<Integer, Optional<String>> vacuities = new TreeMap<>();
+    SeedRun first = run(1, random(1), new Trace(scope.own()));
+    if (scope.needsWarmUp() && first.failure() == null) {
+      first = run(1, random(1), null);
+    }
+    double fewestOrders = Double.MAX_VALUE;
     for (long seed = 1; seed <= seeds; seed++) {
-      SeedRun run = run(seed, null);
+      long number = seed;
+      SeedRun run = seed == 1 && first.failure() != null ? first : run(seed, random(seed), null);
+      if (run.failure() != null) {
+        requireSame(seed, seed == 1 ? first : run, run);
+        throw explain(seed, run, () -> random(number));
+      }
       if (seed == 1) {
         requireSame(seed, first, run);
       }
+      tally.add(run);
+      StepLog steps = run.summary().steps();
+      if (run.summary().faults().isEmpty() && !steps.isEmpty() && !steps.isTimed()) {
+        fewestOrders = Math.min(fewestOrders, steps.orders());
+      }
+    }
+    tally.requireSubstance();
+    boolean few = fewestOrders <= (double) seeds * ESTIMATE_SLACK && fewestOrders > 1;
+    return tally.coverage(seeds, few ? enumerate(seeds) : OptionalInt.empty(), scope.caveats());
+  }
+
+  /** Returns the number of orders, if it is at most the limit and nothing else affects them. */
+  private OptionalInt enumerate(int limit) {
+    Enumeration orders = new Enumeration();
+    for (int count = 1; count <= limit; count++) {
+      SeedRun run = run(-count, orders, null);
       if (run.failure() != null) {
-        replay(seed, run);
+        throw explain(-count, run, () -> new PlannedDecider(run.plan()));
       }
-      interleaved |= run.interleaved();
-      for (int at = 0; at < run.vacuities().size(); at++) {
-        vacuities.merge(at, run.vacuities().get(at), (one, next) -> one.isEmpty() ? one : next);
+      tally.add(run);
+      boolean more = orders.advance();
+      if (run.summary().steps().isTimed() || orders.hasDiverged()) {
+        break;
+      }
+      if (!more) {
+        return OptionalInt.of(count);
       }
     }
-    if (!interleaved) {
-      throw new IllegalStateException(
-          "nothing was simulated: threads interleave only at simulated remote calls, locks, clocks"
-              + " and sleeps, and the code used none of them");
+    return OptionalInt.empty();
+  }
+
+  /** Runs one seed, and writes its trace into a file. */
+  Coverage replay(long seed) {
+    Supplier<Decider> decider = seed < 0 ? order(seed) : () -> random(seed);
+    Trace trace = new Trace(scope.own());
+    SeedRun run = run(seed, decider.get(), trace);
+    if (scope.needsWarmUp() && run.failure() == null) {
+      trace = new Trace(scope.own());
+      run = run(seed, decider.get(), trace);
     }
-    Optional<String> untested = vacuities.values().stream().flatMap(Optional::stream).findFirst();
-    if (untested.isPresent()) {
-      throw new AssertionError("in every seed, " + untested.get());
+    if (run.failure() != null) {
+      throw explain(seed, run, decider);
+    }
+    report.writeTrace(seed, trace);
+    tally.add(run);
+    return tally.coverage(1, OptionalInt.empty(), scope.caveats());
+  }
+
+  private Supplier<Decider> order(long seed) {
+    if (run(1, random(1), null).failure() == null && scope.needsWarmUp()) {
+      run(1, random(1), null);
+    }
+    Enumeration orders = new Enumeration();
+    for (long number = -1; ; number--) {
+      List<Decision> plan = run(number, orders, null).plan();
+      if (number == seed) {
+        return () -> new PlannedDecider(plan);
+      }
+      if (!orders.advance()) {
+        throw new IllegalArgumentException(
+            "seed %d does not exist: the test has %d interleavings".formatted(seed, -number));
+      }
     }
   }
 
-  /**
-   * Runs a seed with a trace, and writes that into a file.
-   *
-   * @param earlier a run of this seed, which has to be the same
-   */
-  void replay(long seed, @Nullable SeedRun earlier) {
-    Trace trace = new Trace(own);
-    SeedRun run = run(seed, trace);
-    if (earlier != null) {
-      requireSame(seed, earlier, run);
-    }
-    String title = name + ".seed-" + seed;
-    String file = write(title, trace);
-    SeedRun.Failure failure = run.failure();
-    if (failure != null) {
-      throw new AssertionError(
-          "seed %d failed: %s%s%sto replay: Simulation.replay(%d), or -D%s=%d"
-              .formatted(
-                  seed,
-                  failure.text().apply(title),
-                  lastEvents(trace, failure.untilNanos()),
-                  file,
-                  seed,
-                  Simulation.SEED_PROPERTY,
-                  seed),
-          failure.cause());
-    }
+  /** Confirms that a failure can be replayed, and shrinks it. */
+  private AssertionError explain(long seed, SeedRun found, Supplier<Decider> decider) {
+    Trace trace = new Trace(scope.own());
+    SeedRun failed = run(seed, decider.get(), trace);
+    boolean cold = scope.needsWarmUp() && failed.failure() != null && !failed.isLike(found);
+    requireSame(seed, cold ? run(seed, decider.get(), null) : found, failed);
+    long affordable = SHRINKING_WORK / Math.max(1, failed.summary().work());
+    List<Decision> plan =
+        PlanShrinker.shrink(
+            failed.plan(),
+            candidate ->
+                Optional.of(run(seed, new PlannedDecider(candidate), null))
+                    .filter(failed::failsLike)
+                    .map(SeedRun::plan),
+            Math.clamp(affordable, FEWEST_SHRINKING_RUNS, MOST_SHRINKING_RUNS));
+    Trace shorter = new Trace(scope.own());
+    SeedRun shrunk = run(seed, new PlannedDecider(plan), shorter);
+    return failed.failsLike(shrunk)
+        ? report.of(seed, shrunk, shorter)
+        : report.of(seed, failed, trace);
   }
 
-  private SeedRun run(long seed, @Nullable Trace trace) {
+  private Decider random(long seed) {
+    return new RandomDecider(seed, scope.settings().faultLimit());
+  }
+
+  private SeedRun run(long seed, Decider decider, @Nullable Trace trace) {
     if (Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("the simulation was interrupted before seed " + seed);
     }
-    SeedRun run = SeedRun.of(test, seed, limits, watch, trace);
-    List<String> escapes = trace == null ? List.of() : code.escapesFrom(trace.methods());
+    // All orders see the same random numbers, or they would not be orders of the same steps.
+    SeedRun run = SeedRun.of(test, seed < 0 ? 1 : seed, decider, scope, trace);
+    boolean scanned = trace != null && !scope.settings().instrumented();
+    List<String> escapes = trace != null && scanned ? code.escapesFrom(trace.methods()) : List.of();
     if (!escapes.isEmpty()) {
       throw new IllegalStateException(
           "the code escapes the simulation:\n  "
@@ -112,46 +171,16 @@ final class SeedSearch implements AutoCloseable {
               + "\n"
               + EscapeWatch.ADVICE);
     }
-    if (watch.found() != null) {
-      throw new IllegalStateException("seed " + seed + " escaped the simulation: " + watch.found());
+    if (scope.watch().found() != null) {
+      throw new IllegalStateException(
+          "seed " + seed + " escaped the simulation: " + scope.watch().found());
     }
     return run;
   }
 
   private void requireSame(long seed, SeedRun one, SeedRun other) {
     if (!one.isLike(other)) {
-      SeedRun.Failure failure = one.failure() == null ? other.failure() : one.failure();
-      throw new IllegalStateException(
-          "seed %d produced two different runs, so failures cannot be replayed.".formatted(seed)
-              + " Look for state that is shared between runs, a library that uses the real clock or"
-              + " random numbers, or a Set or Map whose order depends on identity hash codes."
-              + (failure == null ? "" : "\nOne of the runs failed: " + failure.text().apply(name)),
-          failure == null ? null : failure.cause());
+      throw report.ofDifference(seed, one.failure() == null ? other : one);
     }
-  }
-
-  private static String lastEvents(Trace trace, long untilNanos) {
-    List<Trace.Line> lines =
-        trace.lines().stream().takeWhile(line -> line.nanos() <= untilNanos).toList();
-    int left = Math.max(0, lines.size() - SHOWN_EVENTS);
-    return (left == 0 ? "events:\n" : "events (" + left + " earlier events omitted):\n")
-        + Trace.table(lines.subList(left, lines.size()));
-  }
-
-  /** Returns a line with the path, or with the reason why nothing could be written. */
-  private String write(String title, Trace trace) {
-    Path file = FailurePage.file(folder, title + ".txt");
-    try {
-      Files.createDirectories(folder);
-      Files.writeString(file, Trace.table(trace.lines()));
-    } catch (IOException unwritable) {
-      return "could not write the full trace: " + unwritable + "\n";
-    }
-    return "full trace: " + file.toAbsolutePath().toUri() + "\n";
-  }
-
-  @Override
-  public void close() {
-    watch.close();
   }
 }

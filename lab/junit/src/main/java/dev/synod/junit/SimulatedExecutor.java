@@ -1,7 +1,9 @@
 package dev.synod.junit;
 
-import dev.synod.junit.RunThreads.Runner;
 import dev.synod.junit.SimulatedTask.Exceptions;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +22,7 @@ final class SimulatedExecutor implements ExecutorService {
 
   private final RunThreads threads;
   private final String name;
+  private final Node node;
   private final List<SimulatedTask<?>> tasks = new ArrayList<>();
   private final List<Runner> waiters = new ArrayList<>();
   private int started;
@@ -28,10 +31,11 @@ final class SimulatedExecutor implements ExecutorService {
   SimulatedExecutor(RunThreads threads, String name) {
     this.threads = threads;
     this.name = name;
+    this.node = threads.me().node();
   }
 
   /** Starts a thread of this name. */
-  <T extends @Nullable Object> SimulatedTask<T> start(
+  private <T extends @Nullable Object> SimulatedTask<T> start(
       String thread, Callable<T> work, Exceptions exceptions) {
     threads.enter();
     if (shutDown) {
@@ -40,7 +44,7 @@ final class SimulatedExecutor implements ExecutorService {
     SimulatedTask<T> task = new SimulatedTask<>(threads, thread, waiters);
     tasks.removeIf(SimulatedTask::hasEnded);
     tasks.add(task);
-    task.start(work, exceptions);
+    task.start(Runner.Role.FOREGROUND, node, work, exceptions);
     return task;
   }
 
@@ -51,11 +55,6 @@ final class SimulatedExecutor implements ExecutorService {
     SimulatedTask<T> task = start(thread, work, exceptions);
     threads.note(() -> "starts " + thread);
     return task;
-  }
-
-  /** Waits until all threads have ended; returns whether they have. */
-  boolean awaitAll(long deadline) throws InterruptedException {
-    return threads.await(waiters, this::isIdle, deadline, () -> "waits for " + name);
   }
 
   private boolean isIdle() {

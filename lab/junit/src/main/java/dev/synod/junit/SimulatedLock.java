@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
-import dev.synod.junit.RunThreads.Runner;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -81,7 +82,7 @@ final class SimulatedLock implements Lock {
   }
 
   private String waiting() {
-    return "waits for " + name + (owner == null ? "" : ", held by " + owner.name);
+    return "waits for " + name + (owner == null ? "" : ", held by " + owner.name());
   }
 
   private boolean takeIf(boolean free, Runner me) {
@@ -109,7 +110,7 @@ final class SimulatedLock implements Lock {
 
   private void requireOwner(Runner me) {
     if (!me.equals(owner)) {
-      throw new IllegalMonitorStateException(me.name + " does not hold " + name);
+      throw new IllegalMonitorStateException(me.name() + " does not hold " + name);
     }
   }
 
@@ -139,7 +140,7 @@ final class SimulatedLock implements Lock {
     @Override
     @SuppressWarnings("JavaUtilDate") // the interface has it
     public boolean awaitUntil(Date deadline) throws InterruptedException {
-      long millis = deadline.getTime() - VirtualClock.START.toEpochMilli();
+      long millis = deadline.getTime() - RunThreads.START.toEpochMilli();
       return getsSignal(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 

@@ -1,16 +1,26 @@
 package dev.synod.junit;
 
+import dev.synod.core.api.Internal;
 import dev.synod.junit.SimulatedTask.Exceptions;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Trace;
 import dev.synod.simulator.random.Prng;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single run of a {@link Simulation}, providing simulated threads, time, locks, random numbers
@@ -25,15 +35,13 @@ public final class SimulatedRun {
 
   private final RunThreads threads;
   private final Prng chance;
-  private final Prng networks;
-  private final SimulatedExecutor started;
   private final RunHistories histories;
+  private final List<Request<?>> requests = new ArrayList<>();
+  private final Map<String, SimulatedProcess> processes = new HashMap<>();
 
-  SimulatedRun(long seed, RunThreads threads, RunHistories histories) {
+  SimulatedRun(RunThreads threads, RunHistories histories) {
     this.threads = threads;
-    this.chance = new Prng(seed).split("test");
-    this.networks = new Prng(seed).split("networks");
-    this.started = new SimulatedExecutor(threads, "the threads started by run.start");
+    this.chance = threads.random("test");
     this.histories = histories;
   }
 
@@ -46,21 +54,97 @@ public final class SimulatedRun {
    *     cancel(true)}
    */
   public Future<?> start(String name, HistoryRecorder.Action work) {
-    return started.start(
-        name,
-        () -> {
-          work.run();
-          return true;
-        },
-        Exceptions.END_THE_RUN);
+    return startIn(threads.me().node(), name, work);
+  }
+
+  Future<?> startIn(Node node, String name, HistoryRecorder.Action work) {
+    threads.enter();
+    SimulatedTask<@Nullable Void> task = new SimulatedTask<>(threads, name, new ArrayList<>());
+    task.start(Runner.Role.JOINED, node, withoutResult(work), Exceptions.END_THE_RUN);
+    return task;
   }
 
   /**
-   * Waits for all threads created by {@link #start} to finish. Must not be called from one of those
-   * threads.
+   * Starts a concurrent request. Unlike a thread from {@link #start}, it may throw an exception
+   * without failing the run, as a request may after an injected fault. Errors, such as failed
+   * assertions, still fail the run. The test also fails if no request succeeds in any seed.
+   *
+   * @param name the name of the request's column in a failure
+   */
+  public <T extends @Nullable Object> Request<T> request(String name, Callable<T> work) {
+    Node node = threads.resources().nextRequestNode(threads.me());
+    return requestIn(node, name, work);
+  }
+
+  /** Starts a concurrent request that has no result. */
+  public Request<@Nullable Void> request(String name, HistoryRecorder.Action work) {
+    return request(name, withoutResult(work));
+  }
+
+  <T extends @Nullable Object> Request<T> requestIn(Node node, String name, Callable<T> work) {
+    threads.enter();
+    Request<T> request = Request.start(threads, node, name, work);
+    requests.add(request);
+    return request;
+  }
+
+  static Callable<@Nullable Void> withoutResult(HistoryRecorder.Action work) {
+    return () -> {
+      work.run();
+      return null;
+    };
+  }
+
+  List<RequestOutcome> requests() {
+    return requests.stream().map(Request::outcome).toList();
+  }
+
+  /**
+   * Starts a process, which can crash, pause and restart.
+   *
+   * @param boot runs at the start and after each restart
+   * @throws IllegalArgumentException if the run already has a process of this name
+   */
+  public SimulatedProcess process(String name, SimulatedProcess.Boot boot) {
+    threads.enter();
+    Node node = new Node(threads, name, Node.Crash.FREEZES);
+    SimulatedProcess process = processOf(node);
+    Runnable start =
+        () -> threads.start(name, Runner.Role.JOINED, node, withoutResult(() -> boot.run(process)));
+    node.onRestart(start);
+    start.run();
+    return process;
+  }
+
+  /** Makes a node that a framework integration has created available to the test. */
+  @Internal
+  public SimulatedProcess processOf(Node node) {
+    SimulatedProcess process = new SimulatedProcess(this, threads, node);
+    if (processes.putIfAbsent(node.name(), process) != null) {
+      throw new IllegalArgumentException("the run already has a process named " + node.name());
+    }
+    return process;
+  }
+
+  /**
+   * Waits for all requests, all threads created by {@link #start} and the boot code of all
+   * processes to finish, and for processes that the seed has crashed to restart. Must not be called
+   * from one of those threads.
    */
   public void join() throws InterruptedException {
-    started.awaitAll(RunThreads.NEVER);
+    threads.join();
+  }
+
+  /**
+   * Waits as {@link #join} does, then stops drawing faults and lets the given virtual time pass.
+   * Call it before checking an invariant that background work, such as an outbox relay, restores
+   * eventually.
+   */
+  public void settle(Duration duration) throws InterruptedException {
+    join();
+    threads.faults().stop();
+    sleep(duration);
+    join();
   }
 
   /**
@@ -129,7 +213,7 @@ public final class SimulatedRun {
    */
   public <T> T remote(Class<T> type, T target, Network network) {
     threads.enter();
-    return RemoteCalls.proxy(threads, networks, type, target, network);
+    return RemoteCalls.proxy(threads, type, target, network);
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.synod.junit;
 
-import dev.synod.junit.RunThreads.Runner;
-import dev.synod.simulator.threads.SimulatedThread;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,7 +28,7 @@ final class SimulatedTask<T extends @Nullable Object> implements Future<T> {
   private final List<Runner> waiters;
   private final List<T> result = new ArrayList<>(1);
   private @Nullable Exception failure;
-  private @Nullable SimulatedThread thread;
+  private @Nullable Runner thread;
   private State state = State.RUNNING;
   private boolean interrupted;
   private boolean ended;
@@ -42,8 +44,19 @@ final class SimulatedTask<T extends @Nullable Object> implements Future<T> {
     this.waiters = waiters;
   }
 
-  void start(Callable<T> work, Exceptions exceptions) {
-    thread = threads.start(name, () -> run(work, exceptions));
+  void start(Runner.Role role, Node node, Callable<T> work, Exceptions exceptions) {
+    Runner runner = threads.start(name, role, node, () -> run(work, exceptions));
+    thread = runner;
+    runner.onKilled(this::killed);
+    if (runner.isKilled()) {
+      killed();
+    }
+  }
+
+  private void killed() {
+    finish(State.CANCELLED);
+    ended = true;
+    threads.wake(waiters);
   }
 
   private boolean run(Callable<T> work, Exceptions exceptions) throws Exception {

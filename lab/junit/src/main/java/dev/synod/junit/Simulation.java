@@ -1,10 +1,17 @@
 package dev.synod.junit;
 
+import dev.synod.core.api.Internal;
+import dev.synod.junit.escape.OwnCode;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.run.RunSettings;
+import dev.synod.junit.run.TestScope;
 import dev.synod.simulator.threads.RunLimits;
 import java.lang.StackWalker.StackFrame;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +41,7 @@ public final class Simulation {
   private static final Duration LONGEST_RUN = Duration.ofHours(9);
 
   private static final long USUAL_STEPS = 100_000;
+  private static final int DEFAULT_FAULT_LIMIT = 2;
 
   /** A call of the simulation takes up to this, so that loops that poll the clock end. */
   private static final long STEP_NANOS = 2_000;
@@ -53,12 +61,26 @@ public final class Simulation {
   private final OptionalLong replayed;
   private final long steps;
   private final List<String> ignored;
+  private final Set<Fault> faults;
+  private final int faultLimit;
 
-  private Simulation(int seeds, OptionalLong replayed, long steps, List<String> ignored) {
+  private Simulation(
+      int seeds,
+      OptionalLong replayed,
+      long steps,
+      List<String> ignored,
+      Set<Fault> faults,
+      int faultLimit) {
     this.seeds = seeds;
     this.replayed = replayed;
     this.steps = steps;
     this.ignored = ignored;
+    this.faults = faults;
+    this.faultLimit = faultLimit;
+  }
+
+  private Simulation(int seeds, OptionalLong replayed) {
+    this(seeds, replayed, USUAL_STEPS, List.of(), EnumSet.allOf(Fault.class), DEFAULT_FAULT_LIMIT);
   }
 
   /**
@@ -71,12 +93,15 @@ public final class Simulation {
     if (count < 1) {
       throw new IllegalArgumentException("seed count must be positive: " + count);
     }
-    return new Simulation(count, OptionalLong.empty(), USUAL_STEPS, List.of());
+    return new Simulation(count, OptionalLong.empty());
   }
 
-  /** Creates a simulation that runs a single seed once and writes the trace even if it passes. */
+  /**
+   * Creates a simulation that runs a single seed and writes the trace even if it passes. If it
+   * fails, further runs shrink the failure.
+   */
   public static Simulation replay(long seed) {
-    return new Simulation(1, OptionalLong.of(seed), USUAL_STEPS, List.of());
+    return new Simulation(1, OptionalLong.of(seed));
   }
 
   /**
@@ -89,7 +114,7 @@ public final class Simulation {
     if (limit < 1) {
       throw new IllegalArgumentException("step limit must be positive: " + limit);
     }
-    return new Simulation(seeds, replayed, limit, ignored);
+    return new Simulation(seeds, replayed, limit, ignored, faults, faultLimit);
   }
 
   /**
@@ -102,12 +127,43 @@ public final class Simulation {
    */
   public Simulation ignoring(String... names) {
     List<String> more = Stream.concat(ignored.stream(), Stream.of(names)).toList();
-    return new Simulation(seeds, replayed, steps, more);
+    return new Simulation(seeds, replayed, steps, more, faults, faultLimit);
   }
 
   /**
-   * Runs the test once for each seed. A run ends when all of its threads have finished. Traces are
-   * written to the directory described in {@link HistoryRecorder#of}.
+   * Returns a new simulation that draws only the given kinds of fault, or none. The default is all
+   * of them. This does not affect a {@link Network} or the methods of {@link SimulatedProcess}.
+   */
+  public Simulation withFaults(Fault... kinds) {
+    Set<Fault> only = EnumSet.noneOf(Fault.class);
+    only.addAll(List.of(kinds));
+    return new Simulation(seeds, replayed, steps, ignored, only, faultLimit);
+  }
+
+  /** Returns a new simulation that does not draw the given kinds of fault. */
+  public Simulation withoutFaults(Fault... kinds) {
+    return withFaults(
+        faults.stream().filter(fault -> !List.of(kinds).contains(fault)).toArray(Fault[]::new));
+  }
+
+  /**
+   * Returns a new simulation that draws at most this many faults in one run. The default is 2.
+   *
+   * @throws IllegalArgumentException if the limit is less than 1
+   */
+  public Simulation withFaultLimit(int limit) {
+    if (limit < 1) {
+      throw new IllegalArgumentException(
+          "fault limit must be positive: " + limit + "; use withFaults() to draw no faults");
+    }
+    return new Simulation(seeds, replayed, steps, ignored, faults, limit);
+  }
+
+  /**
+   * Runs the test once for each seed, and prints its {@link Coverage} if it passes. If there are no
+   * more orders of its SQL statements and calls than seeds, it then also runs each of these. A run
+   * ends when all of its threads have finished. Traces are written to the directory described in
+   * {@link HistoryRecorder#of}.
    *
    * @throws AssertionError if a thread throws, a {@linkplain SimulatedRun#check guarantee} is
    *     violated, the threads deadlock, or a run exceeds its step limit or nine hours of virtual
@@ -116,21 +172,38 @@ public final class Simulation {
    *     produces two different runs, or if the calling thread is interrupted
    */
   public void run(Test test) {
-    StackFrame caller =
-        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(frames -> frames.skip(1).findFirst())
-            .orElseThrow();
-    String name = caller.getDeclaringClass().getSimpleName() + "." + caller.getMethodName();
-    OwnCode own = new OwnCode(caller.getDeclaringClass(), ignored);
+    StackFrame caller = caller();
+    Coverage coverage = explore(caller.getDeclaringClass(), caller.getMethodName(), test);
+    System.out.println(name(caller.getDeclaringClass(), caller.getMethodName()) + " " + coverage);
+  }
+
+  /** Runs the test as {@link #run} does, and returns its coverage instead of printing it. */
+  public Coverage explore(Test test) {
+    StackFrame caller = caller();
+    return explore(caller.getDeclaringClass(), caller.getMethodName(), test);
+  }
+
+  /** Runs the test on behalf of a test method, for JUnit extensions. */
+  @Internal
+  public Coverage explore(Class<?> testClass, String method, Test test) {
     RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
+    RunSettings settings = new RunSettings(limits, faults, faultLimit, false);
     OptionalLong only = replayed.isPresent() ? replayed : seedOfProperty();
-    try (SeedSearch search = new SeedSearch(test, name, limits, FailurePage.usualFolder(), own)) {
-      if (only.isPresent()) {
-        search.replay(only.getAsLong(), null);
-      } else {
-        search.tryUpTo(seeds);
-      }
+    FailureReport report = new FailureReport(name(testClass, method), FailurePage.usualFolder());
+    try (TestScope scope = new TestScope(settings, new OwnCode(testClass, ignored))) {
+      SeedSearch search = new SeedSearch(test, scope, report);
+      return only.isPresent() ? search.replay(only.getAsLong()) : search.tryUpTo(seeds);
     }
+  }
+
+  private static String name(Class<?> testClass, String method) {
+    return testClass.getSimpleName() + "." + method;
+  }
+
+  private static StackFrame caller() {
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(frames -> frames.skip(2).findFirst())
+        .orElseThrow();
   }
 
   private static OptionalLong seedOfProperty() {

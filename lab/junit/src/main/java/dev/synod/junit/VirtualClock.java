@@ -1,14 +1,12 @@
 package dev.synod.junit;
 
+import dev.synod.junit.run.RunThreads;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 
 /** The time of day in a run. */
 final class VirtualClock extends Clock {
-
-  /** When every run begins. */
-  static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
   private final RunThreads threads;
   private final ZoneId zone;
@@ -21,7 +19,7 @@ final class VirtualClock extends Clock {
   @Override
   public Instant instant() {
     threads.interleave();
-    return START.plusNanos(threads.now());
+    return RunThreads.START.plusNanos(threads.now());
   }
 
   @Override

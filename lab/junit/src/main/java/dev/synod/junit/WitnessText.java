@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
+import dev.synod.junit.trace.Trace;
 import dev.synod.report.CallWords;
 import java.util.List;
 import java.util.Locale;

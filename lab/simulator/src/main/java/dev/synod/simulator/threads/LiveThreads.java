@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class LiveThreads {
 
   private final Prng random;
+  private final @Nullable Selector selector;
   private final List<SimulatedThread> alive = new ArrayList<>();
   private final List<SimulatedThread> ready = new ArrayList<>();
   private final ArrayDeque<SimulatedThread> dying = new ArrayDeque<>();
   private int foreground;
 
-  LiveThreads(Prng random) {
+  LiveThreads(Prng random, @Nullable Selector selector) {
+    this.selector = selector;
     this.random = random;
   }
 
@@ -42,10 +44,15 @@ final class LiveThreads {
     }
   }
 
-  /** A ready thread, chosen at random. */
+  /** A ready thread, chosen by the selector or at random. */
   SimulatedThread drawReady() {
     int last = ready.size() - 1;
-    int at = last == 0 ? 0 : (int) random.between(0, last);
+    int at = 0;
+    if (selector != null) {
+      at = ready.indexOf(selector.select(ready));
+    } else if (last > 0) {
+      at = (int) random.between(0, last);
+    }
     SimulatedThread chosen = ready.get(at);
     ready.set(at, ready.get(last));
     ready.removeLast();

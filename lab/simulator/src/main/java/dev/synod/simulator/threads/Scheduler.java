@@ -27,20 +27,16 @@ public final class Scheduler {
   private final Prng random;
   private final Prng processes;
   private final RunLimits limits;
+  final Scheduling scheduling;
   private final EventQueue events = new EventQueue(64);
   private final LiveThreads roster;
   private final Watchdog watchdog;
-
-  /** The running thread. The previous one writes it. */
-  private volatile @Nullable SimulatedThread running;
+  private final Baton baton = new Baton();
 
   private volatile @Nullable Outcome outcome;
-  private volatile boolean finished;
 
   /** For the watchdog, which runs in a thread of its own. */
   private volatile long stepsSeen;
-
-  private @Nullable Thread driver;
 
   /** Whether the next thread is being chosen, or none has run yet. */
   private boolean choosing = true;
@@ -52,10 +48,16 @@ public final class Scheduler {
 
   /** Creates a scheduler with no processes. */
   public Scheduler(long seed, RunLimits limits) {
+    this(seed, limits, Scheduling.RANDOM);
+  }
+
+  /** Creates a scheduler with no processes, which selects and runs threads as specified. */
+  public Scheduler(long seed, RunLimits limits, Scheduling scheduling) {
+    this.scheduling = scheduling;
     Prng all = new Prng(seed);
     random = all.split("schedule");
     processes = all.split("processes");
-    roster = new LiveThreads(random);
+    roster = new LiveThreads(random, scheduling.selector());
     this.limits = limits;
     watchdog = new Watchdog(this, limits.looks());
   }
@@ -99,6 +101,16 @@ public final class Scheduler {
     return steps;
   }
 
+  /** Returns whether the run has ended, although its threads may still be unwinding. */
+  public boolean hasEnded() {
+    return outcome != null;
+  }
+
+  /** Suspends or resumes the watchdog, so that the running thread can wait for a real server. */
+  public void watch(boolean enabled) {
+    watchdog.enabled = enabled;
+  }
+
   /** Stops the run and all of its threads. Only the first reason is retained. */
   public void stop(String reason) {
     end(new Outcome.Stopped(reason));
@@ -110,23 +122,9 @@ public final class Scheduler {
    * except one that was reported as blocked and ignores its interrupt.
    */
   public Outcome run() {
-    if (driver != null) {
-      throw new IllegalStateException("this scheduler has already run");
-    }
-    driver = Thread.currentThread();
-    resume(choose());
-    boolean interrupted = false;
-    while (!finished) {
-      // With the status set, parking would not wait, and the watchdog would fire early.
-      interrupted |= Thread.interrupted();
-      LockSupport.parkNanos(this, Watchdog.LOOK_NANOS);
-      if (!finished) {
-        watchdog.look(running, stepsSeen);
-      }
-    }
-    if (interrupted) {
-      driver.interrupt();
-    }
+    baton.begin();
+    baton.passTo(choose());
+    baton.awaitEnd(watchdog, () -> stepsSeen);
     Outcome result = outcome;
     return result == null ? new Outcome.Ended() : result;
   }
@@ -154,13 +152,13 @@ public final class Scheduler {
     } catch (ProcessCrashedError crashed) {
       // It has been unwound.
     } catch (Throwable failure) { // any failure ends the run, and the next thread must resume
-      if (running == me) {
+      if (baton.holder() == me) {
         end(new Outcome.Threw(me.name, failure));
       }
     }
-    if (running == me) {
+    if (baton.holder() == me) {
       roster.ended(me);
-      resume(choose());
+      baton.passTo(choose());
     }
   }
 
@@ -173,7 +171,7 @@ public final class Scheduler {
 
   /** The simulated thread that calls. It has to belong to this process. */
   SimulatedThread running(SimulatedProcess process) {
-    SimulatedThread me = running;
+    SimulatedThread me = baton.holder();
     if (me == null || Thread.currentThread() != me.thread) {
       throw new IllegalStateException(
           Thread.currentThread().getName()
@@ -193,7 +191,7 @@ public final class Scheduler {
 
   /** The same, for calls that may also come from events or before the run. */
   void enterFromAnywhere() {
-    SimulatedThread me = running;
+    SimulatedThread me = baton.holder();
     if (!choosing && me != null) {
       preempt(running(me.process));
     }
@@ -206,7 +204,7 @@ public final class Scheduler {
   }
 
   void requireAlive() {
-    SimulatedThread me = running;
+    SimulatedThread me = baton.holder();
     if (!choosing && me != null && me.thread == Thread.currentThread()) {
       requireAlive(me);
     }
@@ -219,7 +217,7 @@ public final class Scheduler {
     if (++me.callsAfterCrash > MOST_CALLS_AFTER_CRASH) {
       end(new Outcome.Blocked(me.name, Watchdog.stack(me.thread)));
       roster.ended(me);
-      resume(choose());
+      baton.passTo(choose());
       while (true) { // the thread catches every error, so only parking stops it
         LockSupport.park(this);
       }
@@ -267,7 +265,9 @@ public final class Scheduler {
   /** Holds the threads of a process that must not run until an instant. */
   void hold(SimulatedProcess process, long instant) {
     roster.hold(process);
-    at(instant, () -> roster.release(process));
+    if (instant != Long.MAX_VALUE) {
+      at(instant, () -> roster.release(process));
+    }
   }
 
   // ---- the end
@@ -287,7 +287,7 @@ public final class Scheduler {
   /** Continues without a thread that ignores its interrupt. */
   void abandon(SimulatedThread blocked) {
     roster.ended(blocked);
-    resume(choose());
+    baton.passTo(choose());
   }
 
   // ---- switches between threads
@@ -295,13 +295,7 @@ public final class Scheduler {
   private void switchThread(SimulatedThread me) {
     SimulatedThread next = choose();
     if (next != me) {
-      boolean interrupted = Thread.interrupted();
-      resume(next);
-      while (running != me) {
-        LockSupport.park(this);
-        interrupted |= Thread.interrupted();
-      }
-      me.interrupted |= interrupted;
+      baton.passAndWait(me, next);
     }
     resumed(me);
   }
@@ -316,25 +310,13 @@ public final class Scheduler {
     requireAlive(me);
   }
 
-  private void resume(@Nullable SimulatedThread next) {
-    if (next == null) {
-      finished = true;
-      LockSupport.unpark(driver);
-      return;
-    }
-    running = next;
-    if (next.thread.getState() == Thread.State.NEW) {
-      next.thread.start();
-    } else {
-      LockSupport.unpark(next.thread);
-    }
-  }
-
   /** The next thread to run; null if there is none. */
   private @Nullable SimulatedThread choose() {
     choosing = true;
     if (roster.hasReady() && limits.stepNanos() > 0) {
-      now += random.between(0, limits.stepNanos());
+      // A selector's decisions alone determine its run, so its steps take equally long.
+      boolean drawn = scheduling.selector() == null;
+      now += drawn ? random.between(0, limits.stepNanos()) : limits.stepNanos() / 2;
     }
     while (true) {
       count();

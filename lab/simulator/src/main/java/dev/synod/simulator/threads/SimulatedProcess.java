@@ -119,6 +119,15 @@ public final class SimulatedProcess {
   }
 
   /**
+   * Suspends all threads of the process for the rest of the run. Unlike {@link #crash}, this runs
+   * no {@code catch} or {@code finally} block before the run has ended. A calling thread that
+   * belongs to the process continues until its next port call.
+   */
+  public void halt() {
+    pauseUntil(Long.MAX_VALUE);
+  }
+
+  /**
    * Suspends the virtual threads of the process until the given virtual time, simulating carrier
    * threads that are saturated by CPU-bound work.
    */

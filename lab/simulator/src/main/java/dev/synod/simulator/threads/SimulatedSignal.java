@@ -21,6 +21,11 @@ public final class SimulatedSignal {
   /** Raises the signal. This method can be called from any simulated thread or from an event. */
   public void raise() {
     process.scheduler().enterFromAnywhere();
+    raiseWithoutYielding();
+  }
+
+  /** Raises the signal without letting another thread run first. */
+  public void raiseWithoutYielding() {
     raised = true;
     process.scheduler().callOne(waiters);
   }

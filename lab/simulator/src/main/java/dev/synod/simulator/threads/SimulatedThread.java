@@ -71,8 +71,9 @@ public final class SimulatedThread {
     this.foreground = kind == Kind.FOREGROUND;
     this.virtual = kind == Kind.VIRTUAL;
     // Nothing of the thread that happens to start it may influence the run.
-    thread =
-        Thread.ofVirtual().name(this.name).inheritInheritableThreadLocals(false).unstarted(work);
+    boolean platform = process.scheduler().scheduling.platformThreads();
+    Thread.Builder builder = platform ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+    thread = builder.name(this.name).inheritInheritableThreadLocals(false).unstarted(work);
   }
 
   /** Interrupts the thread. Has no effect if it has finished. */

@@ -13,6 +13,7 @@ final class Watchdog {
 
   private final Scheduler scheduler;
   private final int looks;
+  volatile boolean enabled = true;
   private long lastStep = -1;
   private @Nullable SimulatedThread last;
   private int waiting;
@@ -26,7 +27,7 @@ final class Watchdog {
 
   /** Checks the running thread; called periodically. */
   void look(@Nullable SimulatedThread runs, long step) {
-    if (runs == null || runs != last || step != lastStep) {
+    if (runs == null || !enabled || runs != last || step != lastStep) {
       last = runs;
       lastStep = step;
       waiting = 0;

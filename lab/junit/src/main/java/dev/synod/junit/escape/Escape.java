@@ -1,4 +1,4 @@
-package dev.synod.junit;
+package dev.synod.junit.escape;
 
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.synod.junit;
+package dev.synod.junit.escape;
 
 import java.io.IOException;
 import java.io.InputStream;

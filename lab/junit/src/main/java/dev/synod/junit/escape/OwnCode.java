@@ -1,4 +1,4 @@
-package dev.synod.junit;
+package dev.synod.junit.escape;
 
 import java.net.URL;
 import java.security.CodeSource;
@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
  * beside the test, those in folders instead of jars, and those whose packages begin with the same
  * two names as the test's.
  */
-final class OwnCode {
+public final class OwnCode {
 
   private static final String SYNOD = "dev.synod.";
+
+  /** The first two names, or three if unrelated projects share those two. */
+  private static final String ORGANIZATION =
+      "^((?:(?:io|com)\\.github|org\\.(?:apache|eclipse|springframework))\\.[^.]*|[^.]*\\.[^.]*).*";
 
   private final @Nullable String testLocation;
   private final String prefix;
@@ -30,13 +34,13 @@ final class OwnCode {
    *
    * @param ignored packages, classes and methods that may leave the simulation
    */
-  OwnCode(Class<?> test, List<String> ignored) {
+  public OwnCode(Class<?> test, List<String> ignored) {
     this.testLocation = location(test);
-    this.prefix = test.getPackageName().replaceFirst("^([^.]*\\.[^.]*)\\..*", "$1") + ".";
+    this.prefix = test.getPackageName().replaceFirst(ORGANIZATION, "$1") + ".";
     this.ignored = ignored;
   }
 
-  boolean has(Class<?> type) {
+  public boolean has(Class<?> type) {
     return known.get(type);
   }
 
@@ -69,7 +73,7 @@ final class OwnCode {
   }
 
   /** Whether any method on a stack is ignored. */
-  boolean ignores(List<StackTraceElement> stack) {
+  public boolean ignores(List<StackTraceElement> stack) {
     return stack.stream().anyMatch(frame -> ignores(frame.getClassName(), frame.getMethodName()));
   }
 }

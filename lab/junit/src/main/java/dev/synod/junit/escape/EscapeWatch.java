@@ -1,6 +1,7 @@
-package dev.synod.junit;
+package dev.synod.junit.escape;
 
 import dev.synod.simulator.threads.Outcome;
+import dev.synod.simulator.threads.SimulatedThread;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Notices at run time that code leaves the simulation, also in libraries, whose classes are not
  * read: it creates a thread, waits in real time, or calls the simulation from another thread.
  */
-final class EscapeWatch implements AutoCloseable {
+public final class EscapeWatch implements AutoCloseable {
 
   /** The last line of a message about code that may be harmless. */
-  static final String ADVICE =
+  public static final String ADVICE =
       "If this does not affect the test (metrics or logging, for example), exclude it with"
           + " Simulation.ignoring.";
 
@@ -46,32 +47,37 @@ final class EscapeWatch implements AutoCloseable {
   }
 
   /** Begins to watch. */
-  static EscapeWatch start(OwnCode own) {
+  public static EscapeWatch start(OwnCode own) {
     EscapeWatch watch = new EscapeWatch(own);
     Thread.ofPlatform().daemon().name("synod-escape-watch").start(watch::lookForSleep);
     return watch;
   }
 
-  /** The calling thread is a simulated one, and runs now. */
-  void begin() {
-    simulated.set(true);
-    runs(Thread.currentThread());
-  }
-
-  void runs(@Nullable Thread thread) {
+  public void runs(@Nullable Thread thread) {
     running = thread;
   }
 
+  /** Says whether the calling thread is simulated; real work may create threads and sleep. */
+  public void simulates(boolean simulates) {
+    simulated.set(simulates);
+    runs(simulates ? Thread.currentThread() : null);
+  }
+
+  /** Ends the test with an error, because the calling thread does what no seed controls. */
+  public IllegalStateException uncontrolled(String problem) {
+    return refuse(problem);
+  }
+
   /** The first escape, with its stack; null if there was none. */
-  @Nullable String found() {
+  public @Nullable String found() {
     return found.get();
   }
 
-  IllegalStateException usedByRealThread() {
+  public IllegalStateException usedByRealThread() {
     return refuse(Escape.THREAD.about("it was called from an unmanaged thread, so the code"));
   }
 
-  IllegalStateException usedLater() {
+  public IllegalStateException usedLater() {
     return refuse(
         "an object from an earlier run was used; create all objects inside the run, and do not keep"
             + " them in instance or static fields");
@@ -84,7 +90,7 @@ final class EscapeWatch implements AutoCloseable {
   }
 
   /** The scheduler has given up on a thread. */
-  void blocked(Outcome.Blocked blocked) {
+  public void blocked(Outcome.Blocked blocked) {
     found.compareAndSet(
         null,
         blocked.thread().replaceFirst("^[^/]*/", "")
@@ -107,7 +113,9 @@ final class EscapeWatch implements AutoCloseable {
       if (thread != null && thread.getState() == Thread.State.TIMED_WAITING) {
         List<StackTraceElement> stack = stackOf(thread);
         // The thread may have woken up since its state was read.
-        if (stack.stream().anyMatch(EscapeWatch::waitsForTime) && !own.ignores(stack)) {
+        if (stack.stream().anyMatch(EscapeWatch::waitsForTime)
+            && stack.stream().noneMatch(EscapeWatch::isRealWork)
+            && !own.ignores(stack)) {
           report(Escape.SLEEP.about("the code"), stack, ADVICE);
           thread.interrupt();
         }
@@ -115,10 +123,19 @@ final class EscapeWatch implements AutoCloseable {
     }
   }
 
-  /** The JDK creates threads of its own when a virtual thread starts, parks or wakes another. */
+  /**
+   * The scheduler creates the simulated threads, and the JDK creates threads of its own when a
+   * virtual thread starts, parks or wakes another.
+   */
   private static boolean carries(StackTraceElement frame) {
-    return frame.getClassName().equals("java.lang.VirtualThread")
-        && !frame.getMethodName().startsWith("run");
+    return frame.getClassName().equals(SimulatedThread.class.getName())
+        || (frame.getClassName().equals("java.lang.VirtualThread")
+            && !frame.getMethodName().startsWith("run"));
+  }
+
+  private static boolean isRealWork(StackTraceElement frame) {
+    return frame.getClassName().equals("dev.synod.junit.run.RunThreads")
+        && frame.getMethodName().equals("outside");
   }
 
   private static boolean waitsForTime(StackTraceElement frame) {
@@ -148,7 +165,8 @@ final class EscapeWatch implements AutoCloseable {
   }
 
   private static boolean isSimulation(String frame) {
-    return frame.matches("(.*/)?dev\\.synod\\.(junit\\.[A-Z]|simulator\\.).*");
+    return frame.matches(
+        "(.*/)?dev\\.synod\\.(junit\\.((escape|run|trace)\\.)?[A-Z]|simulator\\.).*");
   }
 
   @Override

@@ -1,5 +1,7 @@
-package dev.synod.junit;
+package dev.synod.junit.trace;
 
+import dev.synod.junit.escape.OwnCode;
+import dev.synod.junit.escape.ReachableCode;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the threads of a run did, and where in the test's code. */
-final class Trace {
+public final class Trace {
 
   private static final int LONGEST_VALUE = 60;
   private static final int WIDEST_EVENT = 56;
@@ -21,18 +23,18 @@ final class Trace {
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
   /** An event; the place is a file and a line, or empty. */
-  record Line(long nanos, String thread, String event, String place) {}
+  public record Line(long nanos, String thread, Event event, String place) {}
 
   private final OwnCode own;
   private final List<Line> lines = new ArrayList<>();
   private final Set<ReachableCode.Member> methods = new LinkedHashSet<>();
 
-  Trace(OwnCode own) {
+  public Trace(OwnCode own) {
     this.own = own;
   }
 
   /** Where the calling thread is in the test's own code. Remembers all methods on the way there. */
-  String place() {
+  public String place() {
     List<StackFrame> frames =
         STACK.walk(all -> all.filter(frame -> own.has(frame.getDeclaringClass())).toList());
     for (StackFrame frame : frames) {
@@ -40,57 +42,62 @@ final class Trace {
           new ReachableCode.Member(
               frame.getDeclaringClass(), frame.getMethodName(), frame.getDescriptor()));
     }
-    return frames.isEmpty() || frames.getFirst().getFileName() == null
-        ? ""
-        : frames.getFirst().getFileName() + ":" + frames.getFirst().getLineNumber();
+    // Generated proxies have no lines.
+    return frames.stream()
+        .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0)
+        .findFirst()
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse("");
   }
 
   /** The methods of the test's own code that called the simulation, directly or not. */
-  Set<ReachableCode.Member> methods() {
+  public Set<ReachableCode.Member> methods() {
     return methods;
   }
 
-  void add(Line line) {
+  public void add(Line line) {
     lines.add(line);
   }
 
   /** Whether the last event is of this thread. */
-  boolean endsWith(String thread) {
+  public boolean endsWith(String thread) {
     return !lines.isEmpty() && lines.getLast().thread.equals(thread);
   }
 
   /** The events in the order of time. */
-  List<Line> lines() {
+  public List<Line> lines() {
     return lines.stream().sorted(Comparator.comparingLong(Line::nanos)).toList();
   }
 
   /** Events as a table. */
-  static String table(List<Line> lines) {
+  public static String table(List<Line> lines) {
     int times = 1;
     int threads = 1;
     int events = 1;
     for (Line line : lines) {
       times = Math.max(times, time(line.nanos).length());
       threads = Math.max(threads, line.thread.length());
-      events = line.event.length() > WIDEST_EVENT ? events : Math.max(events, line.event.length());
+      int width = line.event.text().length();
+      events = width > WIDEST_EVENT ? events : Math.max(events, width);
     }
     String format = "  %" + times + "s  %-" + threads + "s  %-" + events + "s  %s";
     StringBuilder table = new StringBuilder();
     for (Line line : lines) {
       String row =
-          String.format(Locale.ROOT, format, time(line.nanos), line.thread, line.event, line.place);
+          String.format(
+              Locale.ROOT, format, time(line.nanos), line.thread, line.event.text(), line.place);
       table.append(row.stripTrailing()).append('\n');
     }
     return table.toString();
   }
 
   /** Virtual time, always in one unit so that it can be compared. */
-  static String time(long nanos) {
+  public static String time(long nanos) {
     return String.format(Locale.ROOT, "%,.3f ms", nanos / 1e6);
   }
 
   /** An argument or a result, in part of a line. */
-  static String words(@Nullable Object value) {
+  public static String words(@Nullable Object value) {
     String text;
     try {
       text = text(value);
@@ -121,7 +128,7 @@ final class Trace {
   }
 
   /** An exception, in part of a line. */
-  static String name(Throwable thrown) {
+  public static String name(Throwable thrown) {
     return thrown.getClass().getSimpleName();
   }
 }

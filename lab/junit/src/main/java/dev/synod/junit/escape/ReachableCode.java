@@ -1,4 +1,4 @@
-package dev.synod.junit;
+package dev.synod.junit.escape;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -20,12 +20,12 @@ import org.objectweb.asm.Type;
  * reaches the classes that reachable code creates: rapid type analysis (Bacon and Sweeney, "Fast
  * Static Analysis of C++ Virtual Function Calls", OOPSLA 1996).
  */
-final class ReachableCode {
+public final class ReachableCode {
 
   private static final String CONSTRUCTOR = "<init>";
 
   /** A method, a constructor or a static field. */
-  record Member(Class<?> type, String name, String descriptor) {
+  public record Member(Class<?> type, String name, String descriptor) {
 
     Member in(Class<?> other) {
       return new Member(other, name, descriptor);
@@ -40,12 +40,12 @@ final class ReachableCode {
   private final Set<Member> virtualCalls = new LinkedHashSet<>();
   private final Set<String> escapes = new LinkedHashSet<>();
 
-  ReachableCode(OwnCode own) {
+  public ReachableCode(OwnCode own) {
     this.own = own;
   }
 
   /** The escapes from these methods and from those of earlier calls, each with its place. */
-  List<String> escapesFrom(Collection<Member> methods) {
+  public List<String> escapesFrom(Collection<Member> methods) {
     methods.forEach(this::reach);
     while (!open.isEmpty()) {
       Member member = open.remove();

@@ -1,0 +1,60 @@
+package dev.synod.junit;
+
+import dev.synod.junit.fault.Fault;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/**
+ * What a passing simulation has tried.
+ *
+ * @param seeds the number of seeds
+ * @param interleavings the number of distinct orders of statements and remote calls, including
+ *     those with faults; for code that has neither, of thread switches
+ * @param allInterleavings how many orders of statements and calls there are without faults, if all
+ *     of them were tried
+ * @param faults how often each kind of fault was injected
+ * @param caveats what the simulation did not check, a sentence each
+ */
+public record Coverage(
+    int seeds,
+    int interleavings,
+    OptionalInt allInterleavings,
+    Map<Fault, Integer> faults,
+    List<String> caveats) {
+
+  /** Copies the collections. */
+  public Coverage {
+    Map<Fault, Integer> ordered = new EnumMap<>(Fault.class);
+    ordered.putAll(faults);
+    faults = Collections.unmodifiableMap(ordered);
+    caveats = List.copyOf(caveats);
+  }
+
+  /** Returns the summary that a passing test prints. */
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder("passed " + count(seeds, "seed"));
+    text.append(" with ").append(count(interleavings, "distinct interleaving"));
+    allInterleavings.ifPresent(
+        all -> text.append(String.format(Locale.ROOT, ", including all %,d without faults", all)));
+    text.append("\n  faults: ");
+    text.append(
+        faults.isEmpty()
+            ? "none"
+            : faults.entrySet().stream()
+                .map(each -> count(each.getValue(), each.getKey().description()))
+                .collect(Collectors.joining(", ")));
+    caveats.forEach(caveat -> text.append("\n  not checked: ").append(caveat));
+    return text.toString();
+  }
+
+  private static String count(int number, String noun) {
+    String plural = noun.endsWith("sh") ? "es" : "s";
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : plural);
+  }
+}

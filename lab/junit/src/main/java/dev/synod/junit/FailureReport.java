@@ -1,0 +1,69 @@
+package dev.synod.junit;
+
+import dev.synod.junit.trace.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Writes the messages and traces of a test's failing runs.
+ *
+ * @param name of the test, for files
+ * @param directory where traces go
+ */
+record FailureReport(String name, Path directory) {
+
+  private static final int SHOWN_EVENTS = 30;
+
+  AssertionError of(long seed, SeedRun run, Trace trace) {
+    SeedRun.Failure failure = Objects.requireNonNull(run.failure());
+    List<Trace.Line> lines =
+        trace.lines().stream().takeWhile(line -> line.nanos() <= failure.untilNanos()).toList();
+    return new AssertionError(
+        "seed %d failed: %s%s%sto replay: Simulation.replay(%d), or -D%s=%d"
+            .formatted(
+                seed,
+                failure.text().apply(title(seed)),
+                lastEvents(lines),
+                writeTrace(seed, trace),
+                seed,
+                Simulation.SEED_PROPERTY,
+                seed),
+        failure.cause());
+  }
+
+  /** The error for a seed with two different runs, of which this one may have failed. */
+  IllegalStateException ofDifference(long seed, SeedRun run) {
+    SeedRun.Failure failure = run.failure();
+    return new IllegalStateException(
+        "seed %d produced two different runs, so failures cannot be replayed.".formatted(seed)
+            + " Look for state that is shared between runs, a library that uses the real clock or"
+            + " random numbers, or a Set or Map whose order depends on identity hash codes."
+            + (failure == null ? "" : "\nOne of the runs failed: " + failure.text().apply(name)),
+        failure == null ? null : failure.cause());
+  }
+
+  private static String lastEvents(List<Trace.Line> lines) {
+    int left = Math.max(0, lines.size() - SHOWN_EVENTS);
+    return (left == 0 ? "events:\n" : "events (" + left + " earlier events omitted):\n")
+        + Trace.table(lines.subList(left, lines.size()));
+  }
+
+  /** Returns a line with the path, or with the reason why nothing could be written. */
+  String writeTrace(long seed, Trace trace) {
+    Path file = FailurePage.file(directory, title(seed) + ".txt");
+    try {
+      Files.createDirectories(directory);
+      Files.writeString(file, Trace.table(trace.lines()));
+    } catch (IOException unwritable) {
+      return "could not write the full trace: " + unwritable + "\n";
+    }
+    return "full trace: " + file.toAbsolutePath().toUri() + "\n";
+  }
+
+  private String title(long seed) {
+    return name + ".seed-" + seed;
+  }
+}

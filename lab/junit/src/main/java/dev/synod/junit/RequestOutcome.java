@@ -1,0 +1,10 @@
+package dev.synod.junit;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a request ended in one run.
+ *
+ * @param ownFailure what it threw, unless an injected fault explains that
+ */
+record RequestOutcome(String name, boolean succeeded, @Nullable Exception ownFailure) {}

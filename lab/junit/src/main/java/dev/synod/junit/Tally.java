@@ -1,0 +1,76 @@
+package dev.synod.junit;
+
+import dev.synod.junit.fault.Fault;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Adds up the passing runs of a test, and rejects a test that could not have failed. */
+final class Tally {
+
+  private final Set<Long> orders = new HashSet<>();
+  private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
+  private final SortedMap<Integer, Optional<String>> vacuities = new TreeMap<>();
+  private final Set<String> succeeded = new HashSet<>();
+  private final Map<String, Exception> failures = new LinkedHashMap<>();
+  private boolean interleaved;
+
+  void add(SeedRun run) {
+    orders.add(run.summary().order());
+    run.summary().faults().forEach((fault, count) -> faults.merge(fault, count, Integer::sum));
+    interleaved |= run.summary().interleaved();
+    // Faults may leave a seed without a successful read, but one seed has to test each recorder.
+    for (int at = 0; at < run.vacuities().size(); at++) {
+      vacuities.merge(at, run.vacuities().get(at), (one, next) -> one.isEmpty() ? one : next);
+    }
+    for (RequestOutcome request : run.requests()) {
+      if (request.succeeded()) {
+        succeeded.add(request.name());
+      } else if (request.ownFailure() != null) {
+        failures.putIfAbsent(request.name(), request.ownFailure());
+      }
+    }
+  }
+
+  /** Throws if the runs together have tested nothing. */
+  void requireSubstance() {
+    if (succeeded.isEmpty() && !failures.isEmpty()) {
+      Map.Entry<String, Exception> first = failures.entrySet().iterator().next();
+      throw new IllegalStateException(
+          "no request succeeded in any seed, so the invariant was not tested; "
+              + describe(first.getKey(), first.getValue()),
+          first.getValue());
+    }
+    if (!interleaved) {
+      throw new IllegalStateException(
+          "nothing was simulated: threads interleave only at SQL statements and at simulated"
+              + " remote calls, locks, clocks and sleeps, and the code used none of them");
+    }
+    Optional<String> untested = vacuities.values().stream().flatMap(Optional::stream).findFirst();
+    if (untested.isPresent()) {
+      throw new AssertionError("in every seed, " + untested.get());
+    }
+  }
+
+  Coverage coverage(int seeds, OptionalInt allInterleavings, List<String> caveats) {
+    List<String> all = new ArrayList<>(caveats);
+    failures.forEach((name, failure) -> {
+      if (!succeeded.contains(name)) {
+        all.add("request " + name + " never succeeded; " + describe(name, failure));
+      }
+    });
+    return new Coverage(seeds, orders.size(), allInterleavings, faults, all);
+  }
+
+  private static String describe(String request, Exception failure) {
+    return request + " threw " + failure.toString().lines().findFirst().orElse("");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.synod.junit.run;
+
+import dev.synod.junit.run.RunSummary.Thrown;
+import dev.synod.junit.run.Runner.Role;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.ProcessCrashedError;
+import dev.synod.simulator.threads.SimulatedThread;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts, ends and kills the threads of a run. Only the main thread keeps the scheduler going; it
+ * outlives its work until the others have ended, so that a halted thread holds up nothing.
+ */
+final class Lifecycle {
+
+  private final RunThreads threads;
+  private final Interleaver interleaver;
+  private @Nullable Thrown thrown;
+  private int started;
+
+  Lifecycle(RunThreads threads, Interleaver interleaver) {
+    this.threads = threads;
+    this.interleaver = interleaver;
+  }
+
+  Runner start(String name, Role role, Node node, Callable<?> work) {
+    Runner parent = role == Role.TEST ? null : threads.me();
+    long id = parent == null ? 1 : Prng.mix(parent.id * 31 + parent.children++);
+    Runner runner = new Runner(threads, name, role, node, id, started++);
+    Runnable body = () -> live(runner, work);
+    if (parent == null) {
+      add(runner, runner.process.start(name, body));
+    } else if (node.isUp()) {
+      threads.atomically(() -> add(runner, runner.process.startPlatformThread(name, body)));
+    } else {
+      runner.killed = true;
+    }
+    return runner;
+  }
+
+  private void add(Runner runner, SimulatedThread thread) {
+    runner.thread = thread;
+    interleaver.add(thread, runner);
+    threads.roster().add(runner);
+  }
+
+  private void live(Runner me, Callable<?> work) {
+    RunThreads.CURRENT.set(me);
+    Thread.currentThread().setContextClassLoader(threads.scope().loader());
+    threads.scope().watch().simulates(true);
+    try {
+      work.call();
+    } catch (ProcessCrashedError over) {
+      throw over;
+    } catch (Throwable failure) { // also an assertion, which is an error
+      // Throws if the run has ended: then this failure is only a result of that.
+      threads.atomically(me.process::enter);
+      thrown = new Thrown(me.name, failure);
+      me.place = "";
+      threads.add(me, () -> new Event.Note("throws " + Trace.name(failure)));
+      threads.scheduler.stop("a thread failed");
+    }
+    if (me.isKilled()) {
+      return;
+    }
+    Roster roster = threads.roster();
+    roster.remove(me);
+    threads.recheckJoin();
+    if (me.role == Role.TEST) {
+      BooleanSupplier done = () -> !roster.has(Role.JOINED) && !roster.has(Role.FOREGROUND);
+      threads.awaitUninterruptibly(roster.waiters, done, RunThreads.NEVER, () -> "has ended");
+    }
+  }
+
+  void kill(Node node) {
+    for (Runner runner : threads.roster().all()) {
+      if (runner.node.equals(node)) {
+        runner.killed = true;
+        threads.roster().remove(runner);
+        runner.whenKilled.forEach(Runnable::run);
+      }
+    }
+    threads.recheckJoin();
+  }
+
+  /** What ended the run, if a thread threw it. */
+  @Nullable Thrown thrown() {
+    return thrown;
+  }
+}

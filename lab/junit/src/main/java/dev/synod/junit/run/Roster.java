@@ -1,0 +1,57 @@
+package dev.synod.junit.run;
+
+import dev.synod.junit.run.Runner.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The threads of a run that have neither ended nor been killed. */
+public final class Roster {
+
+  private final List<Runner> alive = new ArrayList<>();
+
+  /** The threads that wait for others to end. */
+  final List<Runner> waiters = new ArrayList<>();
+
+  void add(Runner runner) {
+    alive.add(runner);
+  }
+
+  void remove(Runner runner) {
+    alive.remove(runner);
+  }
+
+  /** Returns the threads, in the order in which they started. */
+  public List<Runner> all() {
+    return List.copyOf(alive);
+  }
+
+  boolean has(Role role) {
+    return alive.stream().anyMatch(runner -> runner.role == role);
+  }
+
+  /** Whether a thread other than this one and the main thread is at work. */
+  boolean hasRivalOf(Runner me) {
+    return alive.stream()
+        .anyMatch(other ->
+            !other.equals(me) && (other.role == Role.JOINED || other.role == Role.FOREGROUND));
+  }
+
+  /** Returns whether a thread waits for an instant after the end of the run. */
+  public boolean waitsForTime() {
+    return alive.stream()
+        .anyMatch(runner -> runner.waiting != null && runner.deadline != RunThreads.NEVER);
+  }
+
+  /** Returns what each thread does, a line each. */
+  public String describe() {
+    StringBuilder text = new StringBuilder();
+    for (Runner runner : alive) {
+      Supplier<String> waiting = runner.waiting;
+      text.append("  ").append(runner.name).append(' ');
+      text.append(waiting == null ? "is running" : waiting.get());
+      text.append(runner.place.isEmpty() ? "" : " (" + runner.place + ")").append('\n');
+    }
+    return text.toString();
+  }
+}

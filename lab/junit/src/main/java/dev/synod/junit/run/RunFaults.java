@@ -1,0 +1,168 @@
+package dev.synod.junit.run;
+
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision.Kind;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the faults of a run, and injects those that concern threads and processes. */
+public final class RunFaults {
+
+  /** Each is longer than a common timeout or lease: 1 s, 10 s, 30 s, 1, 5 and 10 minutes. */
+  private static final List<Duration> PAUSES =
+      millis(200, 2_000, 12_000, 35_000, 70_000, 330_000, 660_000);
+
+  private static final List<Duration> DOWNTIMES = millis(1_000, 10, 40_000);
+
+  /** A stall takes 2 to the power of one less than this many microseconds at most. */
+  private static final int STALL_EXPONENTS = 17;
+
+  /** A pause ends early once other threads have used this part of the run's steps. */
+  private static final int PAUSE_SHARE = 20;
+
+  private final RunThreads threads;
+  private final Decider decider;
+  private final Set<Fault> enabled;
+  private final long pauseSteps;
+  private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
+  private boolean stopped;
+
+  RunFaults(RunThreads threads, Decider decider, RunSettings settings) {
+    this.threads = threads;
+    this.decider = decider;
+    this.enabled = settings.faults();
+    this.pauseSteps = settings.limits().steps() / PAUSE_SHARE;
+  }
+
+  private static List<Duration> millis(long... values) {
+    return Arrays.stream(values).mapToObj(Duration::ofMillis).toList();
+  }
+
+  /**
+   * Decides whether one of these faults affects the calling thread's current operation. The caller
+   * injects it, and records an {@link Event.Injected}.
+   *
+   * @return the fault, or null for none
+   */
+  @SuppressWarnings("EnumOrdinal") // decisions are never stored
+  public @Nullable Fault draw(Fault... candidates) {
+    Runner me = threads.me();
+    if (stopped || me.role == Runner.Role.TEST) {
+      return null;
+    }
+    long key = me.nextKey(Kind.FAULT);
+    List<Fault> offered = Arrays.stream(candidates).filter(enabled::contains).toList();
+    long[] options = new long[offered.size() + 1];
+    for (int at = 0; at < offered.size(); at++) {
+      options[at + 1] = offered.get(at).ordinal() + 1L;
+    }
+    int index = offered.isEmpty() ? 0 : decider.select(Kind.FAULT, key, options);
+    if (index == 0) {
+      return null;
+    }
+    Fault fault = offered.get(index - 1);
+    me.faulted |= fault != Fault.PAUSE;
+    if (fault != Fault.CRASH) {
+      count(fault);
+    }
+    return fault;
+  }
+
+  /** Counts a fault that was not drawn here. */
+  public void count(Fault fault) {
+    counts.merge(fault, 1, Integer::sum);
+  }
+
+  /** Returns how often each fault has been injected. */
+  public Map<Fault, Integer> counts() {
+    return Collections.unmodifiableMap(counts);
+  }
+
+  /** Draws no more faults in this run. */
+  public void stop() {
+    stopped = true;
+  }
+
+  /** May pause the thread or crash its process. */
+  void beforeStep(Runner me) {
+    Fault fault = me.node.canCrash() ? draw(Fault.PAUSE, Fault.CRASH) : draw(Fault.PAUSE);
+    if (fault == Fault.PAUSE) {
+      pause(me);
+    } else if (fault == Fault.CRASH) {
+      Duration downtime = DOWNTIMES.get(threads.choose(DOWNTIMES.size()));
+      threads.start(
+          me.node.name(),
+          Runner.Role.JOINED,
+          threads.testNode(),
+          () -> {
+            sleep(downtime.toNanos(), "is down");
+            me.node.restart();
+            return true;
+          });
+      me.node.crash();
+    }
+  }
+
+  /** May make the thread late, as an operating system does. Exact timers would hide races. */
+  void atSwitchPoint(Runner me) {
+    if (!stopped && enabled.contains(Fault.PAUSE)) {
+      int exponent = decider.number(Kind.STALL, me.nextKey(Kind.STALL), STALL_EXPONENTS + 1);
+      if (exponent > 0) {
+        long nanos = 1_000L << (exponent - 1);
+        threads.note(() -> "is descheduled for " + Trace.time(nanos));
+        sleep(nanos, "is descheduled");
+      }
+    }
+  }
+
+  /**
+   * Pauses in slices of doubling length. Threads that poll meanwhile would otherwise exhaust the
+   * step limit, and correct code would be reported as endless.
+   */
+  private void pause(Runner me) {
+    Duration length = PAUSES.get(threads.choose(PAUSES.size()));
+    boolean whole = me.node.canCrash() && threads.choose(2) == 1;
+    threads.record(() ->
+        new Event.Injected(
+            Fault.PAUSE,
+            (whole ? me.node.name() + " pauses" : "pauses") + " for " + words(length)));
+    long lastStep = threads.scheduler.steps() + pauseSteps;
+    long passed = 0;
+    while (passed < length.toNanos() && threads.scheduler.steps() < lastStep && !stopped) {
+      long slice = Math.min(length.toNanos() - passed, Math.max(passed, 100_000_000));
+      if (whole) {
+        me.node.pause(slice);
+        threads.enter();
+      } else {
+        sleep(slice, "is paused");
+      }
+      passed += slice;
+    }
+    if (passed < length.toNanos()) {
+      Duration actual = Duration.ofNanos(passed);
+      threads.note(() -> "resumes after " + words(actual));
+    }
+  }
+
+  private void sleep(long nanos, String what) {
+    threads.awaitUninterruptibly(
+        new ArrayList<>(), () -> false, threads.deadline(nanos), () -> what);
+  }
+
+  /** Returns a duration as reports show it. */
+  public static String words(Duration duration) {
+    return duration.toMillis() % 1000 == 0
+        ? duration.toSeconds() + " s"
+        : duration.toMillis() + " ms";
+  }
+}

@@ -1,0 +1,58 @@
+package dev.synod.junit.run;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The objects that simulated databases, clients and frameworks keep for one run. */
+public final class RunResources {
+
+  private final IdentityHashMap<Object, Object> attached = new IdentityHashMap<>();
+  private final List<AutoCloseable> cleanUps = new ArrayList<>();
+  private final List<BooleanSupplier> pending = new ArrayList<>();
+  private @Nullable Supplier<Node> requestNodes;
+
+  /** Returns the object for a key, which is compared by identity, and creates it on first use. */
+  public <T> T attached(Object key, Class<T> type, Supplier<T> create) {
+    Object value = attached.get(key);
+    if (value == null) {
+      value = create.get();
+      attached.put(key, value);
+    }
+    return type.cast(value);
+  }
+
+  /** Runs an action in the test's real thread, after all threads of the run have ended. */
+  public void onEnd(AutoCloseable cleanUp) {
+    cleanUps.add(cleanUp);
+  }
+
+  /**
+   * Makes {@code run.join} also wait while this is true, as for a task in a thread pool or a
+   * message in transit. Whoever makes it false calls {@link RunThreads#recheckJoin}.
+   */
+  public void joinWhile(BooleanSupplier busy) {
+    pending.add(busy);
+  }
+
+  boolean isBusy() {
+    return pending.stream().anyMatch(BooleanSupplier::getAsBoolean);
+  }
+
+  /** Sets the nodes in which {@code run.request} runs. The default is the caller's node. */
+  public void sendRequestsTo(Supplier<Node> nodes) {
+    requestNodes = nodes;
+  }
+
+  /** Returns the node for the next request. */
+  public Node nextRequestNode(Runner caller) {
+    return requestNodes == null ? caller.node : requestNodes.get();
+  }
+
+  void close() {
+    TestScope.closeAll(cleanUps);
+  }
+}

@@ -1,0 +1,350 @@
+package dev.synod.junit.run;
+
+import dev.synod.junit.escape.EscapeWatch;
+import dev.synod.junit.run.Runner.Role;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision.Kind;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.Outcome;
+import dev.synod.simulator.threads.Scheduler;
+import dev.synod.simulator.threads.Scheduling;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads of one run, on the simulator's scheduler. One of them runs at a time, so nothing here
+ * needs a lock. Other threads run only during {@link #enter}, {@link #step}, {@link #preempt} and
+ * the waits.
+ */
+public final class RunThreads {
+
+  /** The deadline of a wait without a timeout. */
+  public static final long NEVER = Long.MAX_VALUE;
+
+  /** The time of day at which every run begins. */
+  public static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+
+  static final ThreadLocal<@Nullable Runner> CURRENT = new ThreadLocal<>();
+
+  /** Work with a result. */
+  @FunctionalInterface
+  public interface Work<T extends @Nullable Object, X extends Throwable> {
+
+    /** Does the work. */
+    T call() throws X;
+  }
+
+  final Scheduler scheduler;
+  final Lifecycle lifecycle;
+  private final TestScope scope;
+  private final EscapeWatch watch;
+  private final Decider decider;
+  private final Prng random;
+  private final @Nullable Trace trace;
+  private final Interleaver interleaver;
+  private final RunFaults faults;
+  private final Node testNode;
+  private final Roster roster = new Roster();
+  private final StepLog steps = new StepLog();
+  private final RunResources resources = new RunResources();
+  private boolean interleaved;
+  private volatile boolean ended;
+
+  /**
+   * Creates a run without threads.
+   *
+   * @param seed determines the random numbers that the code under test sees
+   * @param trace gets the events; null where only the result matters, which is much faster
+   */
+  @SuppressWarnings("NullAway") // the node and the faults only keep this reference for later
+  public RunThreads(long seed, Decider decider, TestScope scope, @Nullable Trace trace) {
+    this.scope = scope;
+    this.watch = scope.watch();
+    this.decider = decider;
+    this.random = new Prng(seed);
+    this.trace = trace;
+    this.interleaver = new Interleaver(decider);
+    Scheduling scheduling = new Scheduling(interleaver, scope.settings().instrumented());
+    this.scheduler = new Scheduler(seed, scope.settings().limits(), scheduling);
+    this.lifecycle = new Lifecycle(this, interleaver);
+    this.faults = new RunFaults(this, decider, scope.settings());
+    this.testNode = new Node(this, "test", Node.Crash.NEVER);
+  }
+
+  /** Returns the calling thread's run; null in a real thread and within {@link #outside}. */
+  public static @Nullable RunThreads current() {
+    Runner me = CURRENT.get();
+    return me == null || me.outside > 0 ? null : me.threads;
+  }
+
+  /** Runs the first thread, and all that it starts. */
+  public Outcome run(Callable<?> test) {
+    start("test", Role.TEST, testNode, test);
+    Outcome outcome = scheduler.run();
+    ended = true;
+    watch.runs(null);
+    resources.close();
+    return outcome;
+  }
+
+  /** Starts a thread, without letting another one run. What it throws ends the run. */
+  public Runner start(String name, Role role, Node node, Callable<?> work) {
+    return lifecycle.start(name, role, node, work);
+  }
+
+  /** Waits until no thread has the role {@link Role#JOINED}, and no other work is pending. */
+  public void join() throws InterruptedException {
+    BooleanSupplier idle = () -> !roster.has(Role.JOINED) && !resources.isBusy();
+    await(roster.waiters, idle, NEVER, () -> "waits in run.join");
+  }
+
+  /** Lets {@link #join} look at the {@linkplain RunResources#joinWhile pending work} again. */
+  public void recheckJoin() {
+    wake(roster.waiters);
+  }
+
+  /**
+   * Returns the calling thread, without letting another one run.
+   *
+   * @throws IllegalStateException if that is not a thread of this run
+   */
+  public Runner me() {
+    Runner me = CURRENT.get();
+    if (me == null || !me.threads.equals(this)) {
+      throw ended ? watch.usedLater() : watch.usedByRealThread();
+    }
+    return me;
+  }
+
+  /** Lets any other thread run, and returns the calling one. It throws in a killed thread. */
+  public Runner enter() {
+    Runner me = me();
+    if (watch.found() != null) {
+      scheduler.stop("code escaped the simulation");
+    }
+    me.process.enter();
+    watch.runs(Thread.currentThread());
+    if (trace != null) {
+      me.place = outside(trace::place);
+    }
+    return me;
+  }
+
+  /** The same, within an operation of the test that other threads may now overlap. */
+  public Runner interleave() {
+    Runner me = enter();
+    interleaved = true;
+    return me;
+  }
+
+  /** A switch point in rewritten code, at which the thread can also be late. */
+  public void preempt() {
+    Runner me = me();
+    if (me.unpreemptible == 0 && me.atomic == 0 && !me.isKilled()) {
+      interleave();
+      faults.atSwitchPoint(me);
+    }
+  }
+
+  /**
+   * Waits for the calling thread's turn to do something that other processes can observe. The
+   * thread may pause first, or its process may crash.
+   *
+   * @param label describes the operation, without values that differ between equal runs
+   */
+  public Runner step(String label) {
+    Runner me = me();
+    atomically(this::enter);
+    faults.beforeStep(me);
+    me.atStep = true;
+    interleave();
+    me.atStep = false;
+    me.steps++;
+    interleaver.stepped(me);
+    steps.add(me, label, roster.hasRivalOf(me));
+    scheduler.mark(label.hashCode());
+    return me;
+  }
+
+  /** Runs an action during which no other thread runs, unless the action waits. */
+  public void atomically(Runnable action) {
+    Runner me = me();
+    me.atomic++;
+    try {
+      action.run();
+    } finally {
+      me.atomic--;
+    }
+  }
+
+  /** Does work, such as that of a fake, in which {@link #preempt} has no effect. */
+  public <T extends @Nullable Object, X extends Throwable> T withoutPreemption(Work<T, X> work)
+      throws X {
+    Runner me = me();
+    me.unpreemptible++;
+    try {
+      return work.call();
+    } finally {
+      me.unpreemptible--;
+    }
+  }
+
+  /**
+   * Does real work while the simulation stands still. It may block and use real threads, and the
+   * watchdog does not limit it. It must not take steps or wait for simulated threads.
+   */
+  public <T extends @Nullable Object, X extends Throwable> T outside(Work<T, X> work) throws X {
+    Runner me = me();
+    if (me.outside++ == 0) {
+      watch.simulates(false);
+      scheduler.watch(false);
+    }
+    try {
+      return work.call();
+    } finally {
+      if (me.outside == 1) {
+        scheduler.watch(true);
+        watch.simulates(true);
+      }
+      me.outside--;
+    }
+  }
+
+  /** Returns a number below the bound. Shrinking prefers 0, which must be the simplest case. */
+  public int choose(int bound) {
+    return decider.number(Kind.NUMBER, me().nextKey(Kind.NUMBER), bound);
+  }
+
+  /** Returns whether an event of this probability occurs. Shrinking prefers that it does not. */
+  public boolean occurs(double probability) {
+    return probability > 0 && decider.occurs(me().nextKey(Kind.CHANCE), probability);
+  }
+
+  /** Returns a stream of the seed's random numbers, for values that need no shrinking. */
+  public Prng random(String name) {
+    return random.split(name);
+  }
+
+  /** Adds an event of the calling thread to the trace. The supplier runs only if there is one. */
+  public void record(Supplier<? extends Event> event) {
+    Runner me = CURRENT.get();
+    if (trace != null && me != null && !me.isKilled()) {
+      me.place = outside(trace::place);
+      add(me, event);
+    }
+  }
+
+  void add(Runner me, Supplier<? extends Event> event) {
+    if (trace != null) {
+      trace.add(new Trace.Line(now(), me.name, outside(event::get), me.place));
+    }
+  }
+
+  /** Adds a line of text. */
+  public void note(Supplier<String> event) {
+    record(() -> new Event.Note(event.get()));
+  }
+
+  /** The same, but only if another thread has had an event since the caller's last one. */
+  public void noteIfOvertaken(Supplier<String> event) {
+    if (trace != null && !trace.endsWith(me().name)) {
+      note(event);
+    }
+  }
+
+  /** Returns the virtual nanoseconds since the run began. */
+  public long now() {
+    return scheduler.now();
+  }
+
+  /** Returns the instant after a timeout, which may be negative or very long. */
+  public long deadline(long nanos) {
+    return nanos >= NEVER - now() ? NEVER : now() + Math.max(0, nanos);
+  }
+
+  /**
+   * Waits until a condition holds or an instant has come.
+   *
+   * @param waiters whoever makes the condition true {@linkplain #wake wakes} this list
+   * @param what the thread does meanwhile, for the report of a deadlock
+   * @return whether the condition holds
+   */
+  public boolean await(
+      List<Runner> waiters, BooleanSupplier condition, long deadline, Supplier<String> what)
+      throws InterruptedException {
+    return enter().await(waiters, condition, deadline, what);
+  }
+
+  /** The same, except that an interrupt stays pending. */
+  public void awaitUninterruptibly(
+      List<Runner> waiters, BooleanSupplier condition, long deadline, Supplier<String> what) {
+    enter().awaitUninterruptibly(waiters, condition, deadline, what);
+  }
+
+  /** Lets these threads look at their conditions again, once the caller lets them run. */
+  public void wake(List<Runner> waiters) {
+    for (Runner waiter : new ArrayList<>(waiters)) {
+      waiter.signal.raiseWithoutYielding();
+    }
+  }
+
+  /** Makes something part of the {@link #summary}'s fingerprint. */
+  public void mark(long what) {
+    scheduler.mark(what);
+  }
+
+  /** Returns whether the run has ended, although threads may still be unwinding. */
+  public boolean isOver() {
+    return scheduler.hasEnded();
+  }
+
+  /** Returns the faults. */
+  public RunFaults faults() {
+    return faults;
+  }
+
+  /** Returns what lasts for all runs of the test. */
+  public TestScope scope() {
+    return scope;
+  }
+
+  /** Returns what lasts for this run. */
+  public RunResources resources() {
+    return resources;
+  }
+
+  /** Returns the node of the main thread, which never crashes. */
+  public Node testNode() {
+    return testNode;
+  }
+
+  /** Returns the live threads. */
+  public Roster roster() {
+    return roster;
+  }
+
+  /** Returns the steps so far. */
+  public StepLog steps() {
+    return steps;
+  }
+
+  /** Returns what the search needs to know about the finished run. */
+  public RunSummary summary() {
+    long order = steps.isEmpty() ? interleaver.switches() : steps.hash();
+    return new RunSummary(
+        scheduler.traceHash(),
+        order,
+        scheduler.steps(),
+        interleaved,
+        steps,
+        faults.counts(),
+        lifecycle.thrown());
+  }
+}

@@ -1,0 +1,105 @@
+package dev.synod.junit.run;
+
+import dev.synod.junit.escape.EscapeWatch;
+import dev.synod.junit.escape.OwnCode;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** What lasts for all runs of a test. */
+public final class TestScope implements AutoCloseable {
+
+  private final RunSettings settings;
+  private final OwnCode own;
+  private final EscapeWatch watch;
+  private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  private final IdentityHashMap<Object, AutoCloseable> shared = new IdentityHashMap<>();
+  private final List<AutoCloseable> opened = new ArrayList<>();
+  private final Set<String> caveats = new LinkedHashSet<>();
+
+  /** Opens the scope in the thread that runs the test. */
+  public TestScope(RunSettings settings, OwnCode own) {
+    this.settings = settings;
+    this.own = own;
+    this.watch = EscapeWatch.start(own);
+  }
+
+  /** Returns the settings. */
+  public RunSettings settings() {
+    return settings;
+  }
+
+  /** Returns what tells the project's code from libraries. */
+  public OwnCode own() {
+    return own;
+  }
+
+  /** Returns the observer of escapes. */
+  public EscapeWatch watch() {
+    return watch;
+  }
+
+  /**
+   * Returns the resource for a key, which is compared by identity. It is created on first use, and
+   * closed after the last run by the thread that runs the test.
+   */
+  public <T extends AutoCloseable> T shared(Object key, Class<T> type, Supplier<T> create) {
+    AutoCloseable resource = shared.get(key);
+    if (resource == null) {
+      resource = create.get();
+      shared.put(key, resource);
+      opened.add(resource);
+    }
+    return type.cast(resource);
+  }
+
+  /** Adds a sentence about something that was not checked to the result of a passing test. */
+  public void caveat(String sentence) {
+    caveats.add(sentence);
+  }
+
+  /** Returns these sentences. */
+  public List<String> caveats() {
+    return List.copyOf(caveats);
+  }
+
+  /** Returns whether a first run may differ from later ones, because it fills lazy caches. */
+  public boolean needsWarmUp() {
+    return settings.instrumented() || !opened.isEmpty();
+  }
+
+  ClassLoader loader() {
+    return loader;
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    closeAll(opened);
+  }
+
+  /** Closes resources in reverse order, all of them even if one fails. */
+  static void closeAll(List<? extends AutoCloseable> resources) {
+    RuntimeException first = null;
+    for (AutoCloseable resource : List.copyOf(resources).reversed()) {
+      try {
+        resource.close();
+      } catch (Exception failure) {
+        if (first == null) {
+          first =
+              failure instanceof RuntimeException unchecked
+                  ? unchecked
+                  : new IllegalStateException("could not clean up after the simulation", failure);
+        } else if (!first.equals(failure)) {
+          first.addSuppressed(failure);
+        }
+      }
+    }
+    if (first != null) {
+      throw first;
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package dev.synod.junit.search;
+
+/** Makes the decisions of one run. */
+public interface Decider {
+
+  /**
+   * Returns the index of an option.
+   *
+   * @param options at least two; the first is the default
+   */
+  int select(Decision.Kind kind, long key, long[] options);
+
+  /** Returns a number from 0, the default, to below the bound. */
+  int number(Decision.Kind kind, long key, int bound);
+
+  /** Returns whether an event of this probability occurs. */
+  boolean occurs(long key, double probability);
+}

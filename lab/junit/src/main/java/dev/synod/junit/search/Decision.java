@@ -1,0 +1,28 @@
+package dev.synod.junit.search;
+
+/**
+ * A deviation from the default.
+ *
+ * @param key identifies the place in the run
+ * @param value the option that was taken
+ */
+public record Decision(Kind kind, long key, long value) {
+
+  /** What is decided. Shrinking tries to remove the kinds in this order. */
+  public enum Kind {
+    /** Which fault occurs; the options are 0 and each fault's ordinal plus 1. */
+    FAULT,
+    /** Whether an event of a given probability occurs. */
+    CHANCE,
+    /** How late a thread is at a switch point. */
+    STALL,
+    /** Whether another thread replaces one that could continue. */
+    PREEMPTION,
+    /** Which thread runs after one has begun to wait. */
+    SUCCESSOR,
+    /** A number, such as a delay. */
+    NUMBER,
+    /** Which thread takes the next step. */
+    ORDER
+  }
+}

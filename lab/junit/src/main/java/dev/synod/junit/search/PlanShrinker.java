@@ -1,0 +1,64 @@
+package dev.synod.junit.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes decisions from a failing run for as long as it fails in the same way: first whole kinds,
+ * then ever smaller ranges (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
+ * Input", 2002). The limit is a number of runs, not a time, so a seed always has the same result.
+ */
+public final class PlanShrinker {
+
+  /** Runs a plan. */
+  @FunctionalInterface
+  public interface Trial {
+
+    /** Returns the decisions that the run used, if it failed in the same way as the original. */
+    Optional<List<Decision>> failsWith(List<Decision> plan);
+  }
+
+  private final Trial trial;
+  private List<Decision> best;
+  private int runsLeft;
+
+  private PlanShrinker(List<Decision> plan, Trial trial, int runs) {
+    this.best = plan;
+    this.trial = trial;
+    this.runsLeft = runs;
+  }
+
+  /** Returns the shortest failing plan that was found within this many runs. */
+  public static List<Decision> shrink(List<Decision> plan, Trial trial, int runs) {
+    PlanShrinker shrinker = new PlanShrinker(plan, trial, runs);
+    int before;
+    do {
+      before = shrinker.best.size();
+      for (Decision.Kind kind : Decision.Kind.values()) {
+        shrinker.attempt(shrinker.best.stream().filter(each -> each.kind() != kind).toList());
+      }
+      shrinker.removeRanges();
+    } while (shrinker.best.size() < before);
+    return shrinker.best;
+  }
+
+  private void removeRanges() {
+    for (int length = Integer.highestOneBit(best.size()); length > 0; length /= 2) {
+      // Late decisions go first, because removing them leaves the earlier ones meaningful.
+      for (int end = best.size(); end > 0 && runsLeft > 0; end -= length) {
+        end = Math.min(end, best.size());
+        List<Decision> rest = new ArrayList<>(best);
+        rest.subList(Math.max(0, end - length), end).clear();
+        attempt(rest);
+      }
+    }
+  }
+
+  private void attempt(List<Decision> plan) {
+    if (plan.size() < best.size() && runsLeft > 0) {
+      runsLeft--;
+      best = trial.failsWith(plan).filter(used -> used.size() < best.size()).orElse(best);
+    }
+  }
+}

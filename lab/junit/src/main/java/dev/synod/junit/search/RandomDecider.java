@@ -1,0 +1,83 @@
+package dev.synod.junit.search;
+
+import dev.synod.simulator.random.Prng;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Decides by a seed.
+ *
+ * <p>No single rate suits every bug: a lost update needs a switch between two adjacent statements,
+ * a stale cache entry needs one thread to fall behind a whole request, and a run of a thousand
+ * steps needs faults to be rare enough to reach its end. Each seed therefore first draws its own
+ * rates and its own subset of the faults (Groce et al., "Swarm Testing", ISSTA 2012).
+ */
+public final class RandomDecider implements Decider {
+
+  private static final int MOST_STALLS = 8;
+
+  private final Prng random;
+  private final double preemption;
+  private final double reordering;
+  private final double stalling;
+  private final double faulting;
+  private final long faultKinds;
+  private int faultsLeft;
+  private int stallsLeft = MOST_STALLS;
+
+  /** Creates a decider that injects at most this many faults. */
+  public RandomDecider(long seed, int faultLimit) {
+    random = new Prng(seed).split("decisions");
+    preemption = random.any(List.of(1.0 / 64, 1.0 / 16, 1.0 / 4, 1.0 / 2, 1.0, 1.0));
+    reordering = random.any(List.of(1.0 / 6, 1.0 / 3, 1.0 / 2, 1.0));
+    stalling = random.any(List.of(0.0, 1.0 / 128, 1.0 / 32, 1.0 / 8));
+    faulting = random.any(List.of(0.0, 0.0, 1.0 / 64, 1.0 / 16, 1.0 / 8, 1.0 / 3));
+    // A bit for each kind of fault, set with a probability of 3/4.
+    long half = random.nextLong();
+    faultKinds = half | random.nextLong();
+    faultsLeft = (int) random.between(1, faultLimit);
+  }
+
+  @Override
+  public int select(Decision.Kind kind, long key, long[] options) {
+    return switch (kind) {
+      case FAULT -> fault(options);
+      case PREEMPTION -> random.unit() < preemption ? below(options.length) : 0;
+      case ORDER -> random.unit() < reordering ? below(options.length) : 0;
+      case SUCCESSOR, CHANCE, STALL, NUMBER -> below(options.length);
+    };
+  }
+
+  private int fault(long[] options) {
+    if (faultsLeft == 0 || random.unit() >= faulting) {
+      return 0;
+    }
+    long[] allowed =
+        Arrays.stream(options).skip(1).filter(each -> (faultKinds >>> each & 1) == 1).toArray();
+    if (allowed.length == 0) {
+      return 0;
+    }
+    faultsLeft--;
+    return PlannedDecider.indexOf(allowed[below(allowed.length)], options);
+  }
+
+  @Override
+  public int number(Decision.Kind kind, long key, int bound) {
+    if (kind == Decision.Kind.STALL) {
+      if (stallsLeft == 0 || random.unit() >= stalling) {
+        return 0;
+      }
+      stallsLeft--;
+    }
+    return below(bound);
+  }
+
+  @Override
+  public boolean occurs(long key, double probability) {
+    return random.unit() < probability;
+  }
+
+  private int below(int bound) {
+    return (int) random.between(0, bound - 1);
+  }
+}

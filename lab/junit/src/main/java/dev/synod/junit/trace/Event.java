@@ -1,0 +1,152 @@
+package dev.synod.junit.trace;
+
+import dev.synod.junit.fault.Fault;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Something that a simulated thread did. It is recorded at the moment when it takes effect. */
+public sealed interface Event {
+
+  /** Returns the event in one line. */
+  String text();
+
+  /** An event that no diagnosis depends on. */
+  record Note(String text) implements Event {}
+
+  /**
+   * A SQL statement. One that waits for a lock is recorded twice: with {@link Result.Waiting}, and
+   * with its result.
+   *
+   * @param connection identifies the connection within the run
+   * @param sql the statement with its parameters as literals
+   * @param isolation a constant of {@link java.sql.Connection}
+   */
+  record Statement(int connection, String sql, boolean autoCommit, int isolation, Result result)
+      implements Event {
+
+    @Override
+    public String text() {
+      return sql.strip().replaceAll("\\s+", " ") + " → " + result.text();
+    }
+  }
+
+  /**
+   * The end of a transaction. A commit whose response is lost has no error, because it took effect.
+   *
+   * @param error why the transaction rolled back instead; null if it committed
+   */
+  record Commit(int connection, @Nullable String error) implements Event {
+
+    @Override
+    public String text() {
+      return error == null ? "COMMIT" : "COMMIT → " + error;
+    }
+  }
+
+  /** The rollback of a whole transaction. */
+  record Rollback(int connection) implements Event {
+
+    @Override
+    public String text() {
+      return "ROLLBACK";
+    }
+  }
+
+  /**
+   * An operation on another system.
+   *
+   * @param what the operation with its arguments, such as {@code POST /charges}
+   * @param changed whether it took effect and may have changed that system
+   * @param result the response or the exception; empty if there is none
+   */
+  record Call(Target target, String what, boolean changed, String result) implements Event {
+
+    @Override
+    public String text() {
+      return result.isEmpty() ? what : what + " → " + result;
+    }
+  }
+
+  /** The delivery of a message to a listener. A repeated delivery has an equal description. */
+  record Delivery(String message) implements Event {
+
+    @Override
+    public String text() {
+      return "receives " + message;
+    }
+  }
+
+  /** A fault that the simulation or the test injected. */
+  record Injected(Fault fault, String text) implements Event {}
+
+  /** The end of a request, with its result or exception. */
+  record Response(boolean succeeded, String text) implements Event {}
+
+  /** What a call goes to. */
+  enum Target {
+    SERVICE,
+    BROKER,
+    CACHE
+  }
+
+  /** How a statement ended. */
+  sealed interface Result {
+
+    /** Returns the result in part of a line. */
+    String text();
+
+    /**
+     * The rows of a query.
+     *
+     * @param first the values of the first few rows, as text
+     * @param count the number of rows, which may be larger
+     */
+    record Rows(List<String> columns, List<List<String>> first, long count) implements Result {
+
+      @Override
+      public String text() {
+        if (count == 0) {
+          return "no rows";
+        }
+        String shown = first.stream().map(Rows::text).collect(Collectors.joining(", "));
+        return count > first.size() ? (shown + " … " + count + " rows").strip() : shown;
+      }
+
+      private static String text(List<String> row) {
+        return row.size() == 1 ? row.getFirst() : "(" + String.join(", ", row) + ")";
+      }
+    }
+
+    /** The number of rows that a statement changed. */
+    record Updated(long count) implements Result {
+
+      @Override
+      public String text() {
+        return count + (count == 1 ? " row" : " rows");
+      }
+    }
+
+    /** An error of the server or the connection. */
+    record Failed(String sqlState, String message) implements Result {
+
+      @Override
+      public String text() {
+        return "error " + sqlState + ": " + message.lines().findFirst().orElse("");
+      }
+    }
+
+    /**
+     * The statement waits for a lock.
+     *
+     * @param holder the name of the thread that holds it; empty if that is unknown
+     */
+    record Waiting(String holder) implements Result {
+
+      @Override
+      public String text() {
+        return holder.isEmpty() ? "waits for a lock" : "waits for a lock held by " + holder;
+      }
+    }
+  }
+}

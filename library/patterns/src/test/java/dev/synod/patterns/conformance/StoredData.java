@@ -25,6 +25,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import java.sql.Blob;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -149,17 +150,19 @@ public final class StoredData {
                 + " lease_end, retention)",
             binary,
             end)
-        + rows(connection, "synod_floor (id, revision)", binary, end);
+        + rows(connection, "synod_floor", binary, end);
   }
 
-  private static String rows(Connection connection, String table, String binary, String end)
+  /** As {@link #dump}, for one table, whose name may be followed by a list of columns. */
+  public static String rows(Connection connection, String table, String binary, String end)
       throws SQLException {
     int columns = table.indexOf('(');
     String select =
-        "select "
-            + table.substring(columns + 1, table.length() - 1)
-            + " from "
-            + table.substring(0, columns);
+        columns < 0
+            ? "select * from " + table
+            : "select %s from %s"
+                .formatted(
+                    table.substring(columns + 1, table.length() - 1), table.substring(0, columns));
     StringBuilder inserts = new StringBuilder();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(select)) {
@@ -167,16 +170,22 @@ public final class StoredData {
       while (rows.next()) {
         inserts.append("insert into ").append(table).append(" values (");
         for (int column = 1; column <= types.getColumnCount(); column++) {
-          inserts
-              .append(column == 1 ? "" : ", ")
-              .append(
-                  rows.getObject(column) instanceof byte[] bytes
-                      ? binary.formatted(HexFormat.of().formatHex(bytes))
-                      : rows.getObject(column));
+          inserts.append(column == 1 ? "" : ", ").append(literal(rows, column, binary));
         }
         inserts.append(')').append(end);
       }
     }
     return inserts.toString();
+  }
+
+  private static String literal(ResultSet row, int column, String binary) throws SQLException {
+    return switch (row.getObject(column)) {
+      case null -> "null";
+      case byte[] bytes -> binary.formatted(HexFormat.of().formatHex(bytes));
+      case Blob ignored -> binary.formatted(HexFormat.of().formatHex(row.getBytes(column)));
+      case Number number -> number.toString();
+      case Boolean flag -> flag.toString();
+      default -> "'" + row.getString(column).replace("'", "''") + "'";
+    };
   }
 }

@@ -2,19 +2,24 @@ package dev.synod.stores.h2;
 
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredTasks;
+import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.stores.jdbc.Schema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -27,16 +32,38 @@ class H2StoredDataTest {
 
   @TempDir private Path folder;
 
+  private void load(String recording) throws IOException {
+    InputStream data = H2StoredDataTest.class.getResourceAsStream(recording);
+    try (InputStream file = new GZIPInputStream(Objects.requireNonNull(data))) {
+      Files.copy(file, folder.resolve("store.mv.db"));
+    }
+  }
+
+  private void save(String recording) throws IOException, SQLException {
+    try (Connection connection = database().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("shutdown compact");
+    }
+    try (OutputStream out =
+        new GZIPOutputStream(Files.newOutputStream(Path.of("target", recording)))) {
+      Files.copy(folder.resolve("store.mv.db"), out);
+    }
+  }
+
+  private JdbcDataSource database() {
+    JdbcDataSource database = new JdbcDataSource();
+    database.setURL("jdbc:h2:file:" + folder.resolve("store") + ";WRITE_DELAY=0");
+    database.setUser("synod");
+    return database;
+  }
+
   @Nested
   class Format1 implements StoredDataContract {
     private H2Store store;
 
     @BeforeEach
     void open() throws IOException {
-      InputStream data = H2StoredDataTest.class.getResourceAsStream("format-1.mv.db.gz");
-      try (InputStream file = new GZIPInputStream(Objects.requireNonNull(data))) {
-        Files.copy(file, folder.resolve("store.mv.db"));
-      }
+      load("format-1.mv.db.gz");
       store = H2Store.open(folder.resolve("store"), Durability.PROCESS_CRASH);
     }
 
@@ -55,6 +82,49 @@ class H2StoredDataTest {
     public void tick() {}
   }
 
+  @Nested
+  class Tasks1 implements StoredTasksContract {
+    private H2Store store;
+    private TaskStore tasks;
+
+    @BeforeEach
+    void open() throws IOException {
+      load("tasks-1.mv.db.gz");
+      store = H2Store.over(database(), Durability.PROCESS_CRASH, Schema.DEFAULT);
+      tasks = H2Tasks.over(database());
+    }
+
+    @AfterEach
+    void close() {
+      tasks.close();
+      store.close();
+    }
+
+    @Override
+    public CoordinationStore store() {
+      return store;
+    }
+
+    @Override
+    public TaskStore tasks() {
+      return tasks;
+    }
+  }
+
+  @Test
+  @Tag("recording")
+  void recordTheTasksOfThisVersion() throws Exception {
+    H2Store.createSchema(database(), Schema.DEFAULT);
+    H2Tasks.createSchema(database());
+    try (H2Store store = H2Store.over(database(), Durability.PROCESS_CRASH, Schema.DEFAULT);
+        TaskStore tasks = H2Tasks.over(database());
+        Connection connection = database().getConnection()) {
+      StoredTasks.write(store, tasks);
+      StoredTasks.moveToTheFuture(connection);
+    }
+    save("tasks.mv.db.gz");
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {
@@ -62,14 +132,9 @@ class H2StoredDataTest {
     try (H2Store store = H2Store.open(file, Durability.PROCESS_CRASH)) {
       StoredData.write(store);
     }
-    try (Connection connection = DriverManager.getConnection("jdbc:h2:" + file, "synod", "");
-        Statement statement = connection.createStatement()) {
+    try (Connection connection = database().getConnection()) {
       StoredData.moveToTheFuture(connection);
-      statement.execute("shutdown compact");
     }
-    try (OutputStream out =
-        new GZIPOutputStream(Files.newOutputStream(Path.of("target", "format.mv.db.gz")))) {
-      Files.copy(folder.resolve("store.mv.db"), out);
-    }
+    save("format.mv.db.gz");
   }
 }

@@ -2,6 +2,9 @@ package dev.synod.stores.mariadb;
 
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredTasks;
+import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,19 +87,88 @@ class MariadbStoredDataTest {
     }
   }
 
+  @Nested
+  class Tasks1 implements StoredTasksContract {
+    private MariadbStore store;
+    private TaskStore tasks;
+
+    @BeforeEach
+    void open() throws IOException, SQLException {
+      load("tasks-1.sql");
+      upgrade();
+      store = MariadbStore.over(connections);
+      tasks = MariadbTasks.over(connections);
+    }
+
+    void upgrade() {}
+
+    @AfterEach
+    void close() {
+      tasks.close();
+      store.close();
+    }
+
+    @Override
+    public CoordinationStore store() {
+      return store;
+    }
+
+    @Override
+    public TaskStore tasks() {
+      return tasks;
+    }
+  }
+
+  @Nested
+  class Tasks1AfterTheScripts extends Tasks1 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  private void createSchemas() {
+    MariadbStore.createSchema(connections);
+    MariadbTasks.createSchema(connections);
+  }
+
+  private static String script(String name) throws IOException {
+    try (InputStream file = MariadbStore.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  @Tag("recording")
+  void recordTheTasksOfThisVersion() throws Exception {
+    createSchemas();
+    try (MariadbStore store = MariadbStore.over(connections);
+        TaskStore tasks = MariadbTasks.over(connections);
+        Connection connection = connections.getConnection()) {
+      StoredTasks.write(store, tasks);
+      StoredTasks.moveToTheFuture(connection);
+      StringBuilder dump =
+          new StringBuilder(script("schema.sql"))
+              .append(script("/db/synod/tasks/mysql/R__synod_tasks.sql"))
+              .append(StoredData.dump(connection, "x'%s'", "\n//\n"));
+      for (String table : List.of("synod_task_payload", "synod_task", "synod_task_queue")) {
+        dump.append(StoredData.rows(connection, table, "x'%s'", "\n//\n"));
+      }
+      Files.writeString(Path.of("target", "tasks.sql"), dump);
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {
     MariadbStore.createSchema(connections);
     try (MariadbStore store = MariadbStore.over(connections);
-        Connection connection = connections.getConnection();
-        InputStream schema = MariadbStore.class.getResourceAsStream("schema.sql")) {
+        Connection connection = connections.getConnection()) {
       StoredData.write(store);
       StoredData.moveToTheFuture(connection);
       Files.writeString(
           Path.of("target", "format.sql"),
-          new String(Objects.requireNonNull(schema).readAllBytes(), StandardCharsets.UTF_8)
-              + StoredData.dump(connection, "x'%s'", "\n//\n"));
+          script("schema.sql") + StoredData.dump(connection, "x'%s'", "\n//\n"));
     }
   }
 }

@@ -2,6 +2,9 @@ package dev.synod.stores.postgres;
 
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredTasks;
+import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,6 +74,78 @@ class PostgresStoredDataTest {
     @Override
     void upgrade() {
       PostgresSchema.create(connections);
+    }
+  }
+
+  @Nested
+  class Tasks1 implements StoredTasksContract {
+    private PostgresStore store;
+    private TaskStore tasks;
+
+    @BeforeEach
+    void open() throws IOException {
+      load("tasks-1.sql");
+      upgrade();
+      store = PostgresStore.over(connections, PostgresOptions.DEFAULT);
+      tasks = PostgresTasks.over(connections);
+    }
+
+    void upgrade() {}
+
+    @AfterEach
+    void close() {
+      tasks.close();
+      store.close();
+    }
+
+    @Override
+    public CoordinationStore store() {
+      return store;
+    }
+
+    @Override
+    public TaskStore tasks() {
+      return tasks;
+    }
+  }
+
+  @Nested
+  class Tasks1AfterTheScripts extends Tasks1 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  private void createSchemas() {
+    PostgresSchema.create(connections);
+    PostgresTaskSchema.create(connections);
+  }
+
+  @Test
+  @Tag("recording")
+  void recordTheTasksOfThisVersion() throws Exception {
+    createSchemas();
+    try (PostgresStore store = PostgresStore.over(connections, PostgresOptions.DEFAULT);
+        TaskStore tasks = PostgresTasks.over(connections);
+        Connection connection = connections.getConnection()) {
+      StoredTasks.write(store, tasks);
+      StoredData.moveToTheFuture(connection);
+      PostgresEngine.execute(
+          connections,
+          """
+          update synod_task set due_at = '2200-01-01Z' where due_at > now() + interval '1 hour';
+          update synod_task set ready_at = due_at where ready_at > now() + interval '1 hour';
+          update synod_task set lease_end = '2200-01-01Z' where lease_end > now()
+          """);
+      Files.writeString(
+          Path.of("target", "tasks.sql"),
+          PostgresSchema.script()
+              + PostgresTaskSchema.script()
+              + StoredData.dump(connection, "decode('%s', 'hex')", ";\n")
+              + StoredData.rows(connection, "synod_task", "decode('%s', 'hex')", ";\n")
+              + "select setval('synod_task_seq_seq', max(seq)),"
+              + " setval('synod_task_token_seq', max(token)) from synod_task;\n");
     }
   }
 

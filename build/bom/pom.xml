@@ -114,6 +114,11 @@
       </dependency>
       <dependency>
         <groupId>dev.synod</groupId>
+        <artifactId>synod-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
         <artifactId>synod-junit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -51,6 +51,11 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-simulator</artifactId>
     </dependency>
+    <!-- Does nothing unless the JVM is started with it. As a dependency, it is already downloaded. -->
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-agent</artifactId>
+    </dependency>
     <!-- Reads the classes of a simulated test, to find calls of real clocks and threads. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -192,4 +197,51 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- Tests run without the agent, except those tagged "agent". Those tagged "agent-too" run both
+       ways. The run with the agent needs its jar, so it follows the package phase. -->
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>locate-agent</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>properties</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+        </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>agent,${synod.tests.excluded}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>with-agent</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <argLine>-Xmx2g -XX:+UseSerialGC ${synod.tests.jit} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+              <groups>agent,agent-too</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

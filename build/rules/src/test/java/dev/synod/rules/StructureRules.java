@@ -66,7 +66,8 @@ final class StructureRules {
         "rehearsal", List.of("core", "design", "checker", "patterns", "deployment", "inspection"));
     uses.put("report", List.of("core"));
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
-    uses.put("junit", List.of("core", "checker", "simulator", "report"));
+    uses.put("agent", List.of());
+    uses.put("junit", List.of("core", "agent", "checker", "simulator", "report"));
     uses.put("cli", below(uses));
     uses.put("bench", below(uses));
     uses.put("spring", List.of("core", "patterns", "stores", "micrometer", "kafka"));

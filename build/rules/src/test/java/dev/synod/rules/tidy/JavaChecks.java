@@ -76,7 +76,7 @@ final class JavaChecks extends TreeScanner<Void, Void> {
   @Override
   public Void visitSynchronized(SynchronizedTree block, Void unused) {
     // A class loader has no choice: this lock is part of its contract.
-    if (!block.getExpression().toString().contains("getClassLoadingLock(")) {
+    if (!block.getExpression().toString().contains("getClassLoadingLock(") && !concernsTheAgent()) {
       report(block, "synchronized pins virtual threads on JDK 21; take a ReentrantLock");
     }
     return super.visitSynchronized(block, unused);
@@ -93,7 +93,8 @@ final class JavaChecks extends TreeScanner<Void, Void> {
   @Override
   public Void visitMemberSelect(MemberSelectTree member, Void unused) {
     if (member.getIdentifier().contentEquals("sleep")
-        && member.getExpression().toString().equals("Thread")) {
+        && member.getExpression().toString().equals("Thread")
+        && !concernsTheAgent()) {
       report(member, "sleeps; wait for what is to happen, or take virtual time");
     }
     return super.visitMemberSelect(member, unused);
@@ -111,6 +112,11 @@ final class JavaChecks extends TreeScanner<Void, Void> {
       }
     }
     return super.visitAnnotation(annotation, unused);
+  }
+
+  /** The agent simulates monitors and sleeps, so its code and its tests have to use them. */
+  private boolean concernsTheAgent() {
+    return source.path().matches("lab/agent/.*|lab/junit/src/.*/junit/jvm/.*");
   }
 
   private void report(Tree tree, String message) {

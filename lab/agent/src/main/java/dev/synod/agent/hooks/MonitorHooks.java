@@ -1,0 +1,139 @@
+package dev.synod.agent.hooks;
+
+import java.util.concurrent.TimeUnit;
+
+/** Monitors. A simulated monitor is acquired before the real one, and released after it. */
+public final class MonitorHooks {
+
+  private static final int MOST_NANOS = 999_999;
+
+  private MonitorHooks() {}
+
+  /** Precedes the acquisition of a monitor. */
+  public static void enter(Object monitor) {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        Control control = me.suspend();
+        if (monitor != null) {
+          if (me.quiet == 0) {
+            control.switchPoint();
+          }
+          control.enter(monitor, false);
+        }
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Precedes the acquisition of a monitor in the JDK or a framework. */
+  public static void enterQuietly(Object monitor) {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        Control control = me.suspend();
+        if (monitor != null) {
+          control.enter(monitor, true);
+        }
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Follows the release of a monitor. */
+  public static void exit() {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().exit();
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Replaces {@link Object#wait()}. */
+  @SuppressWarnings("WaitNotInLoop") // The loop is the caller's.
+  public static void waitForever(Object monitor) throws InterruptedException {
+    if (!await(monitor, 0, 0)) {
+      monitor.wait();
+    }
+  }
+
+  /** Replaces {@link Object#wait(long)}. */
+  @SuppressWarnings("WaitNotInLoop") // The loop is the caller's.
+  public static void waitMillis(Object monitor, long millis) throws InterruptedException {
+    if (!await(monitor, millis, 0)) {
+      monitor.wait(millis);
+    }
+  }
+
+  /** Replaces {@link Object#wait(long, int)}. */
+  @SuppressWarnings("WaitNotInLoop") // The loop is the caller's.
+  public static void waitNanos(Object monitor, long millis, int nanos) throws InterruptedException {
+    if (!await(monitor, millis, nanos)) {
+      monitor.wait(millis, nanos);
+    }
+  }
+
+  /** An invalid call is left to the JDK, which throws the right exception. */
+  private static boolean await(Object monitor, long millis, int nanos) throws InterruptedException {
+    ControlledThread me = ControlledThread.current();
+    if (me == null || !isValid(millis, nanos) || !Thread.holdsLock(monitor)) {
+      return false;
+    }
+    long rounded = nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis;
+    try {
+      me.suspend().await(monitor, timeout(rounded));
+      return true;
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Replaces {@link Object#notify}. */
+  public static void notifyOne(Object monitor) {
+    if (signal(monitor, false)) {
+      // Simulated waiters also wait on the real monitor, and must not use up a real notification.
+      monitor.notifyAll();
+    } else {
+      monitor.notify();
+    }
+  }
+
+  /** Replaces {@link Object#notifyAll}. */
+  public static void notifyEvery(Object monitor) {
+    signal(monitor, true);
+    monitor.notifyAll();
+  }
+
+  private static boolean signal(Object monitor, boolean all) {
+    if (!ControlledThread.exists() || !Thread.holdsLock(monitor)) {
+      return false;
+    }
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        return me.suspend().signal(monitor, all);
+      } finally {
+        me.resume();
+      }
+    }
+    boolean found = false;
+    for (ControlledThread waiter : ControlledThread.all()) {
+      found |= (all || !found) && waiter.control.notified(monitor, all);
+    }
+    return found;
+  }
+
+  static boolean isValid(long millis, int nanos) {
+    return millis >= 0 && nanos >= 0 && nanos <= MOST_NANOS;
+  }
+
+  /** Converts a timeout for which 0 means none. */
+  static long timeout(long millis) {
+    return millis == 0 ? Control.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+}

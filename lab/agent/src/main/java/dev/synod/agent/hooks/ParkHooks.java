@@ -1,0 +1,94 @@
+package dev.synod.agent.hooks;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Parking, on which all of {@code java.util.concurrent} is built. */
+public final class ParkHooks {
+
+  /** The argument with which the real park returns at once. */
+  private static final long NO_WAIT = -1;
+
+  private static final long BRIEFLY_NANOS = 1_000_000;
+
+  private ParkHooks() {}
+
+  /** Precedes {@code Unsafe.park}, and returns the time to pass to it. */
+  public static long park(long time, boolean absolute) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return time;
+    }
+    try {
+      Control control = me.suspend();
+      long nanos = time == 0 ? Control.FOREVER : time;
+      if (absolute) {
+        nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, time) - control.instant().toEpochMilli());
+      }
+      return control.park(nanos) || absolute ? NO_WAIT : BRIEFLY_NANOS;
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Precedes {@code Unsafe.unpark}, and returns the thread to pass to it, if any. */
+  public static @Nullable Object unpark(@Nullable Object target) {
+    if (!ControlledThread.exists() || !(target instanceof Thread thread)) {
+      return target;
+    }
+    ControlledThread other = ControlledThread.of(thread);
+    if (other != null) {
+      SwitchHooks.beginReal();
+      try {
+        return other.control.unparked() ? null : target;
+      } finally {
+        SwitchHooks.endReal();
+      }
+    }
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().wakesRealThread(thread);
+      } finally {
+        me.resume();
+      }
+    }
+    return target;
+  }
+
+  /** Precedes the end of a wait on a condition. */
+  public static void leaveCondition() {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().requireAlive();
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Follows the acquisition of a read lock. */
+  public static void readLocked(Object lock) {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().reads(lock, 1);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Precedes the release of a read lock. */
+  public static void readUnlocked(Object lock) {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().reads(lock, -1);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+}

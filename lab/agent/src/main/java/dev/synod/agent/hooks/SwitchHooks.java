@@ -1,0 +1,87 @@
+package dev.synod.agent.hooks;
+
+/** Optional switch points, and the sections of code that have none. */
+public final class SwitchHooks {
+
+  private SwitchHooks() {}
+
+  /** Precedes an access to state that threads may share. */
+  public static void switchPoint() {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        Control control = me.suspend();
+        if (me.quiet == 0) {
+          control.switchPoint();
+        }
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Replaces {@link Thread#yield}. */
+  @SuppressWarnings("ThreadPriorityCheck") // The caller asked for it.
+  public static void yieldThread() {
+    if (!spin(false)) {
+      Thread.yield();
+    }
+  }
+
+  /** Replaces {@link Thread#onSpinWait}. */
+  public static void onSpinWait() {
+    if (!spin(false)) {
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Precedes {@link Thread#yield} and {@link Thread#onSpinWait} in a framework. */
+  public static void spinQuietly() {
+    spin(true);
+  }
+
+  private static boolean spin(boolean quiet) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return false;
+    }
+    try {
+      me.suspend().spin(quiet || me.quiet > 0);
+      return true;
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Begins code that runs as on a real thread, because only a cold JVM runs it. */
+  public static void beginReal() {
+    ControlledThread me = ControlledThread.self();
+    if (me != null) {
+      me.suspended++;
+    }
+  }
+
+  /** Ends the code that {@link #beginReal} began. */
+  public static void endReal() {
+    ControlledThread me = ControlledThread.self();
+    if (me != null) {
+      me.suspended--;
+    }
+  }
+
+  /** Begins code without optional switch points. */
+  public static void beginQuiet() {
+    ControlledThread me = ControlledThread.self();
+    if (me != null) {
+      me.quiet++;
+    }
+  }
+
+  /** Ends the code that {@link #beginQuiet} began. */
+  public static void endQuiet() {
+    ControlledThread me = ControlledThread.self();
+    if (me != null) {
+      me.quiet--;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.synod.agent.rewrite;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * The modifiers of fields, as one class loader sees them. They are read from class files, so the
+ * result does not depend on which classes have been loaded.
+ */
+final class Fields {
+
+  private record Declared(@Nullable String superName, Map<String, Integer> access) {}
+
+  private static final Declared UNKNOWN = new Declared(null, Map.of());
+
+  private final Map<String, Declared> classes = new ConcurrentHashMap<>();
+
+  /** Adds the class that is being loaded, which may have no class file. */
+  void add(ClassReader reader) {
+    classes.put(reader.getClassName(), read(reader));
+  }
+
+  /** Returns the modifiers of a field. Fields of the JDK and of interfaces count as final. */
+  int access(ClassLoader loader, String owner, String name) {
+    String type = owner;
+    while (type != null && !type.startsWith("java/")) {
+      Declared declared = classes.get(type);
+      if (declared == null) {
+        declared = read(loader, type);
+        classes.put(type, declared);
+      }
+      Integer access = declared.access.get(name);
+      if (access != null) {
+        return access;
+      }
+      type = declared.superName;
+    }
+    return Opcodes.ACC_FINAL;
+  }
+
+  private static Declared read(ClassLoader loader, String type) {
+    try (InputStream in = loader.getResourceAsStream(type + ".class")) {
+      return in == null ? UNKNOWN : read(new ClassReader(in.readAllBytes()));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Declared read(ClassReader reader) {
+    Map<String, Integer> access = new HashMap<>();
+    for (ClassMember field : ClassMember.fields(reader)) {
+      access.put(field.name(), field.access());
+    }
+    return new Declared(reader.getSuperName(), access);
+  }
+}

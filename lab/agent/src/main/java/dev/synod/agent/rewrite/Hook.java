@@ -1,0 +1,29 @@
+package dev.synod.agent.rewrite;
+
+import java.lang.reflect.Method;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** A public static method in the package of the hooks. */
+record Hook(String owner, String name, String descriptor) {
+
+  /** Finds a hook by its name, which must not be overloaded. */
+  static Hook of(Class<?> type, String name) {
+    for (Method method : type.getMethods()) {
+      if (method.getName().equals(name)) {
+        return new Hook(Type.getInternalName(type), name, Type.getMethodDescriptor(method));
+      }
+    }
+    throw new IllegalArgumentException(type.getName() + " has no hook " + name);
+  }
+
+  MethodInsnNode call() {
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, owner, name, descriptor, false);
+  }
+
+  Handle handle() {
+    return new Handle(Opcodes.H_INVOKESTATIC, owner, name, descriptor, false);
+  }
+}

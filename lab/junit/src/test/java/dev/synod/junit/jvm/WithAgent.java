@@ -1,0 +1,17 @@
+package dev.synod.junit.jvm;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** Marks tests that need the agent. The build runs them in a second JVM, which has it. */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("agent")
+@EnabledIf(
+    value = "dev.synod.agent.hooks.Installation#isInstalled",
+    disabledReason = "the JVM was started without the Synod agent")
+public @interface WithAgent {}

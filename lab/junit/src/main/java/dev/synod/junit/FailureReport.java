@@ -1,5 +1,6 @@
 package dev.synod.junit;
 
+import dev.synod.junit.diagnosis.Explanation;
 import dev.synod.junit.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ record FailureReport(String name, Path directory) {
             .formatted(
                 seed,
                 failure.text().apply(title(seed)),
-                lastEvents(lines),
+                Explanation.of(lines).orElseGet(() -> lastEvents(lines)),
                 writeTrace(seed, trace),
                 seed,
                 Simulation.SEED_PROPERTY,

@@ -141,7 +141,7 @@ final class SeedSearch {
         PlanShrinker.shrink(
             failed.plan(),
             candidate ->
-                Optional.of(run(seed, new PlannedDecider(candidate), null))
+                Optional.of(run(seed, candidate, null))
                     .filter(failed::failsLike)
                     .map(SeedRun::plan),
             Math.clamp(affordable, FEWEST_SHRINKING_RUNS, MOST_SHRINKING_RUNS));

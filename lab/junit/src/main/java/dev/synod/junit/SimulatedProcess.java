@@ -2,9 +2,9 @@ package dev.synod.junit;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.Node;
-import dev.synod.junit.run.RunFaults;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -83,7 +83,7 @@ public final class SimulatedProcess {
     threads.interleave();
     threads.faults().count(Fault.PAUSE);
     threads.record(
-        () -> new Event.Injected(Fault.PAUSE, name() + " pauses for " + RunFaults.words(duration)));
+        () -> new Event.Injected(Fault.PAUSE, name() + " pauses for " + Trace.duration(duration)));
     node.pause(TimeUnit.NANOSECONDS.convert(duration));
     threads.enter();
   }

@@ -64,13 +64,13 @@ final class Tally {
     List<String> all = new ArrayList<>(caveats);
     failures.forEach((name, failure) -> {
       if (!succeeded.contains(name)) {
-        all.add("request " + name + " never succeeded; " + describe(name, failure));
+        all.add(describe(name, failure) + ", and never succeeded");
       }
     });
     return new Coverage(seeds, orders.size(), allInterleavings, faults, all);
   }
 
   private static String describe(String request, Exception failure) {
-    return request + " threw " + failure.toString().lines().findFirst().orElse("");
+    return "request " + request + " threw " + failure.toString().lines().findFirst().orElse("");
   }
 }

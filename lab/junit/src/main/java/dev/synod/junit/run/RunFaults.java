@@ -135,7 +135,7 @@ public final class RunFaults {
     threads.record(() ->
         new Event.Injected(
             Fault.PAUSE,
-            (whole ? me.node.name() + " pauses" : "pauses") + " for " + words(length)));
+            (whole ? me.node.name() + " pauses" : "pauses") + " for " + Trace.duration(length)));
     long lastStep = threads.scheduler.steps() + pauseSteps;
     long passed = 0;
     while (passed < length.toNanos() && threads.scheduler.steps() < lastStep && !stopped) {
@@ -150,19 +150,12 @@ public final class RunFaults {
     }
     if (passed < length.toNanos()) {
       Duration actual = Duration.ofNanos(passed);
-      threads.note(() -> "resumes after " + words(actual));
+      threads.note(() -> "resumes after " + Trace.duration(actual));
     }
   }
 
   private void sleep(long nanos, String what) {
     threads.awaitUninterruptibly(
         new ArrayList<>(), () -> false, threads.deadline(nanos), () -> what);
-  }
-
-  /** Returns a duration as reports show it. */
-  public static String words(Duration duration) {
-    return duration.toMillis() % 1000 == 0
-        ? duration.toSeconds() + " s"
-        : duration.toMillis() + " ms";
   }
 }

@@ -8,16 +8,21 @@ import java.util.Optional;
  * Removes decisions from a failing run for as long as it fails in the same way: first whole kinds,
  * then ever smaller ranges (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
  * Input", 2002). The limit is a number of runs, not a time, so a seed always has the same result.
+ *
+ * <p>A fault can remain only because it puts the threads in the failing order, and the report would
+ * then blame it for a plain race. The shrinker therefore also tries new orders without each fault.
  */
 public final class PlanShrinker {
 
-  /** Runs a plan. */
+  /** Runs the test. */
   @FunctionalInterface
   public interface Trial {
 
     /** Returns the decisions that the run used, if it failed in the same way as the original. */
-    Optional<List<Decision>> failsWith(List<Decision> plan);
+    Optional<List<Decision>> failsWith(Decider decider);
   }
+
+  private static final int NEW_ORDERS = 40;
 
   private final Trial trial;
   private List<Decision> best;
@@ -32,15 +37,39 @@ public final class PlanShrinker {
   /** Returns the shortest failing plan that was found within this many runs. */
   public static List<Decision> shrink(List<Decision> plan, Trial trial, int runs) {
     PlanShrinker shrinker = new PlanShrinker(plan, trial, runs);
+    do {
+      shrinker.removeDecisions();
+    } while (shrinker.replacesFault());
+    return shrinker.best;
+  }
+
+  private void removeDecisions() {
     int before;
     do {
-      before = shrinker.best.size();
+      before = best.size();
       for (Decision.Kind kind : Decision.Kind.values()) {
-        shrinker.attempt(shrinker.best.stream().filter(each -> each.kind() != kind).toList());
+        attempt(best.stream().filter(each -> each.kind() != kind).toList());
       }
-      shrinker.removeRanges();
-    } while (shrinker.best.size() < before);
-    return shrinker.best;
+      removeRanges();
+    } while (best.size() < before);
+  }
+
+  private boolean replacesFault() {
+    for (Decision fault : best) {
+      if (fault.kind() == Decision.Kind.FAULT) {
+        Decider others =
+            new PlannedDecider(best.stream().filter(each -> !each.equals(fault)).toList());
+        for (int seed = 0; seed < NEW_ORDERS && runsLeft > 0; seed++, runsLeft--) {
+          Optional<List<Decision>> used =
+              trial.failsWith(new Reordering(others, new RandomDecider(seed, 1)));
+          if (used.isPresent()) {
+            best = used.get();
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private void removeRanges() {
@@ -58,7 +87,11 @@ public final class PlanShrinker {
   private void attempt(List<Decision> plan) {
     if (plan.size() < best.size() && runsLeft > 0) {
       runsLeft--;
-      best = trial.failsWith(plan).filter(used -> used.size() < best.size()).orElse(best);
+      best =
+          trial
+              .failsWith(new PlannedDecider(plan))
+              .filter(used -> used.size() < best.size())
+              .orElse(best);
     }
   }
 }

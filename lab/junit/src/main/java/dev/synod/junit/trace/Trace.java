@@ -4,6 +4,7 @@ import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.escape.ReachableCode;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -94,6 +95,12 @@ public final class Trace {
   /** Virtual time, always in one unit so that it can be compared. */
   public static String time(long nanos) {
     return String.format(Locale.ROOT, "%,.3f ms", nanos / 1e6);
+  }
+
+  /** A length of time, rounded to a unit that suits it. */
+  public static String duration(Duration duration) {
+    long millis = duration.plusNanos(500_000).toMillis();
+    return millis % 1000 == 0 || millis > 10_000 ? (millis + 500) / 1000 + " s" : millis + " ms";
   }
 
   /** An argument or a result, in part of a line. */

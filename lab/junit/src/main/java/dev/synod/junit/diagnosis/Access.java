@@ -1,0 +1,101 @@
+package dev.synod.junit.diagnosis;
+
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Event.Result;
+import dev.synod.junit.trace.Trace;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A statement that has returned, with the fate of its transaction. Positions are indexes of lines.
+ *
+ * @param snapshot the position before which a commit has to be for this statement to see it
+ * @param end the position at which its transaction ended, or the number of lines
+ * @param committed whether it ended with a commit
+ */
+record Access(
+    int at,
+    String thread,
+    SqlShape shape,
+    Result result,
+    int snapshot,
+    int end,
+    boolean committed) {
+
+  /** Returns the statements that succeeded. */
+  static List<Access> of(List<Trace.Line> lines) {
+    List<Access> all = new ArrayList<>();
+    for (int at = 0; at < lines.size(); at++) {
+      if (lines.get(at).event() instanceof Event.Statement statement
+          && (statement.result() instanceof Result.Rows
+              || statement.result() instanceof Result.Updated)) {
+        all.add(of(lines, at, statement, all));
+      }
+    }
+    return all;
+  }
+
+  private static Access of(
+      List<Trace.Line> lines, int at, Event.Statement statement, List<Access> earlier) {
+    int end = statement.autoCommit() ? at : end(lines, at, statement.connection());
+    boolean committed =
+        statement.autoCommit()
+            || (end < lines.size()
+                && lines.get(end).event() instanceof Event.Commit commit
+                && commit.error() == null);
+    String thread = lines.get(at).thread();
+    SqlShape shape = SqlShape.of(statement.sql());
+    int snapshot = at;
+    if (statement.isolation() >= Connection.TRANSACTION_REPEATABLE_READ && !shape.locking()) {
+      snapshot =
+          earlier.stream()
+              .filter(each -> each.end == end && each.thread.equals(thread))
+              .mapToInt(Access::at)
+              .findFirst()
+              .orElse(at);
+    }
+    return new Access(at, thread, shape, statement.result(), snapshot, end, committed);
+  }
+
+  private static int end(List<Trace.Line> lines, int from, int connection) {
+    for (int at = from; at < lines.size(); at++) {
+      Event event = lines.get(at).event();
+      if ((event instanceof Event.Commit commit && commit.connection() == connection)
+          || (event instanceof Event.Rollback rollback && rollback.connection() == connection)) {
+        return at;
+      }
+    }
+    return lines.size();
+  }
+
+  boolean reads() {
+    return shape.verb() == SqlShape.Verb.SELECT && !shape.tables().isEmpty();
+  }
+
+  /** Whether it wrote at least one row, even if that was rolled back. */
+  boolean changes() {
+    return shape.writes() && !isEmpty();
+  }
+
+  /** Whether it found or changed no row. */
+  boolean isEmpty() {
+    return (result instanceof Result.Updated updated && updated.count() == 0)
+        || (result instanceof Result.Rows rows && rows.count() == 0);
+  }
+
+  /** Whether this read could depend on another thread's committed write, and did not see it. */
+  boolean misses(Access write) {
+    return concerns(write) && write.end > snapshot;
+  }
+
+  /** Whether this is a read of rows that another thread's committed write may have changed. */
+  boolean concerns(Access write) {
+    return reads()
+        && write.changes()
+        && write.committed
+        && !write.thread.equals(thread)
+        && shape.tables().contains(write.shape.table())
+        && shape.mayShareRows(write.shape);
+  }
+}

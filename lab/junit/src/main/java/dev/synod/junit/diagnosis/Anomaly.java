@@ -1,0 +1,83 @@
+package dev.synod.junit.diagnosis;
+
+/** A common kind of fault in a service, and its usual fix. */
+enum Anomaly {
+  LOST_UPDATE(
+      "lost update",
+      "Compute the value in the UPDATE (SET n = n - ? WHERE n >= ?), add a @Version column, or read"
+          + " the row with SELECT … FOR UPDATE. A lock in Java helps only if all instances share it"
+          + " and it is held until after the commit."),
+  CHECK_THEN_ACT(
+      "check-then-act",
+      "Let the database decide again when it writes: add a unique constraint, or repeat the"
+          + " condition in the UPDATE and check the row count. Otherwise, lock a common row with"
+          + " SELECT … FOR UPDATE before the check."),
+  WRITE_SKEW(
+      "write skew",
+      "Lock all rows that the decision depends on, or their parent row, with SELECT … FOR UPDATE."
+          + " Alternatively, use SERIALIZABLE isolation and retry."),
+  READ_SKEW(
+      "read skew",
+      "Read the values in one statement, or in one REPEATABLE READ transaction, and write them in"
+          + " one transaction."),
+  DEADLOCK(
+      "database deadlock",
+      "Lock rows in the same order in every transaction, and retry the one that is aborted."),
+  DUPLICATE_WORK(
+      "duplicate work",
+      "Claim the row before acting on it, with a conditional UPDATE or SELECT … FOR UPDATE SKIP"
+          + " LOCKED, and send an idempotency key."),
+  SKIPPED_ROW(
+      "polling skips a row",
+      "IDs and timestamps are not assigned in commit order. Mark or delete the processed rows"
+          + " instead of remembering the last position."),
+  STALE_CACHE(
+      "stale cache entry",
+      "Evict after the commit. A slow reader can still store an old value after that, so also set"
+          + " a TTL or store versions, and base no write on a cached value."),
+  REMOTE_EFFECT(
+      "remote effect in a transaction",
+      "A rollback cannot undo a call. Commit the intent first, then call with an idempotency key"
+          + " and retry until the result is stored, as an outbox or a saga does."),
+  DUAL_WRITE(
+      "dual write",
+      "Insert the message into an outbox table in the same transaction, and send it from there."),
+  UNSAFE_RETRY(
+      "retry that is not idempotent",
+      "Send the same idempotency key with every attempt, and have the receiver store it in the"
+          + " transaction that has the effect."),
+  REPEATED_MESSAGE(
+      "consumer repeats an effect",
+      "Store the message ID under a unique constraint, in the transaction that has the effect."),
+  EARLY_ACKNOWLEDGEMENT(
+      "message acknowledged before its effect",
+      "Finish the work, or commit it as a task, before the listener returns, and let exceptions"
+          + " reach the container."),
+  AMBIGUOUS_COMMIT(
+      "ambiguous commit",
+      "An exception from a commit does not mean that it failed. Give the request an idempotency key"
+          + " and look up its outcome. In the invariant, count it with Request.mayHaveSucceeded."),
+  PARTIAL_FAILURE(
+      "failure between two steps",
+      "Do both steps in one transaction. If they are in different systems, commit a record of the"
+          + " remaining work with the first, and resume from it, as an outbox or a saga does."),
+  EXPIRED_LEASE(
+      "work continues after a lease or timeout has expired",
+      "Have the resource reject late writes, with a fencing token or a conditional update.");
+
+  private final String title;
+  private final String fix;
+
+  Anomaly(String title, String fix) {
+    this.title = title;
+    this.fix = fix;
+  }
+
+  String title() {
+    return title;
+  }
+
+  String fix() {
+    return fix;
+  }
+}

@@ -1,0 +1,24 @@
+package dev.synod.junit.diagnosis;
+
+import dev.synod.junit.trace.Trace;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An anomaly in a run.
+ *
+ * @param story a sentence about what the threads did
+ * @param lines the indexes of the events that form it
+ */
+record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
+
+  /** Returns the anomaly among the events of concurrent threads, if one is recognized. */
+  static Optional<Diagnosis> of(List<Trace.Line> lines) {
+    List<Access> accesses = Access.of(lines);
+    return new FailureRules(lines, accesses).find().or(new RaceRules(lines, accesses)::find);
+  }
+
+  static Optional<Diagnosis> found(Anomaly anomaly, String story, Integer... lines) {
+    return Optional.of(new Diagnosis(anomaly, story, List.of(lines)));
+  }
+}

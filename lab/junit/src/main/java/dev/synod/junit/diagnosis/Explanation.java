@@ -1,0 +1,167 @@
+package dev.synod.junit.diagnosis;
+
+import dev.synod.junit.diagnosis.ColumnTable.Row;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The table of a failing run, with its anomaly and the usual fix. */
+public final class Explanation {
+
+  /** Longer runs are shown without the statements that cannot have mattered. */
+  private static final int FEW_ROWS = 20;
+
+  private static final int MOST_ROWS = 50;
+  private static final int CONTEXT = 6;
+
+  /** The rules compare pairs of statements, so they look only at this many of the last events. */
+  private static final int MOST_EVENTS = 600;
+
+  private static final long NOTABLE_GAP = Duration.ofMillis(100).toNanos();
+  private static final String MAIN_THREAD = "test";
+
+  private final List<Trace.Line> lines;
+  private final List<Access> accesses;
+  private final Optional<Diagnosis> diagnosis;
+  private final List<Integer> marked;
+
+  private Explanation(List<Trace.Line> lines) {
+    this.lines = lines;
+    this.accesses = Access.of(lines);
+    this.diagnosis = Diagnosis.of(lines);
+    this.marked = diagnosis.map(Diagnosis::lines).orElse(List.of());
+  }
+
+  /** Explains a run; empty if no concurrent thread served a request or used another system. */
+  public static Optional<String> of(List<Trace.Line> all) {
+    List<Trace.Line> concurrent =
+        all.stream().dropWhile(Explanation::isSetUp).toList().reversed().stream()
+            .dropWhile(Explanation::isSetUp)
+            .toList()
+            .reversed();
+    if (concurrent.stream().map(Trace.Line::event).noneMatch(Explanation::isOfService)) {
+      return Optional.empty();
+    }
+    List<Trace.Line> busy = withoutIdlePolls(concurrent);
+    Explanation explanation =
+        new Explanation(busy.subList(Math.max(0, busy.size() - MOST_EVENTS), busy.size()));
+    return Optional.of(explanation.text(concurrent.size()));
+  }
+
+  private static boolean isSetUp(Trace.Line line) {
+    return line.thread().equals(MAIN_THREAD) && !(line.event() instanceof Event.Injected);
+  }
+
+  private static boolean isOfService(Event event) {
+    return event instanceof Event.Statement
+        || event instanceof Event.Call
+        || event instanceof Event.Response
+        || event instanceof Event.Delivery;
+  }
+
+  /** Drops the transactions of background threads that found nothing to do. */
+  private static List<Trace.Line> withoutIdlePolls(List<Trace.Line> lines) {
+    if (lines.size() <= FEW_ROWS) {
+      return lines;
+    }
+    Set<String> requests =
+        lines.stream()
+            .filter(line -> line.event() instanceof Event.Response)
+            .map(Trace.Line::thread)
+            .collect(Collectors.toSet());
+    Set<Integer> idle = new HashSet<>();
+    Map<String, List<Access>> transactions = new HashMap<>();
+    for (Access access : Access.of(lines)) {
+      transactions
+          .computeIfAbsent(access.end() + access.thread(), unused -> new ArrayList<>())
+          .add(access);
+    }
+    for (List<Access> transaction : transactions.values()) {
+      Access first = transaction.getFirst();
+      if (!requests.contains(first.thread())
+          && first.committed()
+          && transaction.stream().allMatch(Access::isEmpty)) {
+        transaction.forEach(access -> idle.add(access.at()));
+        idle.add(first.end());
+      }
+    }
+    List<Trace.Line> busy = new ArrayList<>();
+    for (int at = 0; at < lines.size(); at++) {
+      if (!idle.contains(at)) {
+        busy.add(lines.get(at));
+      }
+    }
+    return busy.isEmpty() ? lines : busy;
+  }
+
+  private String text(int events) {
+    List<Integer> shown = shown();
+    List<Row> rows = rows(shown);
+    if (shown.size() < events) {
+      int omitted = events - shown.size();
+      rows.add(new Row("", omitted + " more events are in the full trace", "", false));
+    }
+    return ColumnTable.of(rows)
+        + diagnosis
+            .map(found ->
+                "likely anomaly (✗): %s. %s\nusual fix: %s\n"
+                    .formatted(found.anomaly().title(), found.story(), found.anomaly().fix()))
+            .orElse("anomaly: none of the common ones was recognized\n");
+  }
+
+  private List<Integer> shown() {
+    Set<String> written =
+        accesses.stream()
+            .filter(Access::changes)
+            .map(access -> access.shape().table())
+            .collect(Collectors.toSet());
+    List<Integer> shown = new ArrayList<>();
+    for (int at = 0; at < lines.size(); at++) {
+      shown.add(at);
+    }
+    if (shown.size() > FEW_ROWS) {
+      for (Access access : accesses) {
+        if (access.shape().verb() == SqlShape.Verb.SELECT
+            && access.shape().tables().stream().noneMatch(written::contains)) {
+          shown.removeIf(at -> at == access.at());
+        }
+      }
+    }
+    if (shown.size() > MOST_ROWS && !marked.isEmpty()) {
+      List<Integer> all = List.copyOf(shown);
+      shown.removeIf(at ->
+          !(lines.get(at).event() instanceof Event.Injected)
+              && marked.stream()
+                  .allMatch(mark -> Math.abs(all.indexOf(mark) - all.indexOf(at)) > CONTEXT));
+    }
+    return shown.subList(Math.max(0, shown.size() - MOST_ROWS), shown.size());
+  }
+
+  private List<Row> rows(List<Integer> shown) {
+    StatementText statements = new StatementText(accesses);
+    List<Row> rows = new ArrayList<>();
+    long previous = shown.isEmpty() ? 0 : lines.get(shown.getFirst()).nanos();
+    for (int at : shown) {
+      Trace.Line line = lines.get(at);
+      long gap = line.nanos() - previous;
+      if (gap >= NOTABLE_GAP) {
+        rows.add(new Row("", Trace.duration(Duration.ofNanos(gap)) + " later", "", false));
+      }
+      previous = line.nanos();
+      String text =
+          line.event() instanceof Event.Statement statement
+              ? statements.of(statement)
+              : line.event().text();
+      rows.add(new Row(line.thread(), text, line.place(), marked.contains(at)));
+    }
+    return rows;
+  }
+}

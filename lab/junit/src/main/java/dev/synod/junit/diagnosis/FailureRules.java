@@ -1,0 +1,190 @@
+package dev.synod.junit.diagnosis;
+
+import static dev.synod.junit.diagnosis.Diagnosis.found;
+
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Recognizes the anomalies that need a crash, a failed operation or a repeated message. */
+record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
+
+  private static final int NONE = -1;
+
+  Optional<Diagnosis> find() {
+    int fault =
+        first(0, at -> event(at) instanceof Event.Injected one && one.fault() != Fault.PAUSE);
+    if (fault == NONE) {
+      return Optional.empty();
+    }
+    return repeatedMessage()
+        .or(() -> repeatedEffect(fault))
+        .or(() -> effectWithoutCommit(fault))
+        .or(() -> lostMessage(fault))
+        .or(() -> interruptedWork(fault));
+  }
+
+  private Optional<Diagnosis> repeatedMessage() {
+    for (int at = 0; at < lines.size(); at++) {
+      int one = at;
+      int again = first(one + 1, other -> event(other).equals(event(one)));
+      if (event(one) instanceof Event.Delivery && again != NONE) {
+        int effect = first(one, each -> each < again && isEffect(each, thread(one)));
+        int repeated = first(again, each -> isEffect(each, thread(again)));
+        if (effect != NONE && repeated != NONE) {
+          String story = "A message was delivered twice, and took effect both times.";
+          return found(Anomaly.REPEATED_MESSAGE, story, one, effect, again, repeated);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Diagnosis> repeatedEffect(int fault) {
+    int effect = last(fault, at -> isEffect(at, thread(fault)));
+    int again =
+        effect == NONE
+            ? NONE
+            : first(
+                fault,
+                at -> {
+                  // Another request that was under way all along is no retry.
+                  boolean retries = thread(at).equals(thread(fault)) || startOf(thread(at)) > fault;
+                  return retries && isEffect(at, thread(at)) && isSameEffect(effect, at);
+                });
+    boolean retried = again != NONE && (thread(again).equals(thread(fault)) || isCall(again));
+    return retried
+        ? found(
+            Anomaly.UNSAFE_RETRY,
+            "An operation of %s took effect, and was repeated after the failure."
+                .formatted(thread(fault)),
+            effect,
+            fault,
+            again)
+        : Optional.empty();
+  }
+
+  private Optional<Diagnosis> effectWithoutCommit(int fault) {
+    for (int at = 0; at < lines.size(); at++) {
+      if (thread(at).equals(thread(fault))
+          && isCall(at)
+          && event(at) instanceof Event.Call call
+          && isInFailedTransaction(at)) {
+        boolean message = call.target() == Event.Target.BROKER;
+        return found(
+            message ? Anomaly.DUAL_WRITE : Anomaly.REMOTE_EFFECT,
+            "%s %s, but its transaction did not commit."
+                .formatted(thread(at), message ? "sent a message" : "changed another service"),
+            at,
+            fault);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isInFailedTransaction(int call) {
+    return accesses.stream()
+        .anyMatch(each ->
+            each.thread().equals(thread(call))
+                && !each.committed()
+                && each.at() < call
+                && each.end() > call);
+  }
+
+  private Optional<Diagnosis> lostMessage(int fault) {
+    int delivery = last(fault, at -> event(at) instanceof Event.Delivery);
+    boolean lost =
+        delivery != NONE
+            && first(fault, at -> event(at).equals(event(delivery))) == NONE
+            && first(delivery, at -> isEffect(at, thread(fault))) == NONE
+            && startOf(thread(fault)) >= startOf(thread(delivery));
+    return lost
+        ? found(
+            Anomaly.EARLY_ACKNOWLEDGEMENT,
+            "The work for a message failed, and the message was not delivered again.",
+            delivery,
+            fault)
+        : Optional.empty();
+  }
+
+  private Optional<Diagnosis> interruptedWork(int fault) {
+    String thread = thread(fault);
+    int effect = last(fault, at -> isEffect(at, thread));
+    if (effect == NONE) {
+      effect = last(fault, at -> isEffect(at, thread(at)) && startOf(thread) > at);
+    }
+    if (effect == NONE) {
+      return Optional.empty();
+    }
+    boolean unsent =
+        IntStream.rangeClosed(fault - 1, fault + 1)
+            .anyMatch(at ->
+                at < lines.size()
+                    && event(at) instanceof Event.Call call
+                    && call.target() == Event.Target.BROKER
+                    && !call.changed());
+    if (unsent && !isCall(effect)) {
+      String story = thread(effect) + " committed, but its message was not sent.";
+      return found(Anomaly.DUAL_WRITE, story, effect, fault);
+    }
+    if (event(fault) instanceof Event.Injected one && one.fault() == Fault.COMMIT_RESPONSE_LOSS) {
+      String story = "A commit of " + thread + " succeeded, but was reported as an error.";
+      return found(Anomaly.AMBIGUOUS_COMMIT, story, effect, fault);
+    }
+    String story = "One step of %s took effect, and the rest did not.".formatted(thread(effect));
+    return found(Anomaly.PARTIAL_FAILURE, story, effect, fault);
+  }
+
+  private boolean isEffect(int at, String thread) {
+    return thread(at).equals(thread) && (isCall(at) || write(at).isPresent());
+  }
+
+  private boolean isCall(int at) {
+    return event(at) instanceof Event.Call call
+        && call.changed()
+        && call.target() != Event.Target.CACHE;
+  }
+
+  private Optional<SqlShape> write(int at) {
+    return accesses.stream()
+        .filter(each -> each.at() == at && each.changes() && each.committed())
+        .map(Access::shape)
+        .findFirst();
+  }
+
+  private boolean isSameEffect(int one, int other) {
+    if (event(one) instanceof Event.Call first && event(other) instanceof Event.Call second) {
+      return first.what().equals(second.what());
+    }
+    return write(one).isPresent()
+        && write(one)
+            .map(shape -> List.of(shape.verb(), shape.table(), shape.equalities()))
+            .equals(
+                write(other)
+                    .map(shape -> List.of(shape.verb(), shape.table(), shape.equalities())));
+  }
+
+  private int startOf(String thread) {
+    return first(0, at -> thread(at).equals(thread));
+  }
+
+  private int first(int from, IntPredicate matches) {
+    return IntStream.range(from, lines.size()).filter(matches).findFirst().orElse(NONE);
+  }
+
+  private int last(int before, IntPredicate matches) {
+    return IntStream.range(0, before).filter(matches).max().orElse(NONE);
+  }
+
+  private Event event(int at) {
+    return lines.get(at).event();
+  }
+
+  private String thread(int at) {
+    return lines.get(at).thread();
+  }
+}

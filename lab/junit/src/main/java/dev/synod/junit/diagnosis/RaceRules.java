@@ -1,0 +1,224 @@
+package dev.synod.junit.diagnosis;
+
+import static dev.synod.junit.diagnosis.Diagnosis.found;
+
+import dev.synod.junit.diagnosis.SqlShape.Verb;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Recognizes the anomalies of concurrent threads. Nearly all of them begin with a read that misses
+ * another thread's write, and differ in what the reader does next.
+ */
+record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
+
+  Optional<Diagnosis> find() {
+    return deadlock()
+        .or(() -> afterMissedWrite(this::staleCache))
+        .or(this::pause)
+        .or(() -> afterMissedWrite(this::duplicateWork))
+        .or(() -> afterMissedWrite(this::skippedRow))
+        .or(() -> afterMissedWrite(this::lostUpdate))
+        .or(() -> afterMissedWrite(this::staleDecision))
+        .or(() -> afterMissedWrite(this::readSkew));
+  }
+
+  private Optional<Diagnosis> afterMissedWrite(
+      BiFunction<Access, Access, Optional<Diagnosis>> rule) {
+    for (Access read : accesses) {
+      for (Access write : accesses) {
+        Optional<Diagnosis> found = read.misses(write) ? rule.apply(read, write) : Optional.empty();
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Diagnosis> deadlock() {
+    return line(
+            0,
+            line ->
+                line.event() instanceof Event.Statement statement
+                    && statement.result() instanceof Event.Result.Failed failed
+                    && (failed.sqlState().equals("40P01")
+                        // MySQL and H2 use one SQLState for deadlocks and serialization failures.
+                        || failed.message().toLowerCase(Locale.ROOT).contains("deadlock")))
+        .flatMap(at ->
+            found(Anomaly.DEADLOCK, "The database aborted " + lines.get(at).thread() + ".", at));
+  }
+
+  /** A pause that survives shrinking is needed for its length, not only for the order. */
+  private Optional<Diagnosis> pause() {
+    return line(0, line -> line.event() instanceof Event.Injected one && one.fault() == Fault.PAUSE)
+        .flatMap(at -> {
+          String paused = lines.get(at).thread();
+          Optional<Access> late = next(paused, at, Access::changes);
+          return late.filter(own ->
+                  accesses.stream()
+                      .anyMatch(
+                          other -> other.at() > at && other.at() < own.at() && other.changes()))
+              .flatMap(own ->
+                  found(
+                      Anomaly.EXPIRED_LEASE,
+                      "Another thread took over while %s was paused, and %s still wrote afterward."
+                          .formatted(paused, paused),
+                      at,
+                      own.at()));
+        });
+  }
+
+  private Optional<Diagnosis> staleCache(Access read, Access write) {
+    return call(read.thread(), read.at(), call -> call.target() == Event.Target.CACHE)
+        .filter(put -> next(read.thread(), read.at(), Access::changes).isEmpty())
+        .flatMap(put ->
+            found(
+                Anomaly.STALE_CACHE,
+                "%s cached a value from before the commit of %s."
+                    .formatted(read.thread(), write.thread()),
+                read.at(),
+                write.at(),
+                put));
+  }
+
+  private Optional<Diagnosis> duplicateWork(Access read, Access write) {
+    for (int at = read.at(); at < lines.size(); at++) {
+      if (lines.get(at).thread().equals(read.thread())
+          && lines.get(at).event() instanceof Event.Call own
+          && own.changed()
+          && own.target() != Event.Target.CACHE) {
+        Optional<Integer> same = call(write.thread(), 0, call -> call.what().equals(own.what()));
+        if (same.isPresent() && !read.isEmpty()) {
+          return found(
+              Anomaly.DUPLICATE_WORK,
+              "%s and %s found the same work, and both did it."
+                  .formatted(read.thread(), write.thread()),
+              read.at(),
+              at,
+              same.get());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Diagnosis> skippedRow(Access read, Access write) {
+    boolean overtaken =
+        read.shape().lowerBound()
+            && !read.isEmpty()
+            && write.shape().verb() == Verb.INSERT
+            && write.at() < read.at()
+            && accesses.stream()
+                .anyMatch(later ->
+                    read.concerns(later) && !read.misses(later) && later.at() > write.at());
+    return overtaken
+        ? found(
+            Anomaly.SKIPPED_ROW,
+            "%s read a later row of %s before %s had committed an earlier one."
+                .formatted(read.thread(), write.shape().table(), write.thread()),
+            write.at(),
+            read.at())
+        : Optional.empty();
+  }
+
+  private Optional<Diagnosis> lostUpdate(Access read, Access write) {
+    return next(read.thread(), Math.max(read.at(), write.at()), own -> overwrites(own, write))
+        .flatMap(own ->
+            found(
+                Anomaly.LOST_UPDATE,
+                "%s read a row of %s without the update by %s, and then overwrote that update."
+                    .formatted(read.thread(), write.shape().table(), write.thread()),
+                read.at(),
+                write.at(),
+                own.at()));
+  }
+
+  private static boolean overwrites(Access own, Access other) {
+    return own.changes()
+        && own.shape().table().equals(other.shape().table())
+        && own.shape().mayShareRows(other.shape())
+        && own.shape().assignments().entrySet().stream()
+            .anyMatch(set ->
+                SqlShape.isLiteral(set.getValue())
+                    && other.shape().assignments().containsKey(set.getKey()));
+  }
+
+  /** Each of two threads writes after a read that the other's write would have changed. */
+  private Optional<Diagnosis> staleDecision(Access read, Access write) {
+    Predicate<Access> conflicts =
+        own ->
+            own.changes()
+                && (own.at() > write.end()
+                    || accesses.stream()
+                        .anyMatch(theirs ->
+                            theirs.thread().equals(write.thread()) && theirs.misses(own)));
+    return next(read.thread(), read.at(), conflicts)
+        .flatMap(own -> {
+          boolean skew =
+              own.shape().verb() != Verb.INSERT
+                  && write.shape().verb() != Verb.INSERT
+                  && own.shape().table().equals(write.shape().table())
+                  && !own.shape().mayShareRows(write.shape());
+          String story =
+              skew
+                  ? "%s and %s each changed a row of %s that the other's decision depended on."
+                      .formatted(read.thread(), write.thread(), write.shape().table())
+                  : "%s checked %s without seeing the change by %s, and acted on that result."
+                      .formatted(read.thread(), write.shape().table(), write.thread());
+          Anomaly anomaly = skew ? Anomaly.WRITE_SKEW : Anomaly.CHECK_THEN_ACT;
+          return found(anomaly, story, read.at(), write.at(), own.at());
+        });
+  }
+
+  private Optional<Diagnosis> readSkew(Access read, Access write) {
+    for (Access other : accesses) {
+      for (Access seen : accesses) {
+        if (other.thread().equals(read.thread())
+            && seen.thread().equals(write.thread())
+            && other.concerns(seen)
+            && !other.misses(seen)) {
+          return found(
+              Anomaly.READ_SKEW,
+              "%s saw one change by %s, but not another.".formatted(read.thread(), write.thread()),
+              read.at(),
+              write.at(),
+              other.at());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A thread's first committed statement after a position that has a property. */
+  private Optional<Access> next(String thread, int after, Predicate<Access> matches) {
+    return accesses.stream()
+        .filter(each -> each.thread().equals(thread) && each.at() > after && each.committed())
+        .filter(matches)
+        .findFirst();
+  }
+
+  private Optional<Integer> call(String thread, int from, Predicate<Event.Call> matches) {
+    return line(
+        from,
+        line ->
+            line.thread().equals(thread)
+                && line.event() instanceof Event.Call call
+                && call.changed()
+                && matches.test(call));
+  }
+
+  private Optional<Integer> line(int from, Predicate<Trace.Line> matches) {
+    return IntStream.range(from, lines.size())
+        .filter(at -> matches.test(lines.get(at)))
+        .boxed()
+        .findFirst();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.synod.junit.diagnosis;
+
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Event.Result;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Shortens statements for a table. An ORM reads and writes every column of an entity, which hides
+ * the one that matters, so wide statements show only the columns whose values change in the run.
+ */
+final class StatementText {
+
+  /** Statements with more columns than this are shortened. */
+  private static final int FEW_COLUMNS = 4;
+
+  private static final Pattern ALIAS = Pattern.compile("\\b[a-z]+\\d+_\\d+\\b");
+  private static final Pattern QUOTED_OR_SPACE = Pattern.compile("('[^']*+')|\\s++");
+  private static final Pattern SELECT_LIST = Pattern.compile("(?i)^select [\\w., \"`]+? from ");
+
+  private final Set<String> changed = new HashSet<>();
+
+  StatementText(List<Access> accesses) {
+    for (Access write : accesses) {
+      write
+          .shape()
+          .assignments()
+          .forEach((column, value) -> {
+            List<String> seen = valuesRead(accesses, write.shape().table(), column);
+            if (seen.isEmpty() || seen.stream().anyMatch(each -> !isSame(each, value))) {
+              changed.add(column);
+            }
+          });
+    }
+  }
+
+  private static List<String> valuesRead(List<Access> accesses, String table, String column) {
+    List<String> values = new ArrayList<>();
+    for (Access read : accesses) {
+      if (read.result() instanceof Result.Rows rows && read.shape().tables().contains(table)) {
+        int at = rows.columns().stream().map(SqlShape::name).toList().indexOf(column);
+        rows.first().stream().filter(row -> at >= 0).forEach(row -> values.add(row.get(at)));
+      }
+    }
+    return values;
+  }
+
+  private static boolean isSame(String value, String literal) {
+    return unquoted(value).equalsIgnoreCase(unquoted(literal));
+  }
+
+  private static String unquoted(String text) {
+    return text.replaceFirst("(?s)^[^']*'(.*)'[^']*$", "$1");
+  }
+
+  String of(Event.Statement statement) {
+    String sql =
+        QUOTED_OR_SPACE
+            .matcher(statement.sql().strip())
+            .replaceAll(
+                each -> each.group(1) == null ? " " : Matcher.quoteReplacement(each.group()));
+    sql = withoutAlias(sql);
+    SqlShape shape = SqlShape.of(sql);
+    if (statement.result() instanceof Result.Rows rows) {
+      boolean wide = rows.columns().size() > FEW_COLUMNS;
+      return (wide ? SELECT_LIST.matcher(sql).replaceFirst("select … from ") : sql)
+          + " → "
+          + text(rows);
+    }
+    boolean wide = shape.assignments().size() > FEW_COLUMNS;
+    return (wide ? shortUpdate(sql, shape) : sql) + " → " + statement.result().text();
+  }
+
+  /** Hibernate gives the table an alias such as a1_0 even if there is only one. */
+  private static String withoutAlias(String sql) {
+    List<String> aliases =
+        ALIAS.matcher(sql).results().map(each -> each.group()).distinct().toList();
+    if (aliases.size() != 1 || sql.matches("(?s).*'[^']*" + aliases.getFirst() + "[^']*'.*")) {
+      return sql;
+    }
+    String alias = aliases.getFirst();
+    return sql.contains(alias + ".") ? sql.replace(alias + ".", "").replace(" " + alias, "") : sql;
+  }
+
+  private String shortUpdate(String sql, SqlShape shape) {
+    Matcher parts = Pattern.compile("(?is)(.*? set ).*( where .*)").matcher(sql);
+    if (!parts.matches()) {
+      return sql;
+    }
+    List<String> shown = new ArrayList<>();
+    for (Map.Entry<String, String> set : shape.assignments().entrySet()) {
+      if (changed.contains(set.getKey())) {
+        shown.add(set.getKey() + "=" + set.getValue());
+      }
+    }
+    if (shown.size() < shape.assignments().size()) {
+      shown.add("…");
+    }
+    return parts.group(1) + String.join(", ", shown) + parts.group(2);
+  }
+
+  private String text(Result.Rows rows) {
+    if (rows.count() != 1 || rows.first().isEmpty() || rows.columns().size() < 2) {
+      return rows.text();
+    }
+    List<String> shown = new ArrayList<>();
+    for (int at = 0; at < rows.columns().size(); at++) {
+      String column = SqlShape.name(rows.columns().get(at));
+      if (at == 0 || rows.columns().size() <= FEW_COLUMNS || changed.contains(column)) {
+        shown.add(column + "=" + rows.first().getFirst().get(at));
+      }
+    }
+    return String.join(", ", shown) + (shown.size() < rows.columns().size() ? ", …" : "");
+  }
+}

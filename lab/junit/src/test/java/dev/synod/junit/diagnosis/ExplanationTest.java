@@ -1,0 +1,274 @@
+package dev.synod.junit.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Event.Result;
+import dev.synod.junit.trace.Event.Target;
+import dev.synod.junit.trace.Trace;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ExplanationTest {
+
+  private static final Result NO_ROWS = new Result.Rows(List.of("id"), List.of(), 0);
+
+  private final List<Trace.Line> lines = new ArrayList<>();
+
+  private void add(String thread, Event event) {
+    lines.add(new Trace.Line(lines.size(), thread, event, "Shop.java:" + (lines.size() + 1)));
+  }
+
+  private void sql(String thread, String sql, Result result) {
+    int isolation = Connection.TRANSACTION_READ_COMMITTED;
+    add(thread, new Event.Statement(thread.hashCode(), sql, false, isolation, result));
+  }
+
+  private void read(String thread, String sql) {
+    sql(thread, sql, new Result.Rows(List.of("n"), List.of(List.of("100")), 1));
+  }
+
+  private void write(String thread, String sql) {
+    sql(thread, sql, new Result.Updated(1));
+  }
+
+  private void commit(String thread, String sql) {
+    write(thread, sql);
+    add(thread, new Event.Commit(thread.hashCode(), null));
+  }
+
+  private void call(String thread, Target target, String what) {
+    add(thread, new Event.Call(target, what, true, ""));
+  }
+
+  private void fault(String thread, Fault fault) {
+    add(thread, new Event.Injected(fault, fault.description()));
+  }
+
+  private String explanation() {
+    return Explanation.of(lines).orElseThrow();
+  }
+
+  private void assertNames(Anomaly anomaly) {
+    assertThat(explanation()).contains("(✗): " + anomaly.title() + ".", anomaly.fix());
+  }
+
+  @Test
+  void aLostUpdateIsShownWithAColumnPerRequestAndWithoutTheSetUp() {
+    commit("test", "insert into account values (1, 100)");
+    read("ann", "select a1_0.n from account a1_0 where a1_0.id=1");
+    read("bob", "select n from account where id=1");
+    commit("bob", "update account set n=70 where id=1");
+    commit("ann", "update account set n=20 where id=1");
+
+    assertThat(explanation())
+        .startsWith(
+            """
+              ann                                        │ bob                                        │
+            ✗ select n from account where id=1 → 100     │                                            │ Shop.java:3
+                                                         │ select n from account where id=1 → 100     │ Shop.java:4
+            ✗                                            │ update account set n=70 where id=1 → 1 row │ Shop.java:5
+                                                         │ COMMIT                                     │ Shop.java:6
+            ✗ update account set n=20 where id=1 → 1 row │                                            │ Shop.java:7
+              COMMIT                                     │                                            │ Shop.java:8
+            likely anomaly (✗): lost update. ann read a row of account without the update by bob\
+            """);
+  }
+
+  @Test
+  void requestsThatDoNotOverlapOrShareNoRowHaveNoAnomaly() {
+    read("ann", "select n from account where id=1");
+    read("bob", "select n from account where id=2");
+    commit("bob", "update account set n=70 where id=2");
+    commit("ann", "update account set n=20 where id=1");
+    read("cy", "select n from account where id=1");
+    commit("cy", "update account set n=10 where id=1");
+
+    assertThat(explanation())
+        .endsWith("none of the common ones was recognized\n")
+        .doesNotContain("✗");
+  }
+
+  @Test
+  void anUpdateThatRolledBackIsNotLost() {
+    read("ann", "select n from account where id=1");
+    write("bob", "update account set n=70 where id=1");
+    add("bob", new Event.Rollback("bob".hashCode()));
+    commit("ann", "update account set n=20 where id=1");
+
+    assertThat(explanation()).doesNotContain("lost update");
+  }
+
+  @Test
+  void aDecrementAfterAStaleCheckIsCheckThenAct() {
+    read("ann", "SELECT n FROM `stock` WHERE id = 1");
+    read("bob", "SELECT n FROM `stock` WHERE id = 1");
+    commit("bob", "UPDATE shop.stock SET n = n - 1 WHERE id = 1");
+    commit("ann", "UPDATE shop.stock SET n = n - 1 WHERE id = 1");
+
+    assertNames(Anomaly.CHECK_THEN_ACT);
+  }
+
+  @Test
+  void twoInsertsAfterEmptyChecksAreCheckThenAct() {
+    sql("ann", "/* exists */ select id from users where name='update x'", NO_ROWS);
+    sql("bob", "select id from users where name='update x'", NO_ROWS);
+    commit("ann", "insert into users (name) values ('update x')");
+    commit("bob", "insert into users (name) values ('update x')");
+
+    assertNames(Anomaly.CHECK_THEN_ACT);
+  }
+
+  @Test
+  void updatesOfDifferentRowsAfterACommonCheckAreWriteSkew() {
+    read("ann", "select count(*) from doctor where on_call");
+    read("bob", "select count(*) from doctor where on_call");
+    commit("ann", "update doctor set on_call=false where id=1");
+    commit("bob", "update doctor set on_call=false where id=2");
+
+    assertNames(Anomaly.WRITE_SKEW);
+  }
+
+  @Test
+  void aTransferBetweenTwoReadsIsReadSkew() {
+    read("ann", "select n from account where id=1");
+    write("bob", "update account set n=n-1 where id=1");
+    commit("bob", "update account set n=n+1 where id=2");
+    read("ann", "select n from account where id=2");
+
+    assertNames(Anomaly.READ_SKEW);
+  }
+
+  @Test
+  void anAbortedTransactionShowsADeadlock() {
+    sql("ann", "update a set n=1", new Result.Failed("40P01", "deadlock detected"));
+
+    assertNames(Anomaly.DEADLOCK);
+  }
+
+  @Test
+  void twoJobsThatSendTheSameMailAreDuplicateWork() {
+    read("a", "select id from mail where sent=false");
+    read("b", "select id from mail where sent=false");
+    for (String job : List.of("a", "b")) {
+      call(job, Target.SERVICE, "POST /mail 1");
+      commit(job, "update mail set sent=true where id=1");
+    }
+
+    assertNames(Anomaly.DUPLICATE_WORK);
+  }
+
+  @Test
+  void aPollBetweenTwoCommitsSkipsARow() {
+    write("ann", "insert into event values (1)");
+    commit("bob", "insert into event values (2)");
+    read("poller", "select id from event where id > 0");
+    add("ann", new Event.Commit("ann".hashCode(), null));
+
+    assertNames(Anomaly.SKIPPED_ROW);
+  }
+
+  @Test
+  void anOldValueThatIsCachedLateIsAStaleEntry() {
+    read("ann", "select n from price where id=1");
+    commit("bob", "update price set n=2 where id=1");
+    call("bob", Target.CACHE, "evict 1");
+    call("ann", Target.CACHE, "put 1");
+
+    assertNames(Anomaly.STALE_CACHE);
+  }
+
+  @Test
+  void aWriteAfterAPauseInWhichAnotherTookOverShowsAnExpiredLease() {
+    read("ann", "select n from stock where id=1");
+    fault("ann", Fault.PAUSE);
+    commit("bob", "update stock set n=1 where id=1");
+    commit("ann", "update stock set n=1 where id=1");
+
+    assertNames(Anomaly.EXPIRED_LEASE);
+  }
+
+  @Test
+  void aCallInATransactionThatFailsIsARemoteEffectOrADualWrite() {
+    for (Target target : List.of(Target.SERVICE, Target.BROKER)) {
+      lines.clear();
+      write("ann", "insert into orders values (1)");
+      call("ann", target, "order 1");
+      fault("ann", Fault.COMMIT_FAILURE);
+
+      assertNames(target == Target.BROKER ? Anomaly.DUAL_WRITE : Anomaly.REMOTE_EFFECT);
+    }
+  }
+
+  @Test
+  void aCallThatIsRepeatedAfterALostResponseIsAnUnsafeRetry() {
+    call("ann", Target.SERVICE, "POST /charges");
+    fault("ann", Fault.CALL_RESPONSE_LOSS);
+    call("ann", Target.SERVICE, "POST /charges");
+
+    assertNames(Anomaly.UNSAFE_RETRY);
+  }
+
+  @Test
+  void aMessageWithTwoEffectsOrNoneIsNamed() {
+    add("listener", new Event.Delivery("paid 1"));
+    commit("listener", "update points set n=n+1");
+    fault("listener", Fault.DUPLICATE_DELIVERY);
+    add("listener", new Event.Delivery("paid 1"));
+    commit("listener", "update points set n=n+1");
+    assertNames(Anomaly.REPEATED_MESSAGE);
+
+    lines.subList(1, lines.size()).clear();
+    fault("task-1", Fault.CRASH);
+    assertNames(Anomaly.EARLY_ACKNOWLEDGEMENT);
+  }
+
+  @Test
+  void aFaultAfterACommitIsAPartialFailureOrAnAmbiguousCommit() {
+    commit("ann", "update account set n=n-1 where id=1");
+    fault("ann", Fault.CRASH);
+    assertNames(Anomaly.PARTIAL_FAILURE);
+
+    lines.removeLast();
+    fault("ann", Fault.COMMIT_RESPONSE_LOSS);
+    assertNames(Anomaly.AMBIGUOUS_COMMIT);
+  }
+
+  @Test
+  void aWideEntityShowsOnlyTheColumnsThatChange() {
+    List<String> columns = List.of("id", "city", "name", "n", "street", "zip");
+    List<String> row = List.of("1", "Oslo", "Ann", "100", "Main", "7");
+    sql(
+        "ann",
+        "select id,city,name,n,street,zip from account where id=1",
+        new Result.Rows(columns, List.of(row), 1));
+    commit("ann", "update account set city='Oslo',name='Ann',n=20,street='Main',zip=7 where id=1");
+
+    assertThat(explanation())
+        .contains("select … from account where id=1 → id=1, n=100, …")
+        .contains("update account set n=20, … where id=1 → 1 row");
+  }
+
+  @Test
+  void idlePollsAreLeftOutAndCounted() {
+    read("ann", "select n from account where id=1");
+    for (int poll = 0; poll < 500; poll++) {
+      sql("relay", "select id from outbox", NO_ROWS);
+      add("relay", new Event.Commit("relay".hashCode(), null));
+    }
+
+    assertThat(explanation()).doesNotContain("outbox").contains("1000 more events");
+  }
+
+  @Test
+  void manyThreadsAreShownAsAList() {
+    for (int thread = 0; thread < 5; thread++) {
+      read("t" + thread, "select n from a");
+    }
+
+    assertThat(explanation()).startsWith("  thread │ event").contains("  t4     │ select n from a");
+  }
+}

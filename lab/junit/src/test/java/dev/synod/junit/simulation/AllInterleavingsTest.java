@@ -1,0 +1,81 @@
+package dev.synod.junit.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.synod.junit.Coverage;
+import dev.synod.junit.SimulatedRun;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.run.RunThreads;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class AllInterleavingsTest {
+
+  /** Returns the order in which requests named a, b and so on took their steps. */
+  private static String order(SimulatedRun run, Duration between, int... steps)
+      throws InterruptedException {
+    RunThreads threads = Objects.requireNonNull(RunThreads.current());
+    StringBuilder order = new StringBuilder();
+    for (int at = 0; at < steps.length; at++) {
+      String name = Character.toString('a' + at);
+      int count = steps[at];
+      run.request(
+          name,
+          () -> {
+            for (int step = 0; step < count; step++) {
+              threads.step("write");
+              order.append(name);
+              run.sleep(between);
+            }
+          });
+    }
+    run.join();
+    return order.toString();
+  }
+
+  @Test
+  void threeShortRequestsRunInEveryOrder() {
+    Set<String> seen = new HashSet<>();
+
+    Coverage coverage =
+        Simulation.seeds(90).explore(run -> seen.add(order(run, Duration.ZERO, 2, 2, 2)));
+
+    assertThat(seen).hasSize(90);
+    assertThat(coverage.allInterleavings()).hasValue(90);
+    assertThat(coverage.toString()).contains("including all 90 without faults");
+  }
+
+  @Test
+  void noSuchClaimIsMadeForMoreOrdersThanSeedsOrIfTimeDecides() {
+    assertThat(
+            Simulation.seeds(89)
+                .explore(run -> order(run, Duration.ZERO, 2, 2, 2))
+                .allInterleavings())
+        .isEmpty();
+    assertThat(
+            Simulation.seeds(30)
+                .explore(run -> order(run, Duration.ofSeconds(1), 2, 2))
+                .allInterleavings())
+        .isEmpty();
+  }
+
+  @Test
+  void anOrderThatTheSeedsMissIsFoundAndReplayed() {
+    Simulation.Test test =
+        run -> assertThat(order(run, Duration.ZERO, 4, 4)).isNotEqualTo("babababa");
+
+    String failure = catchThrowable(() -> Simulation.seeds(70).run(test)).getMessage();
+
+    long seed = Long.parseLong(failure.split(" ", 3)[1]);
+    assertThat(seed).isNegative();
+    assertThat(catchThrowable(() -> Simulation.replay(seed).run(test)).getMessage())
+        .startsWith("seed " + seed + " failed")
+        .contains("babababa");
+    assertThat(catchThrowable(() -> Simulation.replay(-71).run(test)))
+        .hasMessage("seed -71 does not exist: the test has 70 interleavings");
+  }
+}

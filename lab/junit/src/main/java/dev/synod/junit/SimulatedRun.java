@@ -83,7 +83,8 @@ public final class SimulatedRun {
 
   <T extends @Nullable Object> Request<T> requestIn(Node node, String name, Callable<T> work) {
     threads.enter();
-    Request<T> request = Request.start(threads, node, name, work);
+    Request<T> request =
+        Request.start(threads, node, name, threads.resources().decorate(node, work));
     requests.add(request);
     return request;
   }
@@ -164,11 +165,11 @@ public final class SimulatedRun {
     threads.interleave();
     long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(duration));
     threads.note(() -> "sleeps " + Trace.time(nanos));
-    threads.await(
-        new ArrayList<>(),
-        () -> false,
-        threads.deadline(nanos),
-        () -> "sleeps " + Trace.time(nanos));
+    long end = threads.deadline(nanos);
+    if (threads.me().role() == Runner.Role.TEST) {
+      threads.resources().passTimeUntil(end);
+    }
+    threads.await(new ArrayList<>(), () -> false, end, () -> "sleeps " + Trace.time(nanos));
   }
 
   /**

@@ -174,7 +174,13 @@ public final class Simulation {
   public void run(Test test) {
     StackFrame caller = caller();
     Coverage coverage = explore(caller.getDeclaringClass(), caller.getMethodName(), test);
-    System.out.println(name(caller.getDeclaringClass(), caller.getMethodName()) + " " + coverage);
+    print(caller.getDeclaringClass(), caller.getMethodName(), coverage);
+  }
+
+  /** Prints the result of a passing test method, for JUnit extensions. */
+  @Internal
+  public static void print(Class<?> testClass, String method, Coverage coverage) {
+    System.out.println(name(testClass, method) + " " + coverage);
   }
 
   /** Runs the test as {@link #run} does, and returns its coverage instead of printing it. */

@@ -3,16 +3,27 @@ package dev.synod.junit.run;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The objects that simulated databases, clients and frameworks keep for one run. */
 public final class RunResources {
 
+  /** Prepares the work of a request, in the thread that starts it. */
+  public interface RequestDecorator {
+
+    /** Returns the work that the request's thread does instead. */
+    <T extends @Nullable Object> Callable<T> decorate(Node node, Callable<T> work);
+  }
+
   private final IdentityHashMap<Object, Object> attached = new IdentityHashMap<>();
   private final List<AutoCloseable> cleanUps = new ArrayList<>();
   private final List<BooleanSupplier> pending = new ArrayList<>();
+  private final List<LongConsumer> timers = new ArrayList<>();
+  private @Nullable RequestDecorator decorator;
   private @Nullable Supplier<Node> requestNodes;
 
   /** Returns the object for a key, which is compared by identity, and creates it on first use. */
@@ -50,6 +61,29 @@ public final class RunResources {
   /** Returns the node for the next request. */
   public Node nextRequestNode(Runner caller) {
     return requestNodes == null ? caller.node : requestNodes.get();
+  }
+
+  /** Sets what a framework adds to each request, such as the authenticated user. */
+  public void decorateRequests(RequestDecorator added) {
+    decorator = added;
+  }
+
+  /** Returns the work of a request with these additions. */
+  public <T extends @Nullable Object> Callable<T> decorate(Node node, Callable<T> work) {
+    return decorator == null ? work : decorator.decorate(node, work);
+  }
+
+  /**
+   * Calls a listener whenever the main thread begins to let time pass, in {@code run.sleep} or
+   * {@code run.settle}. The argument is the instant at which it will continue.
+   */
+  public void whileTimePasses(LongConsumer listener) {
+    timers.add(listener);
+  }
+
+  /** Calls these listeners. */
+  public void passTimeUntil(long instant) {
+    List.copyOf(timers).forEach(listener -> listener.accept(instant));
   }
 
   void close() {

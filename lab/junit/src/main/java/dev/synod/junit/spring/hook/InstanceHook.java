@@ -1,0 +1,17 @@
+package dev.synod.junit.spring.hook;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.run.Node;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Puts some of the beans of each instance under the control of simulations. */
+@Internal
+public interface InstanceHook {
+
+  /** Prepares the context of an instance before it is refreshed. */
+  void install(ConfigurableApplicationContext context);
+
+  /** Joins a run. The test's main thread calls this once per instance, before the test body. */
+  default void attach(Node instance, ApplicationContext context) {}
+}

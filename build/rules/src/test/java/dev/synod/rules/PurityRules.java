@@ -68,6 +68,11 @@ final class PurityRules {
   /** The driver of the patterns in a simulation, which gives real threads a schedule. */
   private static final String SCHEDULED = ".simulator.threads";
 
+  /**
+   * Implements the JDK's executor and generator types for libraries, without threads or entropy.
+   */
+  private static final String ADAPTER = ".protocols.adapter";
+
   private PurityRules() {}
 
   static List<Rule> all() {
@@ -136,6 +141,7 @@ final class PurityRules {
     return noClasses()
         .that(resideInAnyPackage(StructureRules.packagesOf(root, REPEATABLE)))
         .and(not(named(root + LIVE_HOST)))
+        .and(resideOutsideOfPackage(root + ADAPTER))
         .should()
         .accessTargetWhere(
             member(Math.class, "random")
@@ -159,6 +165,7 @@ final class PurityRules {
     return noClasses()
         .that(resideInAnyPackage(StructureRules.packagesOf(root, SINGLE_THREADED)))
         .and(resideOutsideOfPackage(root + SCHEDULED)) // it runs the threads of others
+        .and(resideOutsideOfPackage(root + ADAPTER))
         .should()
         .dependOnClassesThat(
             type(

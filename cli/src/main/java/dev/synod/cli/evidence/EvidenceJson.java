@@ -7,6 +7,7 @@ import dev.synod.core.evidence.Evidence.Finding;
 import dev.synod.core.evidence.Evidence.Latency;
 import dev.synod.core.evidence.EvidenceSet;
 import dev.synod.core.evidence.EvidenceSet.Coverage;
+import dev.synod.core.evidence.LibraryLog;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
@@ -150,6 +151,22 @@ public final class EvidenceJson {
     node.put("faultsBefore", counterexample.faultsBefore());
     node.set("faults", Json.of(counterexample.faults()));
     witness(counterexample.witness(), node.putObject("witness"));
+    if (!counterexample.options().isEmpty()) {
+      node.set("options", Json.of(counterexample.options()));
+    }
+    LibraryLog log = counterexample.log();
+    if (log.lines() > 0) {
+      ObjectNode logged = node.putObject("log").put("lines", log.lines());
+      logged.set("errors", Json.array(log.errors(), EvidenceJson::logLine));
+      logged.set("last", Json.array(log.last(), EvidenceJson::logLine));
+    }
+  }
+
+  private static void logLine(LibraryLog.Line line, ObjectNode node) {
+    node.put("atNanos", line.atNanos());
+    node.put("node", line.node());
+    node.put("level", line.level().name());
+    node.put("message", line.message());
   }
 
   private static void coverage(Coverage coverage, ObjectNode node) {

@@ -10,6 +10,7 @@ import dev.synod.core.evidence.Evidence.Loss;
 import dev.synod.core.evidence.Evidence.Percentiles;
 import dev.synod.core.evidence.Evidence.Staleness;
 import dev.synod.core.evidence.EvidenceSet.Coverage;
+import dev.synod.core.evidence.LibraryLog;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.report.CallWords;
@@ -34,6 +35,10 @@ public record EvidenceText(Evidence evidence, List<Coverage> invariants, Termina
 
   /** The maximum number of dependencies that are printed of a cycle. */
   private static final int MAX_STEPS = 12;
+
+  private static final int LOG_LINES = 10;
+  private static final int LOG_ERRORS = 3;
+  private static final int MAX_LOG_LINE_LENGTH = 300;
 
   public void print() {
     terminal.paragraph("", evidence.subject() + ": " + evidence.scenario());
@@ -160,7 +165,35 @@ public record EvidenceText(Evidence evidence, List<Coverage> invariants, Termina
                     counterexample.faults().size()));
     terminal.paragraphs("    ", counterexample.faults());
     print(counterexample.witness(), false, terminal);
+    if (!counterexample.options().isEmpty()) {
+      terminal.paragraph("  options: ", String.join(" ", counterexample.options()));
+    }
+    print(counterexample.log());
     terminal.line("  replay: " + counterexample.replay());
+  }
+
+  private void print(LibraryLog log) {
+    List<LibraryLog.Line> last = log.last();
+    List<LibraryLog.Line> tail = last.subList(Math.max(0, last.size() - LOG_LINES), last.size());
+    printLog(
+        "errors in the library's log, each at its first occurrence:",
+        log.errors().stream().limit(LOG_ERRORS).toList());
+    printLog(
+        tail.size() == log.lines()
+            ? "the library's log:"
+            : "the last %d of %,d lines of the library's log (the report has more):"
+                .formatted(tail.size(), log.lines()),
+        tail);
+  }
+
+  private void printLog(String heading, List<LibraryLog.Line> lines) {
+    if (!lines.isEmpty()) {
+      terminal.line("  " + heading);
+    }
+    for (LibraryLog.Line line : lines) {
+      terminal.paragraph(
+          "    " + line.head() + "  ", Words.shortened(line.message(), MAX_LOG_LINE_LENGTH));
+    }
   }
 
   /**

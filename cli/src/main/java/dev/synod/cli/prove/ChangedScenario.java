@@ -58,6 +58,11 @@ record ChangedScenario(
   }
 
   @Override
+  public List<String> drawnOptions(long seed) {
+    return scenario.drawnOptions(seed);
+  }
+
+  @Override
   public RunSpec spec(long seed) {
     return runs.apply(seed);
   }

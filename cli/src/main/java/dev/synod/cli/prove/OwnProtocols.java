@@ -36,6 +36,7 @@ final class OwnProtocols implements AutoCloseable {
   /** Opens jars: the protocol's, and those of libraries that it needs. */
   OwnProtocols(List<Path> jars) {
     this.jars = List.copyOf(jars);
+    JdkLogCapture.install();
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       URL[] addresses = new URL[jars.size()];

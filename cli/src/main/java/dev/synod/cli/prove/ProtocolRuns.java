@@ -7,8 +7,6 @@ import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.core.evidence.Counterexample;
 import dev.synod.core.evidence.Evidence;
-import dev.synod.core.guarantee.Verdict;
-import dev.synod.core.guarantee.Witness;
 import dev.synod.prover.campaign.BuildHash;
 import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.ResultsFile;
@@ -19,7 +17,6 @@ import dev.synod.prover.proof.Findings;
 import dev.synod.prover.proof.ReplayOptions;
 import dev.synod.prover.run.Repetition;
 import dev.synod.prover.scenario.Scenario;
-import dev.synod.simulator.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +43,11 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
 
   /** Refuses a protocol whose runs cannot be repeated, since they would be no evidence. */
   void requireDeterministic(Scenario scenario, long seed) {
-    Optional<String> difference = Repetition.difference(() -> scenario.spec(seed), stop);
+    requireDeterministic(scenario, seed, stop);
+  }
+
+  private static void requireDeterministic(Scenario scenario, long seed, BooleanSupplier until) {
+    Optional<String> difference = Repetition.difference(() -> scenario.spec(seed), until);
     if (difference.isPresent()) {
       throw new BadInputException(
           ("%s: the protocol is not deterministic. Two runs of seed %d differ: %s. Nodes"
@@ -57,9 +57,18 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     }
   }
 
-  /** Runs seeds. A results file keeps the totals, and a second call continues from it. */
-  Proof campaign(
-      Scenario scenario, long firstSeed, RunLength length, Shard shard, @Nullable Path results) {
+  /**
+   * Runs seeds. A results file keeps the totals, and a second call continues from it.
+   *
+   * @param overtime null if every run of the protocol is known to end
+   */
+  Totals campaign(
+      Scenario scenario,
+      long firstSeed,
+      RunLength length,
+      @Nullable Overtime overtime,
+      Shard shard,
+      @Nullable Path results) {
     Totals from = Totals.none(scenario.description(), firstSeed, length.seeds(), shard);
     if (results != null && Files.exists(results)) {
       from = resumed(results, from);
@@ -67,7 +76,9 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     Progress progress = new Progress(terminal, System::nanoTime);
     Saving saving = new Saving(results);
     saving.now(from, true);
-    requireDeterministic(scenario, firstSeed);
+    BooleanSupplier until =
+        () -> stop.getAsBoolean() || (overtime == null ? length.isOver() : overtime.isOver());
+    requireDeterministic(scenario, firstSeed, until);
     long before = from.sum().done();
     long left = shard.share(length.seeds()) - before;
     Totals totals =
@@ -77,12 +88,15 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
             workers,
             (result, soFar) -> {
               saving.now(soFar, false);
+              if (overtime != null) {
+                overtime.ran();
+              }
               length.ran(progress, scenario.subject(), soFar.sum().done() - before, left);
             },
-            () -> stop.getAsBoolean() || length.isOver());
+            until);
     progress.clear();
     saving.now(totals, true);
-    return proof(scenario, totals);
+    return totals;
   }
 
   private static Totals resumed(Path results, Totals none) {
@@ -146,7 +160,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
   }
 
   /** Merges the results of all shards. */
-  Proof merged(Scenario scenario, List<Path> files) {
+  Totals merged(Scenario scenario, List<Path> files) {
     List<Totals> shards = new ArrayList<>();
     for (Path file : files) {
       Totals shard = read(file);
@@ -160,7 +174,7 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
             "%s: the results are for '%s', but this scenario is '%s'"
                 .formatted(files.getFirst(), totals.plan().scenario(), scenario.description()));
       }
-      return proof(scenario, totals);
+      return totals;
     } catch (IllegalArgumentException bad) {
       throw new BadInputException("--merge: " + bad.getMessage());
     }
@@ -182,44 +196,42 @@ record ProtocolRuns(Terminal terminal, BooleanSupplier stop, int workers) {
     return Findings.evidence(chosen, totals, List.of(), counterexample);
   }
 
-  private Proof proof(Scenario scenario, Totals totals) {
+  /**
+   * Shrinks the failing seed, if there is one. The seed is printed first, so that it is not lost if
+   * the user gives up waiting.
+   *
+   * @param timeIsOver whether to report the smallest run so far
+   */
+  Proof proof(Scenario scenario, Totals totals, BooleanSupplier timeIsOver) {
     Totals.Failed failed = totals.failure();
     Counterexample counterexample = null;
     if (failed != null) {
       requireDeterministic(scenario, failed.seed());
-      counterexample = CounterexampleSearch.of(scenario, failed.seed(), stop);
+      terminal.error(
+          "seed %d violates %s; shrinking. Replay: %s"
+              .formatted(failed.seed(), failed.guarantee(), scenario.replay(failed.seed())));
+      counterexample =
+          CounterexampleSearch.of(
+              scenario, failed.seed(), () -> stop.getAsBoolean() || timeIsOver.getAsBoolean());
+      if (timeIsOver.getAsBoolean()) {
+        terminal.error("shrinking stopped at the time limit; the replay command has no limit");
+      }
     }
-    return new Proof(
-        Findings.evidence(scenario, totals, List.of(), counterexample), totals.sum().activity());
+    return proof(scenario, totals, counterexample);
   }
 
-  /** The evidence of a run that does not end. Prints where it is. */
-  Evidence hung(Scenario scenario, Watchdog.HangException hang) {
-    terminal.error("");
-    terminal.error("synod: seed %d hangs. Stack trace:".formatted(hang.seed()));
-    for (StackTraceElement frame : hang.getStackTrace()) {
-      terminal.error("synod:   at " + frame);
-    }
-    String explanation =
-        "seed %d made no progress for %d s and is stuck at %s; replay: %s"
-            .formatted(
-                hang.seed(),
-                Watchdog.PATIENCE.toSeconds(),
-                hang.getStackTrace()[0],
-                scenario.replay(hang.seed()));
-    Witness witness = new Witness.OfState(Violation.STEPS_COMPLETE, explanation, -1, 0);
-    return new Evidence(
-        scenario.subject(),
-        scenario.description(),
-        hang.seed(),
-        1,
-        0,
-        0,
-        new TreeMap<>(),
-        Evidence.Exercise.NONE,
-        List.of(new Evidence.Finding(witness.guarantee(), new Verdict.Violated(witness))),
-        List.of(),
-        0,
-        null);
+  /** Reports the failing seed, if there is one, with all of its faults. */
+  Proof unshrunk(Scenario scenario, Totals totals) {
+    Totals.Failed failed = totals.failure();
+    return proof(
+        scenario,
+        totals,
+        failed == null ? null : CounterexampleSearch.of(scenario, failed.seed(), () -> true));
+  }
+
+  private static Proof proof(
+      Scenario scenario, Totals totals, @Nullable Counterexample counterexample) {
+    return new Proof(
+        Findings.evidence(scenario, totals, List.of(), counterexample), totals.sum().activity());
   }
 }

@@ -19,6 +19,7 @@ import dev.synod.design.document.Suggestions;
 import dev.synod.pages.design.TopicWords;
 import dev.synod.proof.DesignProof;
 import dev.synod.prover.campaign.Shard;
+import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.run.Reach;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -138,22 +140,49 @@ public final class ProveCommand implements Callable<Integer> {
         Evidence one = watchdog.await(() -> runs.replayed(watched, single, options.variation()));
         return finish(one, Thoroughness.NONE, page);
       }
-      ProtocolRuns.Proof proof = watchdog.await(() -> campaign(runs, watched, shard));
+      ProtocolRuns.Proof proof = campaign(runs, watchdog, watched, shard);
       Reach reach = Reach.of(proof.activity(), protocol.milestones());
       String known = options.jars == null ? target : "";
       Evidence evidence = compared.apply(proof.evidence());
       return finish(evidence, Thoroughness.of(evidence, known, reach), page);
     } catch (Watchdog.HangException hang) {
-      return finish(runs.hung(scenario, hang), Thoroughness.NONE, page);
+      return finish(UnfinishedRuns.hung(scenario, hang, terminal), Thoroughness.NONE, page);
     }
   }
 
-  private ProtocolRuns.Proof campaign(ProtocolRuns runs, Scenario scenario, Shard shard) {
+  private ProtocolRuns.Proof campaign(
+      ProtocolRuns runs, Watchdog watchdog, Scenario scenario, Shard shard) {
     List<Path> shards = options.merge;
+    if (shards != null) {
+      return watchdog.await(() -> runs.proof(scenario, runs.merged(scenario, shards), () -> false));
+    }
     long first = options.firstSeedOrZero();
-    return shards != null
-        ? runs.merged(scenario, shards)
-        : runs.campaign(scenario, first, options.length(), shard, options.results);
+    RunLength length = options.length();
+    Overtime overtime = options.jars == null ? null : new Overtime(length, System::nanoTime);
+    BooleanSupplier late = () -> overtime != null && overtime.isUsedUp();
+    Totals totals =
+        watchdog.await(
+            () -> runs.campaign(scenario, first, length, overtime, shard, options.results), late);
+    ProtocolRuns.Proof proof = shrunk(runs, watchdog, scenario, totals, length);
+    if (overtime == null || totals.complete() || !overtime.isStalled()) {
+      return proof;
+    }
+    long seed = totals.plan().seed(totals.sum().done());
+    return new ProtocolRuns.Proof(
+        UnfinishedRuns.stalled(scenario, proof.evidence(), seed), proof.activity());
+  }
+
+  /** A run with fewer faults can hang. The violation that was found is then reported unshrunk. */
+  private ProtocolRuns.Proof shrunk(
+      ProtocolRuns runs, Watchdog watchdog, Scenario scenario, Totals totals, RunLength length) {
+    try {
+      return watchdog.await(
+          () -> runs.proof(scenario, totals, length::isOver),
+          () -> length.isExceededBy(Overtime.GRACE));
+    } catch (Watchdog.HangException hang) {
+      terminal.error("shrinking stopped, because a run with fewer faults does not finish");
+      return watchdog.await(() -> runs.unshrunk(scenario, totals));
+    }
   }
 
   private int finish(Evidence evidence, Thoroughness thoroughness, ProofPage page) {

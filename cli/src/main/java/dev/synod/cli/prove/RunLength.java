@@ -2,6 +2,7 @@ package dev.synod.cli.prove;
 
 import dev.synod.cli.evidence.EvidenceText;
 import dev.synod.cli.terminal.Progress;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -31,7 +32,12 @@ final class RunLength {
 
   /** Whether the time is over. The first seed may take longer, so that there is a verdict. */
   boolean isOver() {
-    return anyDone && clock.getAsLong() - begunNanos >= TimeUnit.SECONDS.toNanos(seconds);
+    return anyDone && isExceededBy(Duration.ZERO);
+  }
+
+  /** Whether the time has been over for this long. */
+  boolean isExceededBy(Duration extra) {
+    return clock.getAsLong() - begunNanos - extra.toNanos() >= TimeUnit.SECONDS.toNanos(seconds);
   }
 
   /**

@@ -28,19 +28,30 @@ final class Watchdog implements BooleanSupplier {
 
   private static final int LOOKS = 40;
 
+  /** The factor by which the wait for a silent run is shorter once the time limit is exceeded. */
+  private static final int HURRY = 10;
+
   /** A run that does not end, and where it is, down to the simulator. */
   static final class HangException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final long seed;
 
-    private HangException(long seed, List<StackTraceElement> stack) {
+    private final boolean certain;
+
+    private HangException(long seed, boolean certain, List<StackTraceElement> stack) {
       this.seed = seed;
+      this.certain = certain;
       setStackTrace(stack.toArray(StackTraceElement[]::new));
     }
 
     long seed() {
       return seed;
+    }
+
+    /** False if the time limit ended the wait early, so that the run may only be slow. */
+    boolean isCertain() {
+      return certain;
     }
   }
 
@@ -90,6 +101,16 @@ final class Watchdog implements BooleanSupplier {
    * @throws HangException if a run does not end; all others are then asked to stop
    */
   <T> T await(Supplier<T> work) {
+    return await(work, () -> false);
+  }
+
+  /**
+   * Does work that has a time limit.
+   *
+   * @param late whether the limit is exceeded
+   * @throws HangException if a run does not end, or does not respond soon after the limit
+   */
+  <T> T await(Supplier<T> work, BooleanSupplier late) {
     FutureTask<T> task = new FutureTask<>(work::get);
     Thread.ofPlatform().daemon().name("prove").start(task);
     boolean interrupted = false;
@@ -98,7 +119,8 @@ final class Watchdog implements BooleanSupplier {
         try {
           return task.get(patienceNanos / LOOKS, TimeUnit.NANOSECONDS);
         } catch (TimeoutException busy) {
-          runners.forEach(this::lookAt);
+          long limitNanos = late.getAsBoolean() ? patienceNanos / HURRY : patienceNanos;
+          runners.forEach((thread, runner) -> lookAt(thread, runner, limitNanos));
         } catch (InterruptedException stopped) {
           interrupted = true;
           givenUp = true;
@@ -119,7 +141,7 @@ final class Watchdog implements BooleanSupplier {
   }
 
   /** A thread that computes is charged its processor time, so a busy machine causes no alarm. */
-  private void lookAt(Thread thread, Runner runner) {
+  private void lookAt(Thread thread, Runner runner, long limitNanos) {
     if (runner.asked) {
       runner.asked = false;
       runner.processorNanos = 0;
@@ -138,9 +160,13 @@ final class Watchdog implements BooleanSupplier {
       runner.silentNanos += processor - runner.processorNanos;
     }
     runner.processorNanos = processor;
-    if (runner.silentNanos >= patienceNanos) {
+    if (runner.silentNanos >= limitNanos) {
       givenUp = true;
-      throw new HangException(runner.seed, upToTheWorld(List.of(info.getStackTrace())));
+      runners.remove(thread);
+      throw new HangException(
+          runner.seed,
+          runner.silentNanos >= patienceNanos,
+          upToTheWorld(List.of(info.getStackTrace())));
     }
   }
 

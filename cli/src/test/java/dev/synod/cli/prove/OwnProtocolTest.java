@@ -1,17 +1,14 @@
 package dev.synod.cli.prove;
 
+import static dev.synod.cli.prove.ExampleJar.prove;
+import static dev.synod.cli.prove.ExampleJar.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,33 +21,7 @@ class OwnProtocolTest {
 
   /** Builds the template with one piece of text replaced. */
   private Path jar(String find, String replace) throws IOException {
-    Path build = Files.createTempDirectory(folder, "build");
-    List<String> javac =
-        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
-    javac.addAll(List.of("-d", build.resolve("classes").toString()));
-    for (String name : List.of("Chain.java", "ChainFamily.java", "Link.java")) {
-      String source = Files.readString(TEMPLATE.resolve("chain").resolve(name));
-      javac.add(Files.writeString(build.resolve(name), source.replace(find, replace)).toString());
-    }
-    run("javac", javac.toArray(String[]::new));
-    Path jar = build.resolve("chain.jar");
-    String classes = build.resolve("classes").toString();
-    run("jar", "cf", jar.toString(), "-C", classes, ".", "-C", TEMPLATE.toString(), "META-INF");
-    return jar;
-  }
-
-  private static void run(String tool, String... arguments) {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
-    int status = ToolProvider.findFirst(tool).orElseThrow().run(out, out, arguments);
-    assertThat(status).as(said.toString()).isZero();
-  }
-
-  private Outcome prove(Path jar, String arguments) {
-    List<String> all = new ArrayList<>(List.of("prove", "--jar", jar.toString()));
-    all.addAll(List.of(arguments.split(" ", -1)));
-    all.addAll(List.of("-o", folder.resolve("out").toString()));
-    return Synod.run(all.toArray(String[]::new));
+    return ExampleJar.build(TEMPLATE, folder, source -> source.replace(find, replace));
   }
 
   @Test
@@ -80,6 +51,48 @@ class OwnProtocolTest {
         .containsPattern(
             "VIOLATED: n\\d .* \\(when n\\d (started|received Confirm from n2), at \\d+ ms")
         .contains(" --jar " + jar + " --keep ");
+  }
+
+  @Test
+  void counterexampleHasItsSeedFirstAndThenTheOptionsAndEveryKindOfLog() throws IOException {
+    String logging =
+        """
+        java.util.logging.Logger.getLogger("chain").severe("by JUL");
+        System.getLogger("chain").log(System.Logger.Level.WARNING, "by {0}", "System.Logger");
+        org.slf4j.LoggerFactory.getLogger("chain").info("by {} <b>", "SLF4J");
+        org.slf4j.LoggerFactory.getLogger("chain").debug("too fine");
+        return new Breach(ALL_HAVE_IT, "broken");
+        """;
+    Path jar = jar("return null;\n    }\n  }\n}", logging + "}}}");
+
+    Outcome outcome = prove(jar, "chain --seeds 1");
+
+    assertThat(outcome.err())
+        .startsWith("seed 0 violates all-have-it; shrinking. Replay: ./synod prove chain")
+        .doesNotContain("by JUL");
+    assertThat(outcome.out())
+        .containsPattern("options: resend-nanos=\\d+")
+        .contains("ERROR  by JUL", "WARNING  by System.Logger", "INFO  by SLF4J <b>")
+        .doesNotContain("too fine");
+    assertThat(jar.resolveSibling("out/report.html"))
+        .content()
+        .contains("resend-nanos=", "by SLF4J &lt;b&gt;");
+    assertThat(prove(jar, "chain --seed 0 --json").out()).contains("resend-nanos=", "by JUL");
+  }
+
+  /** Each step sleeps for a second, so the run would take hours. */
+  @Test
+  void runThatOutlastsTheTimeLimitIsUnknown() throws IOException {
+    Path jar =
+        jar(
+            "return null;\n    }\n  }\n}",
+            "java.util.concurrent.locks.LockSupport.parkNanos(1_000_000_000); return null;}}}");
+
+    Outcome outcome = prove(jar, "chain --seconds 1 --first-seed 5 --workers 1");
+
+    assertThat(outcome.status()).as(outcome.out()).isEqualTo(3);
+    assertThat(outcome.out().replaceAll("\\s+", " "))
+        .contains("steps-complete unknown: seed 5 did not finish within the time limit");
   }
 
   @Test

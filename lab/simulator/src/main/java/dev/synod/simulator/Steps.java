@@ -3,6 +3,7 @@ package dev.synod.simulator;
 import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Event;
 import dev.synod.core.protocol.Invariants.Breach;
+import dev.synod.core.protocol.LibraryMessage;
 import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.Node;
 import dev.synod.core.protocol.NodeId;
@@ -74,7 +75,7 @@ public final class Steps {
     return switch (event) {
       case Event.Started started -> "started";
       case Event.Received(NodeId from, Message message) ->
-          "received %s from %s".formatted(message.getClass().getSimpleName(), from);
+          "received %s from %s".formatted(LibraryMessage.typeOf(message).getSimpleName(), from);
       case Event.Fired(Timer timer) -> "handled timer %s".formatted(timer.name());
       case Event.Flushed(long writes) -> "completed an fsync of %d writes".formatted(writes);
       case Event.Requested(long ticket, Request request) ->
@@ -118,7 +119,7 @@ public final class Steps {
       throw new IllegalStateException("more than a million effects in one step");
     }
     if (effect instanceof Effect.Send send) {
-      sent(send.message().getClass());
+      sent(LibraryMessage.typeOf(send.message()));
     }
     if (observer != null) {
       observer.emitted(effect);

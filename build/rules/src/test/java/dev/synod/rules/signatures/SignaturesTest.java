@@ -44,6 +44,7 @@ class SignaturesTest {
     "dev.synod.checker",
     "dev.synod.report",
     "dev.synod.simulator",
+    "dev.synod.protocols.adapter",
     "dev.synod.protocols.store",
     "dev.synod.protocols.replication"
   };

@@ -27,7 +27,7 @@ public record Totals(Plan plan, Sum sum, @Nullable Failed failure) {
   public record Plan(String build, String scenario, long firstSeed, long seeds, Shard shard) {
 
     /** The seed at this position of the shard. */
-    long seed(long position) {
+    public long seed(long position) {
       return shard.seed(firstSeed, position);
     }
 

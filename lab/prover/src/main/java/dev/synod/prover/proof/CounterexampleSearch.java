@@ -9,6 +9,7 @@ import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.fault.Shrinker;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,7 @@ public final class CounterexampleSearch {
       Scenario scenario, long seed, ReplayOptions variation, BooleanSupplier stop) {
     RunSpec whole = scenario.spec(seed);
     RunSpec spec = variation.of(whole);
-    Result.Failure failure = Run.of(spec).failure();
+    Result.Failure failure = Objects.requireNonNull(Run.of(spec, ignoring(stop))).failure();
     if (failure == null) {
       return null;
     }
@@ -84,13 +85,21 @@ public final class CounterexampleSearch {
         .shrunk(whole.schedule().faults());
   }
 
+  /** For runs that have to finish. They still ask, because that shows that they do not hang. */
+  private static BooleanSupplier ignoring(BooleanSupplier stop) {
+    return () -> {
+      boolean unused = stop.getAsBoolean();
+      return false;
+    };
+  }
+
   private Counterexample shrunk(List<Fault> drawn) {
     FaultSchedule smallest = Shrinker.leaveOut(spec.schedule(), this::stillFails, MAXIMUM_RUNS);
     if (searches) {
       smallest = underOtherStreams(smallest);
     }
     smallest = Shrinker.shrink(smallest, this::stillFails, MAXIMUM_RUNS);
-    Run.Pictured pictured = Run.pictured(varied(smallest, chance), PICTURE_NANOS);
+    Run.Pictured pictured = Run.pictured(varied(smallest, chance), PICTURE_NANOS, ignoring(stop));
     Result.Failure failure = pictured.result().failure();
     if (failure == null) {
       throw new IllegalStateException(scenario.replay(spec.seed()) + " does not fail reproducibly");
@@ -101,7 +110,9 @@ public final class CounterexampleSearch {
         smallest.faults().stream().map(Fault::describe).toList(),
         spec.schedule().faults().size(),
         scenario.replay(spec.seed()) + ReplayOptions.of(drawn, kept, chance).options(),
-        pictured.diagram());
+        pictured.diagram(),
+        scenario.drawnOptions(spec.seed()),
+        pictured.log());
   }
 
   private RunSpec varied(FaultSchedule schedule, long stream) {

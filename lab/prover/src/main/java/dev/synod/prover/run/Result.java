@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the first violation; null if there is none
  * @param undecided what a checker could not decide; null if it decided everything
  * @param effort the cost of checking the history
- * @param samples the latencies of the answered operations
+ * @param samples the latencies of the operations that received a response
  */
 public record Result(
     long seed,

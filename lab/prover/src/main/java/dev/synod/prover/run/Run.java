@@ -1,5 +1,6 @@
 package dev.synod.prover.run;
 
+import dev.synod.core.evidence.LibraryLog;
 import dev.synod.core.evidence.SpaceTime;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Guarantee;
@@ -107,8 +108,8 @@ public final class Run {
     return run.result();
   }
 
-  /** A result with its space-time diagram. */
-  public record Pictured(Result result, SpaceTime diagram) {}
+  /** A result with its space-time diagram, and with what the nodes logged. */
+  public record Pictured(Result result, SpaceTime diagram, LibraryLog log) {}
 
   /**
    * Runs and draws what happened around the failure.
@@ -116,12 +117,19 @@ public final class Run {
    * @param beforeNanos how far the diagram goes back from the failure
    */
   public static Pictured pictured(RunSpec spec, long beforeNanos) {
-    Run run = new Run(spec, true, () -> false);
-    Result result = run.result();
+    return pictured(spec, beforeNanos, () -> false);
+  }
+
+  /** Runs and draws. The result is incomplete if {@code stop} has become true. */
+  public static Pictured pictured(RunSpec spec, long beforeNanos, BooleanSupplier stop) {
+    Run run = new Run(spec, true, stop);
+    RunLog log = new RunLog();
+    run.world.steps().showTo(log);
+    Result result = log.during(run::result);
     Failure failure = result.failure();
     long end = failure == null ? run.world.now() : Math.min(run.world.now(), failure.atNanos());
     long start = Math.max(0, Math.min(firstInvocation(failure, end), end) - beforeNanos);
-    return new Pictured(result, run.world.diagram(start, end + beforeNanos / 20));
+    return new Pictured(result, run.world.diagram(start, end + beforeNanos / 20), log.excerpt());
   }
 
   private static long firstInvocation(@Nullable Failure failure, long otherwise) {

@@ -36,6 +36,11 @@ public interface Scenario {
     return List.of();
   }
 
+  /** The options that a seed gives the protocol, each as {@code name=value}; empty if fixed. */
+  default List<String> drawnOptions(long seed) {
+    return List.of();
+  }
+
   /** The run of a seed. */
   RunSpec spec(long seed);
 

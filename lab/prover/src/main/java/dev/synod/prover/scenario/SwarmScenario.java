@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +167,18 @@ public record SwarmScenario(
   }
 
   @Override
+  public List<String> drawnOptions(long seed) {
+    Map<String, String> values = new TreeMap<>();
+    spec(seed, choices -> new RecordedChoices(choices, values));
+    return values.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
+  }
+
+  @Override
   public RunSpec spec(long seed) {
+    return spec(seed, choices -> choices);
+  }
+
+  private RunSpec spec(long seed, UnaryOperator<Family.Choices> observed) {
     Prng root = new Prng(seed);
     Timing timing = Timing.draw(root.split("timing"));
     Prng options = root.split("options");
@@ -178,8 +190,8 @@ public record SwarmScenario(
     List<NodeId> all = ids(0, reconfigures ? nodes + SPARES : nodes);
     Deployment deployment =
         deployment(all, voting, timing, clocksMayJump ? Deployment.NO_CLOCK_BOUND : drift, root);
-    Protocol protocol =
-        family.configure(deployment, settings(seed).over(new RandomChoices(root.split("choices"))));
+    Family.Choices choices = settings(seed).over(new RandomChoices(root.split("choices")));
+    Protocol protocol = family.configure(deployment, observed.apply(choices));
     Level asked = asked(protocol, root.split("level"), timing.electionNanos(), clocksMayJump);
     List<NodeId> machines = machines(all, protocol);
     boolean isLong = root.split("length").chance(LONG_PER_MILLION);

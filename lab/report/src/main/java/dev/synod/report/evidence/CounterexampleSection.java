@@ -2,6 +2,7 @@ package dev.synod.report.evidence;
 
 import dev.synod.core.evidence.Counterexample;
 import dev.synod.core.evidence.Evidence;
+import dev.synod.core.evidence.LibraryLog;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.report.html.Element;
 import dev.synod.report.html.Html;
@@ -12,6 +13,7 @@ import dev.synod.report.html.Words;
 import dev.synod.report.spacetime.SpaceTimePicture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Builds the report section for a violation: explanation, replay command, faults and timeline. */
 public final class CounterexampleSection {
@@ -42,6 +44,16 @@ public final class CounterexampleSection {
         Element.of("pre", Element.of("code", counterexample.replay())).with("tabindex", "0"));
     content.add(Element.of("h3", "Faults"));
     content.add(faults(counterexample));
+    if (!counterexample.options().isEmpty()) {
+      content.add(Element.of("h3", "Options"));
+      content.add(Element.of("p", String.join(", ", counterexample.options())));
+    }
+    LibraryLog log = counterexample.log();
+    content.addAll(log("Errors in the library's log, each at its first occurrence", log.errors()));
+    content.addAll(
+        log(
+            "The library's log (last %d of %d lines)".formatted(log.last().size(), log.lines()),
+            log.last()));
     content.add(Element.of("h3", "Timeline"));
     content.add(diagram(id + "-run", counterexample));
     if (counterexample.witness() instanceof Witness.OfCalls calls) {
@@ -80,6 +92,18 @@ public final class CounterexampleSection {
                 .add(" (" + witness.guarantee().source() + ")")
                 .as("small quiet"))
         .as("callout");
+  }
+
+  private static List<Markup> log(String heading, List<LibraryLog.Line> lines) {
+    String text =
+        lines.stream()
+            .map(line -> line.head() + "  " + line.message())
+            .collect(Collectors.joining("\n"));
+    return lines.isEmpty()
+        ? List.of()
+        : List.of(
+            Element.of("h3", heading),
+            Element.of("pre", Element.of("code", text)).with("tabindex", "0"));
   }
 
   private static Markup faults(Counterexample counterexample) {

@@ -167,6 +167,11 @@ final class Packages {
               "Chain.java",
               "ChainFamily.java",
               "Link.java",
+              "MicroRaft.java",
+              "MicroRaftFamily.java",
+              "Member.java",
+              "KeyValueMachine.java",
+              "Disk.java",
               "protocol.Family")) {
         for (Path each : files(examples, kind)) {
           add(each, top.resolve("examples").resolve(examples.relativize(each).toString()), false);

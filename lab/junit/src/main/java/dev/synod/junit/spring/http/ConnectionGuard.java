@@ -1,0 +1,65 @@
+package dev.synod.junit.spring.http;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.remote.ActiveRun;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops the clients that were not replaced. The JDK's HTTP clients and sockets ask the default
+ * proxy selector before they connect, in the calling thread. Some keep the selector that they were
+ * built with, so this one stays installed, and has no effect outside the runs that enable it.
+ */
+final class ConnectionGuard extends ProxySelector {
+
+  private static final class Switch {
+    boolean on;
+  }
+
+  private final @Nullable ProxySelector original;
+
+  private ConnectionGuard(@Nullable ProxySelector original) {
+    this.original = original;
+  }
+
+  static void install() {
+    ProxySelector current = getDefault();
+    if (!(current instanceof ConnectionGuard)) {
+      setDefault(new ConnectionGuard(current));
+    }
+  }
+
+  static void enable(RunThreads threads) {
+    install();
+    switchOf(threads).on = true;
+  }
+
+  @Override
+  public List<Proxy> select(URI uri) {
+    RunThreads threads = RunThreads.current();
+    if (threads != null && switchOf(threads).on) {
+      throw ActiveRun.refuse(
+          ("a client that is not simulated connects to %s://%s%s; keep a RestTemplate, RestClient,"
+                  + " WebClient or Feign client in a field, or replace the bean that makes the call"
+                  + " with a fake and list it in @Simulated(remote = ...)")
+              .formatted(uri.getScheme(), uri.getHost(), uri.getRawPath()));
+    }
+    return original == null ? List.of(Proxy.NO_PROXY) : original.select(uri);
+  }
+
+  @Override
+  public void connectFailed(URI uri, SocketAddress address, IOException failure) {
+    if (original != null) {
+      original.connectFailed(uri, address, failure);
+    }
+  }
+
+  private static Switch switchOf(RunThreads threads) {
+    return threads.resources().attached(Switch.class, Switch.class, Switch::new);
+  }
+}

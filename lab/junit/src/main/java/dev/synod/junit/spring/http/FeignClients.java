@@ -1,0 +1,58 @@
+package dev.synod.junit.spring.http;
+
+import dev.synod.junit.spring.remote.ClientSearch;
+import feign.Client;
+import feign.Request;
+import feign.Response;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Replaces the {@code Client} of each method of a Feign interface, load balancer included. */
+final class FeignClients implements ClientSearch.Library {
+
+  private final Exchange exchange;
+
+  FeignClients(Exchange exchange) {
+    this.exchange = exchange;
+  }
+
+  @Override
+  public void adapt(Object found, ClientSearch.Replacer replacer) {
+    if (found.getClass().getName().equals("feign.SynchronousMethodHandler")) {
+      replacer.replace(
+          found,
+          "client",
+          client ->
+              client instanceof Transport ? client : new Transport(exchange, Timeouts.of(client)));
+    }
+  }
+
+  private record Transport(Exchange exchange, Supplier<Exception> timeout) implements Client {
+
+    @Override
+    public Response execute(Request request, Request.Options options) throws IOException {
+      Map<String, List<String>> sent = new LinkedHashMap<>();
+      request.headers().forEach((name, values) -> sent.put(name, new ArrayList<>(values)));
+      byte[] body = Objects.requireNonNullElse(request.body(), new byte[0]);
+      String method = request.httpMethod().name();
+      Exchange.Response response =
+          exchange.send(
+              new Exchange.Request(method, URI.create(request.url()), sent, body), timeout);
+      Map<String, Collection<String>> received = new LinkedHashMap<>();
+      response.headers().forEach((name, value) -> received.put(name, List.of(value)));
+      return Response.builder()
+          .request(request)
+          .status(response.status())
+          .headers(received)
+          .body(response.body())
+          .build();
+    }
+  }
+}

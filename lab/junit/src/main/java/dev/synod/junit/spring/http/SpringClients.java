@@ -1,0 +1,137 @@
+package dev.synod.junit.spring.http;
+
+import dev.synod.junit.spring.remote.ClientSearch;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.client.AbstractClientHttpRequest;
+import org.springframework.http.client.ClientHttpRequest;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.http.client.support.InterceptingHttpAccessor;
+
+/** Replaces the request factory of {@code RestTemplate} and {@code RestClient}. */
+final class SpringClients implements ClientSearch.Library {
+
+  private static final String REST_CLIENT = "org.springframework.web.client.DefaultRestClient";
+
+  private final Exchange exchange;
+
+  SpringClients(Exchange exchange) {
+    this.exchange = exchange;
+  }
+
+  private ClientHttpRequestFactory factory(@Nullable Object original) {
+    return original instanceof Factory ours ? ours : new Factory(exchange, Timeouts.of(original));
+  }
+
+  @Override
+  @SuppressWarnings("removal") // Applications still use RestTemplate.
+  public void adapt(Object found, ClientSearch.Replacer replacer) {
+    String type = found.getClass().getName();
+    boolean template = found instanceof InterceptingHttpAccessor;
+    if (template || type.equals(REST_CLIENT)) {
+      replacer.replace(found, template ? "requestFactory" : "clientRequestFactory", this::factory);
+      replacer.replace(found, "interceptors", SpringClients::withoutLoadBalancer);
+      replacer.replace(found, "interceptingRequestFactory", cached -> null);
+    } else if (type.equals(REST_CLIENT + "Builder")) {
+      replacer.replace(found, "requestFactory", this::factory);
+      replacer.replace(found, "interceptors", SpringClients::withoutLoadBalancer);
+    }
+  }
+
+  /** There is no service registry to ask, so stubs see the name of the service as the host. */
+  private static @Nullable Object withoutLoadBalancer(@Nullable Object interceptors) {
+    if (!(interceptors instanceof List<?> all)) {
+      return interceptors;
+    }
+    List<Object> kept = new ArrayList<>(all);
+    String loadBalancer = "org.springframework.cloud.client.loadbalancer.";
+    return kept.removeIf(one -> one.getClass().getName().startsWith(loadBalancer)) ? kept : all;
+  }
+
+  static Map<String, List<String>> copy(HttpHeaders headers) {
+    Map<String, List<String>> copy = new LinkedHashMap<>();
+    headers.forEach((name, values) -> copy.put(name, new ArrayList<>(values)));
+    return copy;
+  }
+
+  static HttpHeaders headers(Exchange.Response response) {
+    HttpHeaders headers = new HttpHeaders();
+    response.headers().forEach(headers::add);
+    return headers;
+  }
+
+  private record Factory(Exchange exchange, Supplier<Exception> timeout)
+      implements ClientHttpRequestFactory {
+
+    @Override
+    public ClientHttpRequest createRequest(URI uri, HttpMethod method) {
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      return new AbstractClientHttpRequest() {
+        @Override
+        public HttpMethod getMethod() {
+          return method;
+        }
+
+        @Override
+        public URI getURI() {
+          return uri;
+        }
+
+        @Override
+        protected OutputStream getBodyInternal(HttpHeaders headers) {
+          return body;
+        }
+
+        @Override
+        protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
+          var request = new Exchange.Request(method.name(), uri, copy(headers), body.toByteArray());
+          Exchange.Response response = exchange.send(request, timeout);
+          return new Received(
+              response.status(), headers(response), new ByteArrayInputStream(response.body()));
+        }
+      };
+    }
+  }
+
+  private record Received(int status, HttpHeaders headers, InputStream body)
+      implements ClientHttpResponse {
+
+    @Override
+    public HttpStatusCode getStatusCode() {
+      return HttpStatusCode.valueOf(status);
+    }
+
+    @Override
+    public String getStatusText() {
+      return getStatusCode() instanceof HttpStatus known ? known.getReasonPhrase() : "";
+    }
+
+    @Override
+    public HttpHeaders getHeaders() {
+      return headers;
+    }
+
+    @Override
+    public InputStream getBody() {
+      return body;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,170 @@
+package dev.synod.junit.spring.http;
+
+import dev.synod.junit.spring.remote.ClientSearch;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferFactory;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.ResponseCookie;
+import org.springframework.http.client.reactive.AbstractClientHttpRequest;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.http.client.reactive.ClientHttpRequest;
+import org.springframework.http.client.reactive.ClientHttpResponse;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Replaces the connector of {@code WebClient}. The call is made by the thread that subscribes, so
+ * {@code block()} finds its result ready and does not wait.
+ */
+final class WebClients implements ClientSearch.Library {
+
+  private static final String PACKAGE = "org.springframework.web.reactive.function.client.";
+
+  private final Exchange exchange;
+
+  WebClients(Exchange exchange) {
+    this.exchange = exchange;
+  }
+
+  @Override
+  public void adapt(Object found, ClientSearch.Replacer replacer) {
+    String type = found.getClass().getName();
+    if (type.equals(PACKAGE + "ExchangeFunctions$DefaultExchangeFunction")
+        || type.equals(PACKAGE + "DefaultWebClientBuilder")) {
+      replacer.replace(found, "connector", this::connector);
+    }
+  }
+
+  private Object connector(@Nullable Object original) {
+    return original instanceof Connector
+        ? original
+        : new Connector(exchange, Timeouts.of(original));
+  }
+
+  private record Connector(Exchange exchange, Supplier<Exception> timeout)
+      implements ClientHttpConnector {
+
+    @Override
+    public Mono<ClientHttpResponse> connect(
+        HttpMethod method, URI uri, Function<? super ClientHttpRequest, Mono<Void>> writer) {
+      return Mono.defer(() -> {
+        Buffered request = new Buffered(method, uri);
+        return writer.apply(request).then(Mono.fromCallable(() -> send(request)));
+      });
+    }
+
+    private ClientHttpResponse send(Buffered request) throws IOException {
+      return new Received(
+          exchange.send(
+              new Exchange.Request(
+                  request.method.name(),
+                  request.uri,
+                  SpringClients.copy(request.getHeaders()),
+                  request.body.toByteArray()),
+              timeout));
+    }
+  }
+
+  private static final class Buffered extends AbstractClientHttpRequest {
+    private final HttpMethod method;
+    private final URI uri;
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+    Buffered(HttpMethod method, URI uri) {
+      this.method = method;
+      this.uri = uri;
+    }
+
+    @Override
+    public HttpMethod getMethod() {
+      return method;
+    }
+
+    @Override
+    public URI getURI() {
+      return uri;
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The signature is Spring's.
+    public <T> T getNativeRequest() {
+      return (T) this;
+    }
+
+    @Override
+    public DataBufferFactory bufferFactory() {
+      return DefaultDataBufferFactory.sharedInstance;
+    }
+
+    @Override
+    public Mono<Void> writeWith(Publisher<? extends DataBuffer> buffers) {
+      return doCommit(() -> Flux.from(buffers).doOnNext(this::append).then());
+    }
+
+    @Override
+    public Mono<Void> writeAndFlushWith(
+        Publisher<? extends Publisher<? extends DataBuffer>> buffers) {
+      return writeWith(Flux.from(buffers).concatMap(Flux::from));
+    }
+
+    @Override
+    public Mono<Void> setComplete() {
+      return doCommit();
+    }
+
+    @Override
+    protected void applyHeaders() {}
+
+    @Override
+    protected void applyCookies() {
+      getCookies()
+          .values()
+          .forEach(all -> all.forEach(one -> getHeaders().add(HttpHeaders.COOKIE, one.toString())));
+    }
+
+    private void append(DataBuffer buffer) {
+      byte[] bytes = new byte[buffer.readableByteCount()];
+      buffer.read(bytes);
+      DataBufferUtils.release(buffer);
+      body.writeBytes(bytes);
+    }
+  }
+
+  private record Received(Exchange.Response response) implements ClientHttpResponse {
+
+    @Override
+    public HttpStatusCode getStatusCode() {
+      return HttpStatusCode.valueOf(response.status());
+    }
+
+    @Override
+    public HttpHeaders getHeaders() {
+      return SpringClients.headers(response);
+    }
+
+    @Override
+    public MultiValueMap<String, ResponseCookie> getCookies() {
+      return new LinkedMultiValueMap<>();
+    }
+
+    @Override
+    public Flux<DataBuffer> getBody() {
+      return response.body().length == 0
+          ? Flux.empty()
+          : Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(response.body()));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.synod.junit.spring.messaging;
+
+import dev.synod.junit.run.Node;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of a topic or queue that one consumer group has not acknowledged, oldest first. */
+final class Backlog {
+
+  /** A message, and who has it. */
+  static final class Entry {
+    final Backlog backlog;
+    final Envelope envelope;
+    @Nullable Delivery holder;
+    int deliveries;
+
+    private Entry(Backlog backlog, Envelope envelope) {
+      this.backlog = backlog;
+      this.envelope = envelope;
+    }
+  }
+
+  private final List<Entry> entries = new ArrayList<>();
+
+  void add(Envelope envelope) {
+    entries.add(new Entry(this, envelope));
+  }
+
+  /** Returns the messages that could be delivered next: the first of each partition or queue. */
+  List<Entry> next() {
+    List<Entry> next = new ArrayList<>();
+    Set<@Nullable Integer> blocked = new HashSet<>();
+    for (Entry entry : entries) {
+      Integer partition = entry.envelope.partition();
+      if (entry.holder == null) {
+        if (blocked.add(partition)) {
+          next.add(entry);
+        }
+      } else if (partition != null && !entry.holder.hasReturned()) {
+        blocked.add(partition);
+      }
+    }
+    return next;
+  }
+
+  /** Removes a message. A committed offset also covers the earlier messages of its partition. */
+  void remove(Entry entry) {
+    Integer partition = entry.envelope.partition();
+    if (partition != null) {
+      entries
+          .subList(0, entries.indexOf(entry))
+          .removeIf(earlier -> Objects.equals(earlier.envelope.partition(), partition));
+    }
+    entries.remove(entry);
+  }
+
+  boolean contains(Entry entry) {
+    return entries.contains(entry);
+  }
+
+  void moveToEnd(Entry entry) {
+    entries.remove(entry);
+    entries.add(entry);
+  }
+
+  /** Takes back the messages of a node that has crashed. */
+  void reclaim(Node node) {
+    for (Entry entry : entries) {
+      if (entry.holder != null && entry.holder.node().equals(node)) {
+        entry.holder = null;
+      }
+    }
+  }
+}

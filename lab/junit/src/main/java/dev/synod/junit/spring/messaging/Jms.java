@@ -1,0 +1,112 @@
+package dev.synod.junit.spring.messaging;
+
+import dev.synod.junit.spring.remote.ActiveRun;
+import dev.synod.junit.spring.remote.ClientSearch;
+import dev.synod.junit.spring.remote.Json;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.jms.support.converter.SimpleMessageConverter;
+
+/** Spring's support for Jakarta Messaging. */
+final class Jms implements Messaging {
+
+  private final ApplicationContext context;
+  private final ActiveRun run;
+  private final Json json;
+  private final ConnectionFactory connections;
+  private final List<JmsReceiver> receivers = new ArrayList<>();
+
+  Jms(ApplicationContext context, ActiveRun run, Json json) {
+    this.context = context;
+    this.run = run;
+    this.json = json;
+    Connection connection =
+        Facade.of(
+            Connection.class,
+            call ->
+                switch (call.name()) {
+                  case "createSession" -> session(call.get(0, Boolean.class)).facade();
+                  case "start", "stop", "close" -> null;
+                  default -> Facade.UNSUPPORTED;
+                });
+    this.connections =
+        Facade.of(
+            ConnectionFactory.class,
+            call -> call.name().equals("createConnection") ? connection : Facade.UNSUPPORTED);
+  }
+
+  ConnectionFactory connections() {
+    return connections;
+  }
+
+  JmsSession session(boolean transacted) {
+    return new JmsSession(run, json, transacted);
+  }
+
+  @Override
+  public void adapt(Object found, ClientSearch.Replacer replacer) {
+    if (found instanceof JmsTemplate) {
+      replacer.replace(found, "connectionFactory", original -> connections);
+    }
+  }
+
+  @Override
+  public List<Listener> takeOverContainers() {
+    List<Object> containers =
+        new ArrayList<>(context.getBeansOfType(AbstractMessageListenerContainer.class).values());
+    for (var registry : context.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
+      containers.addAll(registry.getListenerContainers());
+    }
+    for (Object any : containers) {
+      if (!(any instanceof AbstractMessageListenerContainer container)) {
+        throw new IllegalStateException(any.getClass().getName() + " is not simulated");
+      }
+      if (container.isAutoStartup()) {
+        receivers.add(new JmsReceiver(container, this));
+      }
+      container.setAutoStartup(false);
+      container.setConnectionFactory(
+          Facade.of(ConnectionFactory.class, call -> Facade.UNSUPPORTED));
+    }
+    receivers.sort(Comparator.comparing(Object::toString));
+    return List.copyOf(receivers);
+  }
+
+  @Override
+  public boolean inject(Broker broker, String destination, @Nullable String key, Object body) {
+    if (receivers.stream().noneMatch(receiver -> receiver.destination().equals(destination))) {
+      return false;
+    }
+    JmsMessage message = broker.threads().outside(() -> convert(body));
+    message.identify(broker);
+    return broker.enqueue(message.envelope(destination, json));
+  }
+
+  /** The other service presumably uses the same format as the application. */
+  private JmsMessage convert(Object body) {
+    JmsTemplate template = context.getBeanProvider(JmsTemplate.class).getIfUnique();
+    Session session = session(false).facade();
+    try {
+      Message message =
+          template == null
+              ? new SimpleMessageConverter()
+                  .toMessage(body instanceof byte[] ? body : json.write(body), session)
+              : Objects.requireNonNull(template.getMessageConverter()).toMessage(body, session);
+      return JmsMessage.of(message);
+    } catch (JMSException failure) {
+      throw new IllegalArgumentException("could not convert " + body, failure);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package dev.synod.junit.spring.messaging;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.hook.InstanceHook;
+import dev.synod.junit.spring.remote.ActiveRun;
+import dev.synod.junit.spring.remote.ClientSearch;
+import dev.synod.junit.spring.remote.Json;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/** Connects the templates and listeners of an instance to the broker of the current run. */
+@Internal
+public final class MessagingHook implements InstanceHook {
+
+  /** Listeners that these beans start would never receive a message. */
+  private static final List<String> UNSUPPORTED =
+      List.of(
+          "org.springframework.cloud.stream.binding.InputBindingLifecycle",
+          "org.springframework.kafka.config.StreamsBuilderFactoryBean");
+
+  private final ActiveRun run = new ActiveRun();
+  private final IdentityHashMap<ApplicationContext, Instance> instances = new IdentityHashMap<>();
+
+  /** Creates the hook. */
+  public MessagingHook() {}
+
+  @Override
+  public void install(ConfigurableApplicationContext context) {
+    Json json = new Json(context);
+    List<Messaging> libraries = new ArrayList<>();
+    if (isPresent("org.springframework.kafka.core.KafkaTemplate")) {
+      libraries.add(new Kafka(context, run, json));
+    }
+    if (isPresent("org.springframework.amqp.rabbit.core.RabbitTemplate")) {
+      libraries.add(new Rabbit(context, run, json));
+    }
+    if (isPresent("org.springframework.jms.core.JmsTemplate") && isPresent("jakarta.jms.Message")) {
+      libraries.add(new Jms(context, run, json));
+    }
+    var beans = context.getBeanFactory();
+    beans.registerSingleton(SimulatedMessages.class.getName(), new SimulatedMessages(libraries));
+    if (!libraries.isEmpty()) {
+      Instance instance = new Instance(context, libraries);
+      instances.put(context, instance);
+      beans.addBeanPostProcessor(instance.search);
+      beans.registerSingleton(Instance.class.getName(), instance);
+    }
+  }
+
+  @Override
+  public void attach(Node node, ApplicationContext context) {
+    Instance instance = instances.get(context);
+    if (instance != null) {
+      RunThreads threads = ActiveRun.ofTest("attach");
+      run.attach(threads);
+      instance.search.attach(threads);
+      Broker.of(threads).subscribe(node, instance.listeners);
+    }
+  }
+
+  private static boolean isPresent(String type) {
+    return ClassUtils.isPresent(type, MessagingHook.class.getClassLoader());
+  }
+
+  /** It starts when all containers exist, and before the first of them would start. */
+  private static final class Instance implements SmartLifecycle {
+    private final ApplicationContext context;
+    private final List<Messaging> libraries;
+    private final ClientSearch search;
+    private final List<Listener> listeners = new ArrayList<>();
+    private boolean done;
+
+    Instance(ApplicationContext context, List<Messaging> libraries) {
+      this.libraries = libraries;
+      this.search = new ClientSearch(new ArrayList<>(libraries));
+      this.context = context;
+    }
+
+    @Override
+    public int getPhase() {
+      return Integer.MIN_VALUE;
+    }
+
+    @Override
+    public void start() {
+      for (String name : UNSUPPORTED) {
+        if (isPresent(name)) {
+          Class<?> type = ClassUtils.resolveClassName(name, MessagingHook.class.getClassLoader());
+          if (context.getBeanNamesForType(type, false, false).length > 0) {
+            throw new IllegalStateException(
+                "Spring Cloud Stream and Kafka Streams are not simulated, and the application has a"
+                    + " "
+                    + type.getSimpleName()
+                    + "; exclude its configuration from the test");
+          }
+        }
+      }
+      libraries.forEach(library -> listeners.addAll(library.takeOverContainers()));
+      done = true;
+    }
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+      return done;
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package dev.synod.junit.spring.remote;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.run.RunThreads;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the clients of an application, and lets their transports be replaced.
+ *
+ * <p>Many clients are not beans: a service builds one in its constructor, or a proxy hides it. So
+ * the search follows the fields of each bean. It does so before the bean is initialized, so that no
+ * call at startup reaches the network, and again before the first run, when the beans are complete.
+ * A client in a static field outlives the application context and may be used by other tests, so
+ * its transport is replaced only for the duration of a run.
+ */
+@Internal
+public final class ClientSearch implements BeanPostProcessor {
+
+  /** Replaces the transport of the clients of one library. */
+  public interface Library {
+    /** Is called with every object found, possibly more than once. */
+    void adapt(Object found, Replacer replacer);
+  }
+
+  /** Changes a field of a client. */
+  public interface Replacer {
+    /** Replaces the value of a field with a function of it. */
+    void replace(Object client, String field, UnaryOperator<@Nullable Object> replacement);
+  }
+
+  /** Frameworks whose large object graphs hold no clients of the application. */
+  private static final List<String> SKIPPED =
+      List.of(
+          "org.springframework.",
+          "org.hibernate.",
+          "org.apache.",
+          "org.mybatis.",
+          "org.mockito.",
+          "org.slf4j.",
+          "org.aspectj.",
+          "org.h2.",
+          "org.postgresql.",
+          "org.junit.",
+          "net.bytebuddy.",
+          "com.fasterxml.",
+          "tools.jackson.",
+          "com.zaxxer.",
+          "com.github.benmanes.",
+          "ch.qos.",
+          "io.micrometer.",
+          "io.netty.",
+          "reactor.",
+          "jakarta.");
+
+  /** The parts of those frameworks that do. */
+  private static final List<String> SEARCHED =
+      List.of(
+          "org.springframework.web.client.",
+          "org.springframework.web.service.",
+          "org.springframework.web.reactive.function.client.",
+          "org.springframework.aop.",
+          "org.springframework.cloud.openfeign.",
+          "org.springframework.security.oauth2.",
+          "org.springframework.kafka.core.",
+          "org.springframework.kafka.config.",
+          "org.springframework.kafka.listener.",
+          "org.springframework.amqp.rabbit.core.",
+          "org.springframework.amqp.rabbit.retry.",
+          "org.springframework.jms.core.");
+
+  private record Swap(
+      Object client, String field, @Nullable Object original, @Nullable Object replacement) {}
+
+  private final List<Library> libraries;
+  private final Set<Object> beans = Collections.synchronizedSet(identitySet());
+  private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
+  private final List<Swap> staticSwaps = new ArrayList<>();
+  private volatile boolean complete;
+
+  /** Creates a search for the clients of the given libraries. */
+  public ClientSearch(List<Library> libraries) {
+    this.libraries = List.copyOf(libraries);
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    return searchBean(bean);
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    return searchBean(bean);
+  }
+
+  /** Makes sure that all clients are adapted during the given run. */
+  public void attach(RunThreads threads) {
+    if (!complete) {
+      complete = true;
+      threads.outside(() -> {
+        search(new ArrayList<>(beans), ClientSearch::replace);
+        search(staticValues(), this::replaceDuringRuns);
+        return true;
+      });
+    }
+    for (Swap swap : staticSwaps) {
+      Fields.set(swap.client, swap.field, swap.replacement);
+      threads.resources().onEnd(() -> Fields.set(swap.client, swap.field, swap.original));
+    }
+  }
+
+  private Object searchBean(Object bean) {
+    RunThreads.Work<Object, RuntimeException> work =
+        () -> {
+          search(List.of(bean), ClientSearch::replace);
+          // Prototypes that are created during the runs would accumulate.
+          if (!complete) {
+            beans.add(bean);
+          }
+          return bean;
+        };
+    RunThreads threads = RunThreads.current();
+    return threads == null ? work.call() : threads.outside(work);
+  }
+
+  private static void replace(Object client, String field, UnaryOperator<@Nullable Object> with) {
+    Fields.set(client, field, with.apply(Fields.get(client, field)));
+  }
+
+  private void replaceDuringRuns(
+      Object client, String field, UnaryOperator<@Nullable Object> with) {
+    Object original = Fields.get(client, field);
+    staticSwaps.add(new Swap(client, field, original, with.apply(original)));
+  }
+
+  private void search(List<Object> roots, Replacer replacer) {
+    Set<Object> seen = identitySet();
+    seen.addAll(roots);
+    Deque<Object> open = new ArrayDeque<>(roots);
+    while (!open.isEmpty()) {
+      Object found = open.pop();
+      libraries.forEach(library -> library.adapt(found, replacer));
+      for (Object part : parts(found)) {
+        if (part != null && !beans.contains(part) && seen.add(part)) {
+          open.add(part);
+        }
+      }
+    }
+  }
+
+  private List<@Nullable Object> parts(Object found) {
+    List<@Nullable Object> parts = new ArrayList<>();
+    if (Proxy.isProxyClass(found.getClass())) {
+      parts.add(Proxy.getInvocationHandler(found));
+    } else if (found instanceof Object[] array) {
+      Collections.addAll(parts, array);
+    } else if (isJdk(found.getClass())) {
+      addContents(found, parts);
+    } else {
+      for (Class<?> type = found.getClass(); isSearched(type); type = type.getSuperclass()) {
+        classes.add(type);
+        addValues(type, found, parts);
+      }
+    }
+    return parts;
+  }
+
+  private static void addContents(Object found, List<@Nullable Object> parts) {
+    try {
+      switch (found) {
+        case Collection<?> elements -> parts.addAll(elements);
+        case Map<?, ?> entries -> parts.addAll(entries.values());
+        case Optional<?> optional -> parts.add(optional.orElse(null));
+        case AtomicReference<?> reference -> parts.add(reference.get());
+        default -> {}
+      }
+    } catch (ConcurrentModificationException busy) {
+      // A client that is missed here is reported when it tries to connect.
+    }
+  }
+
+  private List<Object> staticValues() {
+    List<@Nullable Object> values = new ArrayList<>();
+    List.copyOf(classes).forEach(type -> addValues(type, null, values));
+    List<Object> roots = new ArrayList<>();
+    for (Object value : values) {
+      if (value != null && !beans.contains(value)) {
+        roots.add(value);
+      }
+    }
+    return roots;
+  }
+
+  /** Adds the values of the instance fields, or of the static fields if there is no owner. */
+  private static void addValues(
+      Class<?> type, @Nullable Object owner, List<@Nullable Object> values) {
+    try {
+      for (Field field : type.getDeclaredFields()) {
+        if (Modifier.isStatic(field.getModifiers()) == (owner == null)
+            && !field.getType().isPrimitive()
+            && field.trySetAccessible()) {
+          values.add(ReflectionUtils.getField(field, owner));
+        }
+      }
+    } catch (NoClassDefFoundError optionalDependency) {
+      // A class whose fields have types that are not on the class path cannot be inspected.
+    }
+  }
+
+  private static boolean isSearched(@Nullable Class<?> type) {
+    if (type == null || isJdk(type)) {
+      return false;
+    }
+    String name = type.getName();
+    return SEARCHED.stream().anyMatch(name::startsWith)
+        || (SKIPPED.stream().noneMatch(name::startsWith)
+            && !type.getProtectionDomain().equals(ClientSearch.class.getProtectionDomain()));
+  }
+
+  private static boolean isJdk(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+
+  private static Set<Object> identitySet() {
+    return Collections.newSetFromMap(new IdentityHashMap<>());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.synod.junit.spring.remote;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Event;
+import dev.synod.junit.trace.Trace;
+import feign.Request;
+import feign.RetryableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.net.SocketTimeoutException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/** Turns the method calls of a bean into remote calls. */
+final class RemoteMethods implements MethodInterceptor {
+
+  private final Class<?> type;
+  private final Object bean;
+
+  RemoteMethods(Class<?> type, Object bean) {
+    this.type = type;
+    this.bean = bean;
+  }
+
+  /** What a method returned, as the trace shows it. */
+  private record Returned(Method method, @Nullable Object value) {
+    @Override
+    public String toString() {
+      return method.getReturnType() == void.class ? "" : Trace.words(value);
+    }
+  }
+
+  @Override
+  public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+    RunThreads threads = RunThreads.current();
+    Method method = invocation.getMethod();
+    // The main thread stubs mocks and inspects fakes, which are not calls of the application.
+    if (threads == null
+        || threads.me().role() == Runner.Role.TEST
+        || ReflectionUtils.isObjectMethod(method)) {
+      return invocation.proceed();
+    }
+    String name = type.getSimpleName() + "." + method.getName();
+    if (method.getReturnType().getName().startsWith("reactor.")) {
+      throw ActiveRun.refuse(name + " is reactive, which a remote bean does not support");
+    }
+    @Nullable Object[] arguments = invocation.getArguments();
+    var call = new RemoteCall(Event.Target.SERVICE, name, () -> describe(name, arguments), true);
+    RemoteCall.Outcome<Returned> outcome =
+        call.make(
+            threads,
+            () -> {
+              RemoteBeans.arrived(threads, bean, method, arguments);
+              return new Returned(method, proceed(invocation));
+            });
+    Returned returned = outcome.response();
+    return returned != null ? returned.value : fail(threads, method, name);
+  }
+
+  private Object fail(RunThreads threads, Method method, String name) throws Exception {
+    Exception chosen = RemoteBeans.chosenFailure(threads, bean);
+    Class<?> result = method.getReturnType();
+    if (result != Object.class && result.isAssignableFrom(CompletableFuture.class)) {
+      return CompletableFuture.failedFuture(chosen == null ? timeout() : chosen);
+    }
+    Exception failure = chosen == null ? defaultFailure(method, name) : chosen;
+    if (!(failure instanceof RuntimeException)
+        && !ReflectionUtils.declaresException(method, failure.getClass())) {
+      throw ActiveRun.refuse(
+          "%s cannot throw %s; pass RemoteBeans.failWith an exception that it declares"
+              .formatted(name, Trace.name(failure)));
+    }
+    throw failure;
+  }
+
+  /** A caller that catches the declared exception would be accused wrongly by any other. */
+  private Exception defaultFailure(Method method, String name) {
+    if (ReflectionUtils.declaresException(method, SocketTimeoutException.class)) {
+      return timeout();
+    }
+    for (Class<?> declared : method.getExceptionTypes()) {
+      if (declared != InterruptedException.class) {
+        throw ActiveRun.refuse(
+            "%s declares %s; call RemoteBeans.failWith to say what it throws on a timeout"
+                .formatted(name, declared.getSimpleName()));
+      }
+    }
+    return isFeign(method) ? Feign.failure(name, timeout()) : new UncheckedIOException(timeout());
+  }
+
+  private boolean isFeign(Method method) {
+    return Stream.of(type.getAnnotations(), method.getAnnotations())
+        .flatMap(Arrays::stream)
+        .map(annotation -> annotation.annotationType().getName())
+        .anyMatch(name -> name.endsWith(".FeignClient") || name.equals("feign.RequestLine"));
+  }
+
+  private static IOException timeout() {
+    return new SocketTimeoutException("Read timed out");
+  }
+
+  private static @Nullable Object proceed(MethodInvocation invocation) throws Exception {
+    try {
+      return invocation.proceed();
+    } catch (Exception | Error thrown) {
+      throw thrown;
+    } catch (Throwable other) {
+      throw new UndeclaredThrowableException(other);
+    }
+  }
+
+  private static String describe(String name, @Nullable Object[] arguments) {
+    return Arrays.stream(arguments)
+        .map(Trace::words)
+        .collect(Collectors.joining(", ", name + "(", ")"));
+  }
+
+  /** A class of its own, so that it is loaded only if the application has Feign. */
+  private static final class Feign {
+    static Exception failure(String name, IOException cause) {
+      Request.HttpMethod method = Request.HttpMethod.POST;
+      Request request = Request.create(method, name, Map.of(), Request.Body.empty(), null);
+      return new RetryableException(
+          -1, cause.getMessage() + " executing " + name, method, cause, (Long) null, request);
+    }
+  }
+}

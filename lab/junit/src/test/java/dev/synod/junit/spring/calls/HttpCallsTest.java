@@ -1,0 +1,233 @@
+package dev.synod.junit.spring.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.junit.Request;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.spring.http.HttpCall;
+import dev.synod.junit.spring.http.HttpReply;
+import dev.synod.junit.spring.http.HttpStub;
+import dev.synod.junit.spring.http.SimulatedHttp;
+import feign.Feign;
+import feign.Headers;
+import feign.RequestLine;
+import feign.Retryer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+
+@SuppressWarnings("removal") // Applications still use RestTemplate.
+class HttpCallsTest {
+
+  private static final String BANK = "http://127.0.0.1:1";
+
+  record Charge(String order, int amount) {}
+
+  interface Declared {
+    @PostExchange("/charges")
+    String charge(@RequestBody String body);
+  }
+
+  interface Feigned {
+    @RequestLine("POST /charges")
+    @Headers("Content-Type: text/plain")
+    String charge(String body);
+  }
+
+  /** It builds all of its clients itself. */
+  static class Clients {
+    static final RestTemplate SHARED = new RestTemplate();
+
+    final RestClient client =
+        RestClient.builder()
+            .baseUrl(BANK)
+            .requestFactory(new JdkClientHttpRequestFactory())
+            .requestInterceptor((request, body, next) -> {
+              request.getHeaders().add("Authorization", "token");
+              return next.execute(request, body);
+            })
+            .build();
+    final Map<String, UnaryOperator<String>> byName = new LinkedHashMap<>();
+
+    Clients() {
+      RestTemplate template = new RestTemplate();
+      RestClient plain =
+          RestClient.builder()
+              .baseUrl(BANK)
+              .requestFactory(new SimpleClientHttpRequestFactory())
+              .build();
+      Declared declared =
+          HttpServiceProxyFactory.builderFor(RestClientAdapter.create(plain))
+              .build()
+              .createClient(Declared.class);
+      Feigned feigned = Feign.builder().retryer(Retryer.NEVER_RETRY).target(Feigned.class, BANK);
+      WebClient web = WebClient.create(BANK);
+      byName.put("template", body -> template.postForObject(BANK + "/charges", body, String.class));
+      byName.put("static", body -> SHARED.postForObject(BANK + "/charges", body, String.class));
+      byName.put(
+          "client", body -> client.post().uri("/charges").body(body).retrieve().body(String.class));
+      byName.put("interface", declared::charge);
+      byName.put("feign", feigned::charge);
+      byName.put(
+          "web",
+          body ->
+              web.post()
+                  .uri("/charges")
+                  .bodyValue(body)
+                  .retrieve()
+                  .bodyToMono(String.class)
+                  .block());
+    }
+  }
+
+  private static final Deployment SHOP = new Deployment(1, Clients.class);
+  private final SimulatedHttp http = SHOP.bean(SimulatedHttp.class);
+  private final Clients clients = SHOP.bean(Clients.class);
+
+  @AfterAll
+  static void stop() {
+    SHOP.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "template, ResourceAccessException, SocketTimeoutException",
+    "static, ResourceAccessException, SocketTimeoutException",
+    "client, ResourceAccessException, HttpTimeoutException",
+    "interface, ResourceAccessException, SocketTimeoutException",
+    "feign, RetryableException, SocketTimeoutException",
+    "web, WebClientRequestException, HttpTimeoutException"
+  })
+  void aCallFailsBeforeOrAfterItsEffect(String client, String exception, String timeout) {
+    Set<String> outcomes = new TreeSet<>();
+    SHOP.simulate(
+        Simulation.seeds(100),
+        run -> {
+          HttpStub charges = http.stub("POST /charges", call -> "paid " + call.body());
+          Request<String> request = run.request("ann", () -> clients.byName.get(client).apply("5"));
+          String outcome =
+              request.failure().map(HttpCallsTest::describe).orElseGet(request::result);
+          outcomes.add(charges.calls().size() + " " + outcome);
+        });
+    assertThat(outcomes)
+        .containsExactlyInAnyOrder(
+            "1 paid 5",
+            "0 " + exception + " ConnectException",
+            "0 " + exception + " " + timeout,
+            "1 " + exception + " " + timeout);
+  }
+
+  private static String describe(Exception failure) {
+    return failure.getClass().getSimpleName() + " " + failure.getCause().getClass().getSimpleName();
+  }
+
+  @Test
+  void anUnsafeRetryIsShownWithItsLostResponse() {
+    String failure =
+        SHOP.failure(
+            Simulation.seeds(100),
+            run -> {
+              HttpStub charges = http.stub("POST /charges");
+              UnaryOperator<String> charge = clients.byName.get("client");
+              if (!run.request("first", () -> charge.apply("5")).succeeded()) {
+                run.request("retry", () -> charge.apply("5"));
+              }
+              run.join();
+              assertThat(charges.calls().size()).isLessThan(2);
+            });
+    assertThat(failure).contains("/charges 5", "the response is lost");
+  }
+
+  @Test
+  void aStubSeesTheRequestAndChoosesTheResponse() {
+    SHOP.simulate(
+        Simulation.seeds(1),
+        run -> {
+          http.stub("PUT /**", call -> HttpReply.status(402).body("declined"));
+          HttpStub charges =
+              http.stub(
+                  "PUT 127.0.0.1/charges/{id}",
+                  call -> new Charge(call.path("id"), call.body(Charge.class).amount() + 1));
+          var response =
+              clients
+                  .client
+                  .put()
+                  .uri("/charges/7?note={n}", "a&b")
+                  .body(new Charge("o", 5))
+                  .retrieve();
+          assertThat(response.body(Charge.class)).isEqualTo(new Charge("7", 6));
+          HttpCall call = charges.calls().getFirst();
+          assertThat(call.query("note")).isEqualTo("a&b");
+          assertThat(call.header("authorization")).isEqualTo("token");
+          assertThatThrownBy(() -> clients.client.put().uri("/other").retrieve().toBodilessEntity())
+              .isInstanceOf(HttpClientErrorException.class)
+              .hasMessageContaining("declined");
+        });
+  }
+
+  @Test
+  void aCallWithoutAStubIsAnErrorEvenIfItIsSwallowed() {
+    assertThat(failureOf(() -> clients.byName.get("feign").apply("5")))
+        .contains("POST 127.0.0.1/charges has no stub");
+  }
+
+  @Test
+  void aClientThatWasNotFoundCannotConnect() {
+    assertThat(failureOf(() -> new RestTemplate().getForObject(BANK + "/charges/7", String.class)))
+        .contains("a client that is not simulated connects to http://127.0.0.1/charges/7");
+  }
+
+  @Test
+  void aStubThatThrowsIsAnError() {
+    String failure =
+        failureOf(() -> {
+          http.stub("POST /charges", call -> call.path("id"));
+          return clients.byName.get("web").apply("5");
+        });
+    assertThat(failure).contains("the stub of POST /charges threw", "no variable {id}");
+  }
+
+  @Test
+  void nothingIsSentOrStubbedOutsideARun() {
+    assertThatThrownBy(() -> clients.byName.get("template").apply("5"))
+        .hasMessageContaining("no run is in progress");
+    assertThatThrownBy(() -> http.stub("GET /")).hasMessageContaining("only during a run");
+    assertThatThrownBy(() -> http.stub("/charges")).hasMessageContaining("expected a method");
+  }
+
+  @Test
+  void aStaticClientGetsItsTransportBackAfterTheRun() {
+    SHOP.simulate(
+        Simulation.seeds(1),
+        run -> {
+          http.stub("GET /");
+          Clients.SHARED.getForObject(BANK, String.class);
+        });
+    assertThat(Clients.SHARED.getRequestFactory())
+        .isInstanceOf(SimpleClientHttpRequestFactory.class);
+  }
+
+  private static String failureOf(Callable<?> request) {
+    return SHOP.failure(
+        Simulation.seeds(5).withoutFaults(Fault.values()), run -> run.request("ann", request));
+  }
+}

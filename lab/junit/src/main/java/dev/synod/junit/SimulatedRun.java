@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.SimulatedTask.Exceptions;
+import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
@@ -20,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,6 +217,24 @@ public final class SimulatedRun {
   public <T> T remote(Class<T> type, T target, Network network) {
     threads.enter();
     return RemoteCalls.proxy(threads, type, target, network);
+  }
+
+  /**
+   * Returns a DataSource for a real PostgreSQL, MySQL, MariaDB or embedded H2 database. The seed
+   * orders its statements and commits, makes some of them fail, and controls the server's clock.
+   *
+   * <p><b>After each run, the database's tables and sequences are overwritten</b> with what they
+   * contained at the first call. Use a disposable database that no other client writes to.
+   *
+   * @param dataSource a pool or an unpooled DataSource, created before the simulation
+   * @throws IllegalStateException if the database is not supported, has more than 100,000 rows or
+   *     another writing client, or if its user lacks privileges
+   */
+  public DataSource jdbc(DataSource dataSource) {
+    threads.enter();
+    SimulatedDataSource simulated = SimulatedDataSource.of(dataSource);
+    simulated.join();
+    return simulated;
   }
 
   /**

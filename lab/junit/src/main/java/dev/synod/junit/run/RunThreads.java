@@ -84,6 +84,12 @@ public final class RunThreads {
     return me == null || me.outside > 0 ? null : me.threads;
   }
 
+  /** Returns whether the caller is a simulated thread within {@link #outside}. */
+  public static boolean isOutside() {
+    Runner me = CURRENT.get();
+    return me != null && me.outside > 0;
+  }
+
   /** Runs the first thread, and all that it starts. */
   public Outcome run(Callable<?> test) {
     start("test", Role.TEST, testNode, test);

@@ -96,7 +96,7 @@ public final class MariadbServer implements AutoCloseable {
   }
 
   /** Starts MySQL, if it is installed. */
-  static Optional<MariadbServer> startMysql(String... options) {
+  public static Optional<MariadbServer> startMysql(String... options) {
     return mysql().map(program -> start(program, options));
   }
 

@@ -1,0 +1,128 @@
+package dev.synod.junit.jdbc;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Connection} that a simulated thread gets. */
+final class ConnectionHandler implements InvocationHandler {
+
+  private final Lease lease;
+  private int networkTimeoutMillis;
+  private boolean readOnlyChanged;
+
+  ConnectionHandler(Lease lease) {
+    this.lease = lease;
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given)
+      throws SQLException {
+    Object[] values = given == null ? new Object[0] : given;
+    Connection real = lease.session.real();
+    Worker.Call call = () -> Reflection.invoke(real, method, values);
+    switch (method.getName()) {
+      case "close" -> lease.close();
+      case "abort" -> lease.lose();
+      case "setAutoCommit" -> setAutoCommit((boolean) values[0], call);
+      case "setTransactionIsolation" -> {
+        lease.local(call::call);
+        lease.isolation = (int) values[0];
+      }
+      case "setNetworkTimeout" -> networkTimeoutMillis = (int) values[1];
+      case "setReadOnly", "setSchema", "setCatalog" -> lease.local(() -> change(method, call));
+      default -> {
+        return withResult(proxy, method, values, call);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Object withResult(
+      Object proxy, Method method, Object[] values, Worker.Call call) throws SQLException {
+    return switch (method.getName()) {
+      case "isClosed" -> lease.isClosed();
+      case "isValid" -> !lease.isClosed();
+      case "getNetworkTimeout" -> networkTimeoutMillis;
+      case "getAutoCommit" -> lease.local(() -> lease.autoCommit);
+      case "getTransactionIsolation" -> lease.local(() -> lease.isolation);
+      case "commit" -> lease.end(true, call);
+      case "rollback" ->
+          values.length == 0
+              ? lease.end(false, call)
+              : lease.savepoint("ROLLBACK TO SAVEPOINT", call);
+      case "setSavepoint" -> lease.savepoint("SAVEPOINT", call);
+      case "releaseSavepoint" -> lease.savepoint("RELEASE SAVEPOINT", call);
+      case "createStatement", "prepareStatement", "prepareCall" ->
+          lease.local(() -> statement(method, values));
+      default -> DriverObject.call(lease, proxy, lease.session.real(), null, method, values);
+    };
+  }
+
+  private void setAutoCommit(boolean autoCommit, Worker.Call call) throws SQLException {
+    if (autoCommit && !lease.autoCommit) {
+      try {
+        lease.end(true, call);
+      } finally {
+        lease.autoCommit = lease.isClosed() || lease.local(lease.session.real()::getAutoCommit);
+      }
+    } else {
+      lease.local(call::call);
+      lease.autoCommit = autoCommit;
+    }
+  }
+
+  /** Changes a property that a pool restores. */
+  private @Nullable Object change(Method method, Worker.Call call) throws SQLException {
+    Session session = lease.session;
+    Connection real = session.real();
+    if (!method.getName().equals("setReadOnly")) {
+      boolean schema = method.getName().equals("setSchema");
+      String before = schema ? real.getSchema() : real.getCatalog();
+      lease.restores.add(() -> Reflection.invoke(real, method, new Object[] {before}));
+      session.changed = true;
+    } else if (!readOnlyChanged) {
+      readOnlyChanged = true;
+      lease.restores.add(() -> real.setReadOnly(session.defaultReadOnly));
+    }
+    return call.call();
+  }
+
+  /**
+   * Creates a statement. Where JDBC allows it, its results can scroll: the driver then fetches all
+   * rows in one step, and the trace can read them before the application does.
+   */
+  private Statement statement(Method method, Object[] values) throws SQLException {
+    Connection real = lease.session.real();
+    boolean plain = method.getName().equals("createStatement");
+    Sql sql = plain ? null : lease.run.database.translate((String) values[0]);
+    int first = plain ? 0 : 1;
+    int options = values.length - first;
+    boolean forward =
+        options == 0
+            || (options == 2
+                && values[first].equals(ResultSet.TYPE_FORWARD_ONLY)
+                && values[first + 1].equals(ResultSet.CONCUR_READ_ONLY));
+    int scroll = ResultSet.TYPE_SCROLL_INSENSITIVE;
+    Object[] sent = values.clone();
+    if (sql != null) {
+      sent[0] = sql.sent();
+    }
+    Statement statement;
+    if (!forward || method.getName().equals("prepareCall")) {
+      statement = (Statement) Objects.requireNonNull(Reflection.invoke(real, method, sent));
+    } else if (sql == null) {
+      statement = real.createStatement(scroll, ResultSet.CONCUR_READ_ONLY);
+    } else {
+      statement = real.prepareStatement(sql.sent(), scroll, ResultSet.CONCUR_READ_ONLY);
+    }
+    lease.statements.add(statement);
+    return (Statement)
+        Reflection.proxy(method.getReturnType(), new StatementHandler(lease, statement, sql));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.synod.junit.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Runs the simulation's own statements on a connection. */
+record Control(Connection connection) {
+
+  private static final String ROW_LIMIT = "synod.jdbc.rows";
+
+  void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      statement.execute(sql);
+    }
+  }
+
+  /** Returns each value as a string, which is empty for null. */
+  List<List<String>> rows(String sql, Object... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int index = 0; index < parameters.length; index++) {
+        statement.setObject(index + 1, parameters[index]);
+      }
+      List<List<String>> rows = new ArrayList<>();
+      try (ResultSet result = statement.executeQuery()) {
+        int columns = result.getMetaData().getColumnCount();
+        while (result.next()) {
+          List<String> row = new ArrayList<>();
+          for (int column = 1; column <= columns; column++) {
+            row.add(Objects.requireNonNullElse(result.getString(column), ""));
+          }
+          rows.add(row);
+        }
+      }
+      return rows;
+    }
+  }
+
+  List<String> column(String sql, Object... parameters) throws SQLException {
+    return rows(sql, parameters).stream().map(List::getFirst).toList();
+  }
+
+  String value(String sql, Object... parameters) throws SQLException {
+    return column(sql, parameters).getFirst();
+  }
+
+  /** Rejects a database that is too large to be a test's own, before anything is overwritten. */
+  void checkSize(List<String> tables) throws SQLException {
+    long limit = Long.getLong(ROW_LIMIT, 100_000);
+    long rows = 0;
+    for (String table : tables) {
+      String first = "select 1 as one from " + table + " limit " + (limit + 1);
+      rows += Long.parseLong(value("select count(*) from (" + first + ") t"));
+      if (rows > limit) {
+        throw new UncontrolledException(
+            ("The database has more than %s rows, counted up to the table %s. A simulation"
+                    + " overwrites the data after each seed, so use a small, disposable database,"
+                    + " or raise the limit with -D%s.")
+                .formatted(limit, table, ROW_LIMIT));
+      }
+    }
+  }
+
+  static UncontrolledException otherClient(String client) {
+    return new UncontrolledException(
+        "Another client uses the database: "
+            + client
+            + ". A simulation overwrites the data after each seed, so it needs a database of its"
+            + " own. Also make sure that the test itself is not @Transactional.");
+  }
+
+  static void checkSchema(List<String> before, List<String> now) {
+    if (!before.equals(now)) {
+      List<String> changed = new ArrayList<>(now);
+      changed.removeAll(before);
+      before.stream().filter(name -> !now.contains(name)).forEach(changed::add);
+      throw new UncontrolledException(
+          "The schema changed during the simulation, and is not reset between seeds: "
+              + String.join(", ", changed)
+              + ". Create the schema before the simulation.");
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package dev.synod.junit.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A database for all seeds of a test: its engine, its connections and the copy of its data. */
+final class Database {
+
+  private static final int CACHED_STATEMENTS = 2_000;
+
+  final Engine engine;
+  final Source controlSource;
+  private final Source.Opened control;
+  private final boolean controlAutoCommit;
+  private final List<Session> sessions = new ArrayList<>();
+  private final Map<String, Sql> statements = new LinkedHashMap<>();
+
+  Database(Source source, Source.Opened control) throws SQLException {
+    this.controlSource = source;
+    this.control = control;
+    this.controlAutoCommit = control.connection().getAutoCommit();
+    control.connection().setAutoCommit(true);
+    if (source.isPool()) {
+      control.connection().setReadOnly(false);
+      control.connection().setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    }
+    this.engine = Engine.of(control.connection());
+  }
+
+  Sql translate(String text) {
+    Sql sql = statements.get(text);
+    if (sql == null) {
+      sql = engine.translate(text);
+      if (statements.size() == CACHED_STATEMENTS) {
+        statements.clear();
+      }
+      statements.put(text, sql);
+    }
+    return sql;
+  }
+
+  /** Returns a connection in the state of a new one. */
+  Session take(Source source, long seed) throws SQLException {
+    Session session = source.spare.isEmpty() ? connect(source) : source.spare.pop();
+    engine.seed(session, seed);
+    return session;
+  }
+
+  private Session connect(Source source) throws SQLException {
+    Worker worker = new Worker();
+    try {
+      Source.Opened opened = source.open(worker);
+      if (opened.connection().equals(control.connection())) {
+        throw new UncontrolledException(
+            "The DataSource returns the same connection each time. Use a connection pool.");
+      }
+      Session session = new Session(source, opened, worker);
+      sessions.add(session);
+      engine.adopt(session);
+      return session;
+    } catch (SQLException | RuntimeException failure) {
+      worker.stop();
+      throw failure;
+    }
+  }
+
+  /** Does what the server does when a client disconnects, and keeps the connection if it can. */
+  void giveBack(Session session) throws SQLException {
+    if (session.locked) {
+      engine.unlock(session);
+      session.locked = false;
+    }
+    if (session.changed) {
+      disconnect(session);
+    } else {
+      session.source.spare.push(session);
+    }
+  }
+
+  /** Closes a connection that is idle, or whose statement does not end. */
+  void disconnect(Session session) throws SQLException {
+    sessions.remove(session);
+    try {
+      if (session.busy) {
+        engine.cancel(session);
+        session.real().abort(Runnable::run);
+      } else {
+        engine.disown(session);
+        session.real().setAutoCommit(session.defaultAutoCommit);
+      }
+    } finally {
+      session.worker.stop();
+      session.source.close(session.opened, !session.changed && !session.busy);
+    }
+  }
+
+  void reset(Set<String> written) throws SQLException {
+    engine.reset(written, sessions);
+  }
+
+  void close() throws SQLException {
+    try {
+      for (Session session : List.copyOf(sessions)) {
+        disconnect(session);
+      }
+    } finally {
+      try {
+        engine.close();
+        control.connection().setAutoCommit(controlAutoCommit);
+      } finally {
+        controlSource.close(control, true);
+      }
+    }
+  }
+}

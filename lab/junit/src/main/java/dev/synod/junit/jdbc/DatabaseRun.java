@@ -1,0 +1,125 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.simulator.random.Prng;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A database during one run. */
+final class DatabaseRun {
+
+  final RunThreads threads;
+  final Database database;
+  final Engine engine;
+  final LockWaits waits;
+
+  /** The sessions of all pools, whether lent or idle. */
+  final List<Session> sessions = new ArrayList<>();
+
+  /** The names in statements that may have written. */
+  final Set<String> written = new HashSet<>();
+
+  final List<Lease> leases = new ArrayList<>();
+  private final Prng seeds;
+  private int connections;
+
+  DatabaseRun(RunThreads threads, Database database) {
+    this.threads = threads;
+    this.database = database;
+    this.engine = database.engine;
+    this.seeds = threads.random("jdbc");
+    this.waits = new LockWaits(this);
+  }
+
+  /**
+   * Does real work on behalf of a simulated thread. Its interrupt stays pending, because a driver
+   * would close its socket or file.
+   */
+  static <T extends @Nullable Object> T outside(
+      RunThreads threads, RunThreads.Work<T, SQLException> work) throws SQLException {
+    try {
+      return threads.outside(() -> {
+        boolean interrupted = Thread.interrupted();
+        try {
+          return work.call();
+        } finally {
+          if (interrupted) {
+            Thread.currentThread().interrupt();
+          }
+        }
+      });
+    } catch (UncontrolledException problem) {
+      throw threads.scope().watch().uncontrolled(String.valueOf(problem.getMessage()));
+    }
+  }
+
+  /** The same for the simulation's own work, whose failure the application must not handle. */
+  static <T> T control(RunThreads threads, RunThreads.Work<T, SQLException> work) {
+    try {
+      return outside(threads, work);
+    } catch (SQLException failure) {
+      IllegalStateException error =
+          threads.scope().watch().uncontrolled("The database failed: " + failure.getMessage());
+      error.addSuppressed(failure);
+      throw error;
+    }
+  }
+
+  /** Does the simulation's own work, and then wakes the threads whose lock waits it has ended. */
+  void control(Session.Action work) {
+    control(
+        threads,
+        () -> {
+          work.run();
+          return true;
+        });
+    waits.wake();
+  }
+
+  Instant now() {
+    return RunThreads.START.plusNanos(threads.now());
+  }
+
+  int nextConnectionNumber() {
+    return ++connections;
+  }
+
+  Session connect(Source source) throws SQLException {
+    Session session = database.take(source, seeds.nextLong());
+    sessions.add(session);
+    return session;
+  }
+
+  /** Releases the locks of an idle session, as the end of its connection does. */
+  void disconnect(Session session) throws SQLException {
+    sessions.remove(session);
+    database.giveBack(session);
+    waits.released();
+  }
+
+  /** Ends whatever the run has left open, and resets the data. */
+  void end() throws SQLException {
+    try {
+      waits.abandonAll();
+      for (Lease lease : List.copyOf(leases)) {
+        if (!lease.session.busy) {
+          lease.clean();
+        }
+      }
+    } finally {
+      for (Session session : sessions) {
+        if (session.busy || session.inTransaction) {
+          database.disconnect(session);
+        } else {
+          database.giveBack(session);
+        }
+      }
+    }
+    database.reset(written);
+  }
+}

@@ -1,0 +1,186 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.TestScope;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The databases of a test. DataSources with the same URL share one, with its locks and reset. */
+final class Databases implements AutoCloseable {
+
+  private record Member(Source source, Database database) {}
+
+  /** The DataSources that a simulation uses, which are closed to real threads meanwhile. */
+  private static final Map<DataSource, Databases> IN_USE = new ConcurrentHashMap<>();
+
+  private final TestScope scope;
+  private final Map<String, Database> byUrl = new LinkedHashMap<>();
+  private final IdentityHashMap<DataSource, Member> members = new IdentityHashMap<>();
+  private final Map<Database, DatabaseRun> runs = new LinkedHashMap<>();
+  private final List<Source> used = new ArrayList<>();
+  private final Set<String> heldBack = new ConcurrentSkipListSet<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile @Nullable Thread testThread;
+
+  private Databases(TestScope scope) {
+    this.scope = scope;
+  }
+
+  static Databases of(RunThreads threads) {
+    TestScope scope = threads.scope();
+    return scope.shared(Databases.class, Databases.class, () -> new Databases(scope));
+  }
+
+  /** Blocks a real thread while a simulation uses the DataSource. */
+  static void awaitFree(DataSource target) throws SQLException {
+    for (Databases user = IN_USE.get(target); user != null; user = IN_USE.get(target)) {
+      if (RunThreads.isOutside() || Thread.currentThread().equals(user.testThread)) {
+        return;
+      }
+      user.heldBack.add(Thread.currentThread().getName());
+      try {
+        user.closed.await();
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw new SQLException("interrupted while a simulation used the database", interrupted);
+      }
+    }
+  }
+
+  /** Makes a DataSource part of the current run. Must be called outside the simulation. */
+  Pools join(RunThreads threads, DataSource target) throws SQLException {
+    Member member = members.get(target);
+    if (member == null) {
+      member = add(target);
+    }
+    if (runs.isEmpty()) {
+      threads.resources().onEnd(this::endRun);
+    }
+    used.add(member.source());
+    DatabaseRun run = runs.computeIfAbsent(member.database(), key -> new DatabaseRun(threads, key));
+    return new Pools(run, member.source());
+  }
+
+  private Member add(DataSource target) throws SQLException {
+    Source source = new Source(target);
+    Worker opener = new Worker();
+    try {
+      Source.Opened opened = source.open(opener);
+      String url = opened.connection().getMetaData().getURL().replaceFirst("[?;].*", "");
+      Database known = byUrl.get(url);
+      if (known != null) {
+        source.close(opened, true);
+      }
+      Member member = new Member(source, known == null ? open(url, source, opened) : known);
+      members.put(target, member);
+      IN_USE.put(target, this);
+      if (source.hidesPool()) {
+        scope.caveat("the size and timeout of the connection pool, which is not a HikariCP pool");
+      }
+      return member;
+    } catch (SQLException | RuntimeException failure) {
+      source.close();
+      throw failure;
+    } finally {
+      opener.stop();
+    }
+  }
+
+  private Database open(String url, Source source, Source.Opened opened) throws SQLException {
+    Database database;
+    try {
+      database = new Database(source, opened);
+    } catch (SQLException | RuntimeException failure) {
+      source.close(opened, true);
+      throw failure;
+    }
+    try {
+      database.engine.open();
+    } catch (SQLException | RuntimeException failure) {
+      try {
+        database.close();
+      } catch (SQLException also) {
+        failure.addSuppressed(also);
+      }
+      throw failure;
+    }
+    database.engine.caveats().forEach(scope::caveat);
+    byUrl.put(url, database);
+    return database;
+  }
+
+  private void endRun() {
+    testThread = Thread.currentThread();
+    List<Session.Action> work = new ArrayList<>();
+    runs.values().forEach(run -> work.add(run::end));
+    // A test that creates a DataSource in each run would otherwise exhaust the connections.
+    for (Member member : List.copyOf(members.values())) {
+      if (!used.contains(member.source())) {
+        work.add(() -> remove(member));
+      }
+    }
+    runs.clear();
+    used.clear();
+    for (String thread : heldBack) {
+      scope.caveat("the real thread " + thread + ", which was kept waiting for a connection");
+    }
+    doAll(work);
+  }
+
+  private void remove(Member member) throws SQLException {
+    Source source = member.source();
+    members.remove(source.target);
+    IN_USE.remove(source.target, this);
+    while (!source.spare.isEmpty()) {
+      member.database().disconnect(source.spare.pop());
+    }
+    if (!source.equals(member.database().controlSource)) {
+      source.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    List<Session.Action> work = new ArrayList<>();
+    runs.values().forEach(run -> work.add(run::end));
+    byUrl.values().forEach(database -> work.add(database::close));
+    byUrl.values().forEach(database -> work.add(database.controlSource::close));
+    members.values().forEach(member -> work.add(member.source()::close));
+    try {
+      doAll(work);
+    } finally {
+      IN_USE.values().removeIf(this::equals);
+      closed.countDown();
+    }
+  }
+
+  /** Does all of the work, even if a part fails or the thread has been interrupted. */
+  private static void doAll(List<Session.Action> work) {
+    boolean interrupted = Thread.interrupted();
+    RuntimeException first = null;
+    for (Session.Action action : work) {
+      try {
+        action.run();
+      } catch (SQLException | RuntimeException failure) {
+        String message = "could not reset the database after a run: " + failure.getMessage();
+        first = first == null ? new IllegalStateException(message, failure) : first;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (first != null) {
+      throw first;
+    }
+  }
+}

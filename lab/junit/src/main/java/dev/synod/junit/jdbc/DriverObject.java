@@ -1,0 +1,128 @@
+package dev.synod.junit.jdbc;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ParameterMetaData;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Wrapper;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes on the calls that are no steps, such as reading a row. The driver runs outside the
+ * simulation, and nothing that it returns leads back to the real connection.
+ */
+final class DriverObject {
+
+  private static final List<Class<?>> WRAPPED =
+      List.of(
+          ResultSet.class,
+          ResultSetMetaData.class,
+          DatabaseMetaData.class,
+          ParameterMetaData.class);
+  private static final List<String> HIDDEN_WRITES = List.of("insertRow", "updateRow", "deleteRow");
+
+  /** The methods of drivers' own interfaces that neither run statements nor expose the socket. */
+  private static final String HARMLESS =
+      "createArrayOf|escape\\w+|get(ParameterStatus(es)?|PreferQueryMode|TransactionState)"
+          + "|haveMinimumServerVersion|getServer\\w+Version";
+
+  private DriverObject() {}
+
+  /**
+   * Calls a method of a driver's object.
+   *
+   * @param statement the statement that the application sees as the owner of result sets
+   */
+  static @Nullable Object call(
+      Lease lease,
+      Object proxy,
+      Object real,
+      @Nullable Statement statement,
+      Method method,
+      Object[] values)
+      throws SQLException {
+    String name = method.getName();
+    if (method.getDeclaringClass().equals(Object.class)) {
+      return switch (name) {
+        case "equals" -> isSame(proxy, values[0]);
+        case "hashCode" -> System.identityHashCode(proxy);
+        default -> "simulated " + proxy.getClass().getInterfaces()[0].getSimpleName();
+      };
+    }
+    boolean gone = lease.isClosed() || lease.run.threads.isOver();
+    if (gone && (name.equals("close") || name.equals("isClosed"))) {
+      return name.equals("close") ? null : true;
+    }
+    if (method.getReturnType().equals(Connection.class)) {
+      return lease.connection;
+    }
+    if (method.getReturnType().equals(Statement.class)) {
+      return statement;
+    }
+    if (name.equals("isWrapperFor")) {
+      return ((Class<?>) values[0]).isInstance(proxy);
+    }
+    return lease.local(() -> {
+      if (name.equals("unwrap")) {
+        return unwrap(lease, proxy, real, (Class<?>) values[0]);
+      }
+      if (HIDDEN_WRITES.contains(name)) {
+        throw new UncontrolledException(
+            "ResultSet." + name + " is not simulated. Use a SQL statement.");
+      }
+      return wrap(lease, Reflection.invoke(real, method, values), statement, method);
+    });
+  }
+
+  @SuppressWarnings("ReferenceEquality") // this implements equals
+  static boolean isSame(Object one, @Nullable Object other) {
+    return one == other;
+  }
+
+  static @Nullable Object wrap(
+      Lease lease, @Nullable Object result, @Nullable Statement statement, Method origin) {
+    if (result == null || !WRAPPED.contains(origin.getReturnType())) {
+      return result;
+    }
+    return Reflection.proxy(
+        origin.getReturnType(),
+        (proxy, method, values) ->
+            call(lease, proxy, result, statement, method, values == null ? new Object[0] : values));
+  }
+
+  private static Object unwrap(Lease lease, Object proxy, Object real, Class<?> type)
+      throws SQLException {
+    if (type.isInstance(proxy)) {
+      return proxy;
+    }
+    Object inner = ((Wrapper) real).unwrap(type);
+    if (!type.isInterface()) {
+      throw new UncontrolledException(escapes("unwrap(" + type.getSimpleName() + ".class)"));
+    }
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (unwrapped, method, values) -> {
+          if (method.getDeclaringClass().isInstance(proxy)) {
+            return Reflection.invoke(proxy, method, values);
+          }
+          return lease.local(() -> {
+            if (!method.getName().matches(HARMLESS)) {
+              throw new UncontrolledException(
+                  escapes(type.getSimpleName() + "." + method.getName()));
+            }
+            return Reflection.invoke(inner, method, values);
+          });
+        });
+  }
+
+  static String escapes(String call) {
+    return call + " bypasses the simulation. Use the standard JDBC interfaces.";
+  }
+}

@@ -1,0 +1,135 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.run.Runner;
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An operation from its first attempt to its outcome. */
+final class Execution {
+
+  /** Where an operation is. */
+  enum State {
+    /** It has to be sent, for the first time or again. */
+    DUE,
+    /** It is on the server, and waits there for a lock whenever the simulation runs. */
+    SENT,
+    /** It met a lock and was undone. It is sent again once a lock has been released. */
+    WITHDRAWN,
+    DONE
+  }
+
+  /** How a tentative attempt is undone. */
+  private enum Undo {
+    NOTHING,
+    SAVEPOINT,
+    TRANSACTION
+  }
+
+  final Session session;
+  final Operation operation;
+  final List<Runner> waiters = new ArrayList<>();
+  State state = State.DUE;
+  List<Session> holders = List.of();
+  Worker.@Nullable Job job;
+
+  /** The virtual instant at which it gives up, and the failure that it then reports. */
+  long deadline;
+
+  Engine.Failure timeout;
+
+  /** Whether it has waited on the server while the simulation ran. */
+  boolean waited;
+
+  /** Whether its connection was lost while it waited. */
+  boolean abandoned;
+
+  private Undo undo = Undo.NOTHING;
+
+  Execution(Session session, Operation operation, long deadline) {
+    this.session = session;
+    this.operation = operation;
+    this.deadline = deadline;
+    this.timeout =
+        operation.queryTimeoutNanos() < operation.lockTimeoutNanos()
+            ? Engine.Failure.QUERY_TIMEOUT
+            : Engine.Failure.LOCK_TIMEOUT;
+  }
+
+  Worker.Job job() {
+    return Objects.requireNonNull(job);
+  }
+
+  /** Whether an attempt can be undone. A procedure outside a transaction may commit halfway. */
+  boolean isRepeatable() {
+    Sql sql = operation.sql();
+    return sql != null
+        && (sql.accessesData() || operation.batch())
+        && !session.aborted
+        && (session.inTransaction || !operation.callsProcedure());
+  }
+
+  /** Prepares an attempt that may have to be undone. */
+  void protect(Engine engine) throws SQLException {
+    if (!session.inTransaction) {
+      if (operation.batch()) {
+        session.real().setAutoCommit(false);
+        undo = Undo.TRANSACTION;
+      }
+    } else if (engine.abortsOnError() || operation.batch() || operation.callsProcedure()) {
+      session.control().execute("savepoint synod_attempt");
+      undo = Undo.SAVEPOINT;
+    }
+  }
+
+  /** Removes the effects of a failed attempt. */
+  void undo() throws SQLException {
+    if (undo == Undo.SAVEPOINT) {
+      session.control().execute("rollback to savepoint synod_attempt");
+    } else if (undo == Undo.TRANSACTION) {
+      session.real().rollback();
+    }
+    keep();
+  }
+
+  /** Makes the attempt final. */
+  void keep() throws SQLException {
+    if (undo == Undo.SAVEPOINT) {
+      try {
+        session.control().execute("release savepoint synod_attempt");
+      } catch (SQLException transactionFailed) {
+        // The savepoint ends with the transaction.
+      }
+    } else if (undo == Undo.TRANSACTION) {
+      try {
+        session.real().commit();
+      } catch (SQLException failure) {
+        job().failure = job().failure == null ? failure : job().failure;
+      }
+      session.real().setAutoCommit(true);
+    }
+    undo = Undo.NOTHING;
+  }
+
+  /** Replaces the outcome of a canceled attempt. */
+  void fail(SQLException failure) {
+    job().failure =
+        job().failure instanceof BatchUpdateException batch
+            ? new BatchUpdateException(
+                failure.getMessage(),
+                failure.getSQLState(),
+                failure.getErrorCode(),
+                batch.getUpdateCounts(),
+                failure)
+            : failure;
+    state = State.DONE;
+  }
+
+  String text() {
+    Sql sql = operation.sql();
+    return sql == null ? "the end of a transaction" : "`" + sql.text().strip() + "`";
+  }
+}

@@ -1,0 +1,370 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.jdbc.Execution.State;
+import dev.synod.junit.run.RunThreads;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs operations on the database so that lock waits are deterministic.
+ *
+ * <p>After each operation, the database <em>settles</em>: every statement on the server has either
+ * ended, or waits for a lock of one of the run's sessions. Only then does the simulation continue,
+ * so real time decides nothing.
+ *
+ * <p>If one commit woke two statements, they would race on the server. Therefore only one statement
+ * waits there, with all the semantics of a real wait, such as its old snapshot. Any other statement
+ * that meets a lock is <em>withdrawn</em>: it is canceled and undone, and is sent again after a
+ * lock has been released, in the order that the seed chooses. That is an execution which the
+ * database allows, because the statement could have arrived later.
+ *
+ * <p>The server cannot see withdrawn statements, so deadlocks are found here, and the statement
+ * that closes the cycle is the victim. Timeouts expire in virtual time and cancel the statement.
+ */
+final class LockWaits {
+
+  private static final long FIRST_POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+  private static final long LAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final DatabaseRun run;
+  private final Engine engine;
+  private final List<Execution> pending = new ArrayList<>();
+
+  LockWaits(DatabaseRun run) {
+    this.run = run;
+    this.engine = run.engine;
+  }
+
+  /**
+   * Runs an operation in a simulated thread, and lets other threads run while it waits for a lock.
+   *
+   * @param onWait gets the name of the thread that holds the lock, or an empty string
+   */
+  Execution execute(Session session, Operation operation, Consumer<String> onWait) {
+    RunThreads threads = run.threads;
+    long timeout = Math.min(operation.lockTimeoutNanos(), operation.queryTimeoutNanos());
+    Execution execution = new Execution(session, operation, threads.deadline(timeout));
+    pending.add(execution);
+    run.control(() -> advance(execution));
+    if (execution.state != State.DONE) {
+      onWait.accept(holder(execution));
+    }
+    while (execution.state != State.DONE) {
+      threads.awaitUninterruptibly(
+          execution.waiters,
+          () -> execution.state == State.DONE || execution.state == State.DUE || expired(execution),
+          execution.deadline,
+          () ->
+              ("waits for a database lock in " + execution.text() + " " + held(execution)).strip());
+      run.control(() -> advance(execution));
+    }
+    pending.remove(execution);
+    return execution;
+  }
+
+  private String holder(Execution execution) {
+    List<Session> holders =
+        execution.holders.isEmpty() ? others(execution.session) : execution.holders;
+    boolean known = holders.size() == 1 || !execution.holders.isEmpty();
+    return known ? holders.getFirst().user : "";
+  }
+
+  private String held(Execution execution) {
+    return holder(execution).isEmpty() ? "" : "held by " + holder(execution);
+  }
+
+  private boolean expired(Execution execution) {
+    return run.threads.now() >= execution.deadline;
+  }
+
+  /** Wakes the threads whose operations have ended or are to be sent again. */
+  void wake() {
+    for (Execution execution : pending) {
+      if (execution.state == State.DONE || execution.state == State.DUE) {
+        run.threads.wake(execution.waiters);
+      }
+    }
+  }
+
+  boolean isWaiting(Session session) {
+    return of(session) != null;
+  }
+
+  /** Makes the session's waiting statement fail, as {@code Statement.cancel} does. */
+  void cancel(Session session) {
+    Execution execution = of(session);
+    if (execution != null) {
+      execution.deadline = run.threads.now();
+      execution.timeout = Engine.Failure.QUERY_TIMEOUT;
+      run.threads.wake(execution.waiters);
+    }
+  }
+
+  private @Nullable Execution of(Session session) {
+    return pending.stream()
+        .filter(one -> one.session.equals(session) && one.state != State.DONE)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private void advance(Execution execution) throws SQLException {
+    if (execution.state == State.SENT) {
+      if (expired(execution)) {
+        giveUp(execution, execution.timeout);
+      }
+    } else if (execution.state != State.DONE) {
+      attempt(execution);
+    }
+  }
+
+  private void attempt(Execution execution) throws SQLException {
+    Session session = execution.session;
+    boolean tentative =
+        engine.waitsOnServer()
+            ? !sent().isEmpty() && execution.isRepeatable() && !expired(execution)
+            : !others(session).isEmpty();
+    engine.beforeStatement(session, execution.operation.sql(), run.now());
+    if (tentative) {
+      execution.protect(engine);
+    }
+    send(execution);
+    Engine.Conflict conflict = conflict(execution);
+    if (conflict == null) {
+      execution.keep();
+      if (mayHaveReleased(execution)) {
+        released();
+      }
+      return;
+    }
+    execution.holders = conflict.holders();
+    if (closesCycle(execution)) {
+      giveUp(execution, Engine.Failure.DEADLOCK);
+    } else if (expired(execution)) {
+      giveUp(execution, execution.timeout);
+    } else if (tentative) {
+      stop(execution);
+      execution.undo();
+      execution.state = State.WITHDRAWN;
+      settle();
+    } else {
+      execution.waited = true;
+    }
+  }
+
+  private void send(Execution execution) throws SQLException {
+    execution.job = execution.session.worker.submit(execution.operation.call());
+    execution.session.busy = true;
+    execution.state = State.SENT;
+    // An earlier statement is unlikely to have changed, so look at this one first.
+    awaitSettled(execution);
+    if (sent().stream().anyMatch(other -> !other.equals(execution))) {
+      settle();
+    }
+  }
+
+  private static boolean mayHaveReleased(Execution execution) {
+    Sql sql = execution.operation.sql();
+    return sql == null
+        || execution.job().failure != null
+        || !execution.session.inTransaction
+        || !sql.accessesData()
+        || execution.session.locked;
+  }
+
+  /** Returns what the attempt waits for, or null if it has its outcome. */
+  private Engine.@Nullable Conflict conflict(Execution execution) throws SQLException {
+    List<Session> others = others(execution.session);
+    if (!engine.waitsOnServer()) {
+      Engine.Conflict conflict =
+          execution.job().failure instanceof SQLException failure
+              ? engine.conflict(failure, others)
+              : null;
+      if (conflict != null && others.isEmpty()) {
+        throw Control.otherClient("it holds a lock that " + execution.text() + " needs");
+      }
+      return conflict;
+    }
+    long start = System.nanoTime();
+    while (execution.state == State.SENT) {
+      Engine.Conflict conflict = engine.conflict(execution.session, others);
+      execution.holders = conflict.holders();
+      if (!engine.resolvesDeadlocks() || !closesCycleOnServer(execution)) {
+        // The server may have ended the wait meanwhile, which empties the holders.
+        if (!conflict.holders().isEmpty() || !settle()) {
+          return conflict;
+        }
+      } else {
+        checkTime(start, execution);
+        execution.job().await(FIRST_POLL_NANOS);
+        settle();
+      }
+    }
+    return null;
+  }
+
+  private boolean closesCycle(Execution execution) throws SQLException {
+    return reaches(execution, execution.session, new ArrayList<>(), false);
+  }
+
+  private boolean closesCycleOnServer(Execution execution) throws SQLException {
+    return reaches(execution, execution.session, new ArrayList<>(), true);
+  }
+
+  private boolean reaches(Execution from, Session target, List<Session> seen, boolean onlySent)
+      throws SQLException {
+    for (Session holder : from.holders) {
+      if (holder.equals(target)) {
+        return true;
+      }
+      Execution next = of(holder);
+      if (next == null || seen.contains(holder)) {
+        continue;
+      }
+      seen.add(holder);
+      if (next.state == State.SENT) {
+        next.holders = engine.conflict(holder, others(holder)).holders();
+      }
+      boolean waits = next.state == State.SENT || (next.state == State.WITHDRAWN && !onlySent);
+      if (waits && reaches(next, target, seen, onlySent)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void giveUp(Execution execution, Engine.Failure failure) throws SQLException {
+    Session session = execution.session;
+    Sql sql = execution.operation.sql();
+    stop(execution);
+    execution.keep();
+    if (failure == Engine.Failure.LOCK_TIMEOUT
+        && sql != null
+        && engine.expiresWithResult(session, sql)) {
+      execution.waited = false;
+      send(execution);
+    } else {
+      execution.fail(engine.exception(failure));
+    }
+    if (failure == Engine.Failure.DEADLOCK && !engine.abortsOnError()) {
+      session.rollBack();
+    }
+    released();
+  }
+
+  /** Cancels a statement that waits on the server. A batch may continue with its next one. */
+  private void stop(Execution execution) throws SQLException {
+    if (execution.state != State.SENT) {
+      return;
+    }
+    Session session = execution.session;
+    long start = System.nanoTime();
+    engine.cancel(session);
+    while (!execution.job().await(LAST_POLL_NANOS)) {
+      checkTime(start, execution);
+      if (execution.operation.batch() && engine.isBlocked(session, others(session))) {
+        engine.cancel(session);
+      }
+    }
+    session.busy = false;
+    execution.state = State.DONE;
+  }
+
+  /** Ends the session's operation, if it has one, because its connection is lost. */
+  void abandon(Session session) throws SQLException {
+    Execution execution = of(session);
+    if (execution != null) {
+      stop(execution);
+      execution.fail(engine.exception(Engine.Failure.CONNECTION_LOST));
+      execution.abandoned = true;
+      released();
+    }
+  }
+
+  /** Ends all operations after the run. A statement that hangs keeps its session busy. */
+  void abandonAll() throws SQLException {
+    for (Execution execution : sent()) {
+      engine.cancel(execution.session);
+    }
+    for (Execution execution : sent()) {
+      execution.session.busy = !execution.job().await(Worker.limitNanos());
+    }
+    pending.clear();
+  }
+
+  /** Lets the waiting statements continue, because locks may have been released. */
+  void released() throws SQLException {
+    settle();
+    for (Execution execution : pending) {
+      if (execution.state == State.WITHDRAWN) {
+        execution.state = State.DUE;
+      }
+    }
+  }
+
+  /** Waits until a whole pass finds each statement blocked. Returns whether any has ended. */
+  private boolean settle() throws SQLException {
+    boolean anyEnded = false;
+    for (boolean ended = true; ended; anyEnded |= ended) {
+      ended = false;
+      for (Execution execution : sent()) {
+        awaitSettled(execution);
+        ended |= execution.state == State.DONE;
+      }
+    }
+    return anyEnded;
+  }
+
+  private void awaitSettled(Execution execution) throws SQLException {
+    Session session = execution.session;
+    List<Session> others = others(session);
+    long start = System.nanoTime();
+    long poll = others.isEmpty() ? LAST_POLL_NANOS : execution.waited ? 0 : FIRST_POLL_NANOS;
+    while (!execution.job().await(poll)) {
+      if (!others.isEmpty() && engine.isBlocked(session, others)) {
+        return;
+      }
+      checkTime(start, execution);
+      poll = Math.clamp(poll * 2, FIRST_POLL_NANOS, LAST_POLL_NANOS);
+    }
+    session.busy = false;
+    execution.state = State.DONE;
+    if (execution.waited) {
+      for (Execution other : pending) {
+        other.state = other.state == State.WITHDRAWN ? State.DUE : other.state;
+      }
+      if (execution.job().failure instanceof SQLException failure
+          && engine.isRealTimeout(failure)) {
+        throw new UncontrolledException(
+            "A timer of the server ended the lock wait of "
+                + execution.text()
+                + " in real time. Set timeouts with SET and not in a routine, and on PostgreSQL"
+                + " connect as a user who may set deadlock_timeout",
+            failure);
+      }
+    }
+  }
+
+  private static void checkTime(long start, Execution execution) {
+    if (System.nanoTime() - start > Worker.limitNanos()) {
+      throw new UncontrolledException(
+          "The statement %s did not end within %s, and does not wait for a connection of the"
+                  .formatted(execution.text(), Worker.limit())
+              + " simulation. It is either slow, or waits for a lock of another client.");
+    }
+  }
+
+  private List<Execution> sent() {
+    return pending.stream().filter(execution -> execution.state == State.SENT).toList();
+  }
+
+  /** The other sessions that can be in a statement's way. */
+  private List<Session> others(Session session) {
+    return run.sessions.stream()
+        .filter(other -> !other.equals(session) && other.mayHoldLocks())
+        .toList();
+  }
+}

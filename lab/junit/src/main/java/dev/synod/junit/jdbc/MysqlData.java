@@ -1,0 +1,183 @@
+package dev.synod.junit.jdbc;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Copies and restores the tables of a MySQL or MariaDB database.
+ *
+ * <p>Deleted rows delimit gap locks until InnoDB purges them in the background. A table is
+ * therefore restored with {@code TRUNCATE}, and during a run, a read view on the control connection
+ * holds the purge back.
+ */
+final class MysqlData {
+
+  private record Table(String name, String copy, String columns, String nextId) {}
+
+  private record Sequence(String name, String next) {}
+
+  private static final String TABLES =
+      """
+      select table_name, table_type, auto_increment from information_schema.tables
+      where table_schema = database() and table_type <> 'VIEW' and table_type <> 'TEMPORARY'
+      order by 1
+      """;
+
+  private static final String COLUMNS =
+      """
+      select column_name from information_schema.columns
+      where table_schema = database() and table_name = ?
+        and coalesce(generation_expression, '') = '' order by ordinal_position
+      """;
+
+  private static final String INSERT_TRIGGERS =
+      """
+      select event_object_table, trigger_name from information_schema.triggers
+      where trigger_schema = database() and event_manipulation = 'INSERT' order by action_order
+      """;
+
+  private final Control control;
+  private final boolean mariadb;
+  private final List<Table> tables = new ArrayList<>();
+  private final List<Sequence> sequences = new ArrayList<>();
+  private List<List<String>> triggers = List.of();
+  private List<String> names = List.of();
+  private List<List<String>> checksums = List.of();
+  private boolean indirectWrites;
+
+  MysqlData(Control control, boolean mariadb) {
+    this.control = control;
+    this.mariadb = mariadb;
+  }
+
+  private static String quote(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+
+  void copy() throws SQLException {
+    // These modes keep a stored zero from becoming a new ID, and accept any stored date.
+    control.execute(
+        "set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO', lock_wait_timeout = 30"
+            + (mariadb ? "" : ", information_schema_stats_expiry = 0"));
+    control.execute("set session transaction isolation level repeatable read");
+    List<List<String>> found = control.rows(TABLES);
+    names = found.stream().map(List::getFirst).toList();
+    control.checkSize(names.stream().map(MysqlData::quote).toList());
+    for (List<String> row : found) {
+      String name = row.getFirst();
+      if (row.get(1).equals("SEQUENCE")) {
+        String next = control.value("select next_not_cached_value from " + quote(name));
+        sequences.add(new Sequence(name, next));
+      } else {
+        copy(name, row.get(2));
+      }
+    }
+    triggers = control.rows(INSERT_TRIGGERS);
+    indirectWrites =
+        !control
+            .rows(
+                "select 1 from information_schema.triggers where trigger_schema = database() union"
+                    + " select 1 from information_schema.routines where routine_schema ="
+                    + " database()")
+            .isEmpty();
+    restore(tables);
+    checksums = checksums();
+    control.execute("start transaction with consistent snapshot");
+  }
+
+  private void copy(String name, String nextId) throws SQLException {
+    String columns =
+        control.column(COLUMNS, name).stream()
+            .map(MysqlData::quote)
+            .collect(Collectors.joining(", "));
+    Table table = new Table(name, "synod_copy_" + tables.size(), columns, nextId);
+    control.execute(
+        "create temporary table %s as select %s from %s"
+            .formatted(table.copy(), columns, quote(name)));
+    tables.add(table);
+  }
+
+  private List<List<String>> checksums() throws SQLException {
+    String all = tables.stream().map(t -> quote(t.name())).collect(Collectors.joining(", "));
+    return tables.isEmpty() ? List.of() : control.rows("checksum table " + all);
+  }
+
+  void reset(Set<String> written) throws SQLException {
+    control.execute("commit");
+    List<List<String>> now = checksums();
+    // A trigger or routine may have used up IDs in a table that no statement has named.
+    List<List<String>> counters = indirectWrites ? control.rows(TABLES) : List.of();
+    List<Table> changed = new ArrayList<>();
+    for (int index = 0; index < tables.size(); index++) {
+      Table table = tables.get(index);
+      if (written.contains(table.name().toLowerCase(Locale.ROOT))
+          || !now.get(index).equals(checksums.get(index))
+          || counters.stream()
+              .anyMatch(
+                  row -> row.get(0).equals(table.name()) && !row.get(2).equals(table.nextId()))) {
+        changed.add(table);
+      }
+    }
+    restore(changed);
+    if (written.contains("create")) {
+      Control.checkSchema(names, control.column(TABLES));
+    }
+    control.execute("start transaction with consistent snapshot");
+  }
+
+  private void restore(List<Table> changed) throws SQLException {
+    for (Table table : changed) {
+      // A trigger cannot be disabled.
+      List<List<String>> dropped = new ArrayList<>();
+      try {
+        for (List<String> trigger : triggers) {
+          if (trigger.get(0).equals(table.name())) {
+            String name = quote(trigger.get(1));
+            List<String> definition = control.rows("show create trigger " + name).getFirst();
+            control.execute("drop trigger " + name);
+            dropped.add(definition);
+          }
+        }
+        fill(table);
+      } finally {
+        for (List<String> definition : dropped) {
+          control.execute("set sql_mode = '" + definition.get(1) + "'");
+          control.execute(definition.get(2));
+          control.execute("set sql_mode = 'NO_AUTO_VALUE_ON_ZERO'");
+        }
+      }
+    }
+    for (Sequence sequence : sequences) {
+      control.execute(
+          "alter sequence " + quote(sequence.name()) + " restart with " + sequence.next());
+    }
+  }
+
+  private void fill(Table table) throws SQLException {
+    String name = quote(table.name());
+    control.execute("truncate table " + name);
+    control.execute(
+        "insert into %s (%s) select * from %s".formatted(name, table.columns(), table.copy()));
+    if (!table.nextId().isEmpty()) {
+      String counter =
+          "select auto_increment from information_schema.tables"
+              + " where table_schema = database() and table_name = ?";
+      if (!control.value(counter, table.name()).equals(table.nextId())) {
+        control.execute("alter table " + name + " auto_increment = " + table.nextId());
+      }
+    }
+  }
+
+  void dropCopies() throws SQLException {
+    control.execute("commit");
+    for (Table table : tables) {
+      control.execute("drop temporary table " + table.copy());
+    }
+    control.execute(
+        "set foreign_key_checks = default, sql_mode = default, lock_wait_timeout = default");
+  }
+}

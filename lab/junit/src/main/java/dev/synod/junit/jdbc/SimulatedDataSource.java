@@ -1,0 +1,172 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.run.RunThreads;
+import java.io.PrintWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+
+/**
+ * A DataSource whose statements are steps of a simulation. It can outlive any number of
+ * simulations. In real threads it passes calls on, except that {@link #getConnection()} blocks
+ * while a simulation uses the database.
+ */
+@Internal
+public final class SimulatedDataSource implements DataSource, AutoCloseable {
+
+  private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
+
+  private final DataSource target;
+
+  private SimulatedDataSource(DataSource target) {
+    this.target = target;
+  }
+
+  /** Wraps a DataSource, unless it is wrapped already. This opens no connection. */
+  public static SimulatedDataSource of(DataSource target) {
+    return target instanceof SimulatedDataSource wrapped
+        ? wrapped
+        : new SimulatedDataSource(target);
+  }
+
+  /** Returns the wrapped DataSource. */
+  public DataSource target() {
+    return target;
+  }
+
+  /**
+   * Makes the database part of the calling thread's run. Otherwise, its first connection does.
+   *
+   * @throws IllegalStateException if the caller is not a simulated thread
+   */
+  public void join() {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      throw new IllegalStateException("only a simulated thread can add a database to its run");
+    }
+    pools(threads);
+  }
+
+  private Pools pools(RunThreads threads) {
+    if (threads.me().isKilled()) {
+      threads.enter();
+    }
+    return threads
+        .resources()
+        .attached(
+            target,
+            Pools.class,
+            () -> DatabaseRun.control(threads, () -> Databases.of(threads).join(threads, target)));
+  }
+
+  /** Gets a real connection for the simulation, also through further wrappers of this class. */
+  static Connection bypass(DataSource source) throws SQLException {
+    BYPASS.set(true);
+    try {
+      return source.getConnection();
+    } finally {
+      BYPASS.remove();
+    }
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      return pools(threads).borrow();
+    }
+    if (BYPASS.get()) {
+      return target.getConnection();
+    }
+    Databases.awaitFree(target);
+    return guarded(target.getConnection());
+  }
+
+  @Override
+  public Connection getConnection(String user, String password) throws SQLException {
+    rejectInSimulation("DataSource.getConnection(user, password) is not simulated.");
+    Databases.awaitFree(target);
+    return guarded(target.getConnection(user, password));
+  }
+
+  private static Connection guarded(Connection real) {
+    return Reflection.proxy(
+        Connection.class,
+        (proxy, method, values) -> {
+          if (method.getName().equals("equals")) {
+            return DriverObject.isSame(proxy, values[0]);
+          }
+          if (method.getName().matches("prepare.*|createStatement|commit")) {
+            rejectInSimulation(
+                "A simulated thread uses a connection that was opened outside the simulation."
+                    + " Get it from the DataSource within the run.");
+          }
+          return Reflection.invoke(real, method, values);
+        });
+  }
+
+  private static void rejectInSimulation(String problem) {
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      throw threads.scope().watch().uncontrolled(problem);
+    }
+  }
+
+  @Override
+  public <T> T unwrap(Class<T> type) throws SQLException {
+    if (type.isInstance(this)) {
+      return type.cast(this);
+    }
+    T inner = type.isInstance(target) ? type.cast(target) : target.unwrap(type);
+    if (inner instanceof DataSource && DataSource.class.isAssignableFrom(type)) {
+      rejectInSimulation(DriverObject.escapes("unwrap(" + type.getSimpleName() + ".class)"));
+    }
+    return inner;
+  }
+
+  @Override
+  public boolean isWrapperFor(Class<?> type) throws SQLException {
+    return type.isInstance(this)
+        || (RunThreads.current() == null && (type.isInstance(target) || target.isWrapperFor(type)));
+  }
+
+  @Override
+  public PrintWriter getLogWriter() throws SQLException {
+    return target.getLogWriter();
+  }
+
+  @Override
+  public void setLogWriter(PrintWriter writer) throws SQLException {
+    target.setLogWriter(writer);
+  }
+
+  @Override
+  public int getLoginTimeout() throws SQLException {
+    return target.getLoginTimeout();
+  }
+
+  @Override
+  public void setLoginTimeout(int seconds) throws SQLException {
+    target.setLoginTimeout(seconds);
+  }
+
+  @Override
+  public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+    return target.getParentLogger();
+  }
+
+  /** Closes the wrapped DataSource, unless a simulated thread calls this: later runs need it. */
+  @Override
+  public void close() {
+    if (RunThreads.current() == null && target instanceof AutoCloseable pool) {
+      try {
+        pool.close();
+      } catch (Exception failure) {
+        throw new IllegalStateException("could not close the DataSource", failure);
+      }
+    }
+  }
+}

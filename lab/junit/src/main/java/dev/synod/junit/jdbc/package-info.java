@@ -1,0 +1,12 @@
+/**
+ * Runs the statements of simulated threads on a real database, one at a time.
+ *
+ * <p>{@link dev.synod.junit.jdbc.SimulatedDataSource} is the entry point. A {@code Database} lives
+ * for all seeds of a test and owns the real connections. A {@code DatabaseRun} holds what belongs
+ * to one seed: the modeled pools and the lock waits. An {@code Engine} contains everything that
+ * differs between PostgreSQL, MySQL or MariaDB, and H2. No class here links against a driver.
+ */
+@NullMarked
+package dev.synod.junit.jdbc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,101 @@
+package dev.synod.junit.simulation.database;
+
+import static dev.synod.junit.simulation.database.Jdbc.column;
+import static dev.synod.junit.simulation.database.Jdbc.number;
+import static dev.synod.junit.simulation.database.Jdbc.script;
+import static dev.synod.junit.simulation.database.Jdbc.transaction;
+import static dev.synod.junit.simulation.database.Jdbc.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.junit.Request;
+import dev.synod.junit.SimulatedProcess;
+import dev.synod.stores.mariadb.MariadbServer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+/** What MySQL and MariaDB add to the contract. */
+abstract class MysqlContract extends DatabaseContract {
+
+  static final String[] UNFORCED = {"--innodb-flush-log-at-trx-commit=0", "--skip-log-bin"};
+
+  static Dialect dialect(String driver, MariadbServer server) {
+    String url = "jdbc:%s://127.0.0.1:%s/contract?createDatabaseIfNotExist=true&user=root";
+    return new Dialect(
+        url.formatted(driver, server.port()),
+        "int auto_increment",
+        "40001",
+        "set innodb_lock_wait_timeout = 3",
+        "uuid()");
+  }
+
+  @Test
+  void insertsIntoALockedGapDeadlock() {
+    withoutFaults(2)
+        .explore(run -> {
+          DataSource database = run.jdbc(pool);
+          Jdbc.Transaction open =
+              connection -> {
+                column(connection, "select id from account where id = 5 for update");
+                run.sleep(Duration.ofSeconds(1));
+                update(connection, "insert into account values (5, 0)");
+              };
+          Request<?> alice = run.request("alice", () -> transaction(database, open));
+          Request<?> bob = run.request("bob", () -> transaction(database, open));
+          assertThat(List.of(state(alice), state(bob))).containsExactlyInAnyOrder("ok", "40001");
+        });
+  }
+
+  @Test
+  void aNamedLockTimesOutInVirtualTimeAndEndsWithItsProcess() {
+    withoutFaults(2)
+        .explore(run -> {
+          DataSource database = run.jdbc(pool);
+          String lock = "select get_lock('job', 600)";
+          SimulatedProcess process = run.process("service", self -> column(database, lock));
+          run.join();
+          assertThat(number(database, lock)).isEqualTo(0);
+          assertThat(run.nanoTime() / 1_000_000_000).isEqualTo(600);
+          Request<Integer> waiter = run.request("waiter", () -> number(database, lock));
+          column(database, "select sleep(9)");
+          process.crash();
+          assertThat(waiter.result()).isEqualTo(1);
+        });
+  }
+
+  @Test
+  void theResetFiresNoTriggersAndKeepsThem() throws SQLException {
+    try (HikariDataSource shop = Servers.pool(dialect.url().replace("contract", "shop"), 2)) {
+      script(
+          shop,
+          "create table item (id int auto_increment primary key, n int, twice int as (n * 2))"
+              + " auto_increment = 40",
+          "create table audit (id int auto_increment primary key)",
+          "create trigger log after insert on item for each row insert into audit values ()",
+          "insert into item (n) values (1), (2)",
+          "delete from item where n = 2");
+      withoutFaults(2)
+          .explore(run -> {
+            DataSource database = run.jdbc(shop);
+            update(database, "insert into item (n) values (3)");
+            assertThat(column(database, "select id from item")).containsExactly("40", "42");
+            assertThat(number(database, "select count(*) from audit")).isEqualTo(3);
+          });
+      assertThat(column(shop, "select twice from item")).containsExactly("2");
+      assertRejected("database shop", database -> update(database, "delete from shop.item"));
+    }
+  }
+
+  @Test
+  void namesTheMissingPrivileges() {
+    script(pool, "create user guest@'127.0.0.1'", "grant all on contract.* to guest@'127.0.0.1'");
+    try (HikariDataSource guest = Servers.pool(dialect.url().replace("=root", "=guest"), 1)) {
+      assertThatThrownBy(() -> withoutFaults(1).run(run -> run.jdbc(guest)))
+          .hasMessageContaining("PROCESS privilege");
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.escape.OwnCode;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.hook.InstanceHook;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.SmartContextLoader;
+
+/**
+ * The application of a test and its instances. The first instance is the context that Spring's test
+ * support loads and caches. The others are loaded from the same configuration, and close with it.
+ */
+final class Application {
+
+  private static final String BEAN = Application.class.getName();
+
+  /** Tells the customizer, which Spring calls, that the context is a further instance. */
+  private static final ThreadLocal<@Nullable Application> STARTING = new ThreadLocal<>();
+
+  private final MergedContextConfiguration configuration;
+  private final List<Class<?>> remoteTypes;
+  private final OwnCode own;
+  private final List<InstanceHook> hooks;
+  private final List<InstanceContext> instances = new ArrayList<>();
+  private volatile @Nullable RunThreads run;
+  private volatile boolean inSimulatedTest;
+
+  private Application(MergedContextConfiguration configuration, List<Class<?>> remoteTypes) {
+    this.configuration = configuration;
+    this.remoteTypes = remoteTypes;
+    this.own = new OwnCode(configuration.getTestClass(), List.of());
+    this.hooks = InstanceHooks.of(remoteTypes);
+  }
+
+  /** Makes a context that is about to be refreshed an instance of an application. */
+  static void prepare(
+      ConfigurableApplicationContext context,
+      MergedContextConfiguration configuration,
+      List<Class<?>> remoteTypes) {
+    Application application = STARTING.get();
+    if (application == null) {
+      application = new Application(configuration, remoteTypes);
+    } else {
+      keepSchemaAndPorts(context);
+    }
+    context.getBeanFactory().registerSingleton(BEAN, application);
+    InstanceContext instance = new InstanceContext(application, context);
+    application.instances.add(instance);
+    instance.install();
+    application.hooks.forEach(hook -> hook.install(context));
+  }
+
+  private static void keepSchemaAndPorts(ConfigurableApplicationContext context) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("spring.jpa.generate-ddl", "false");
+    values.put("spring.jpa.hibernate.ddl-auto", "none");
+    values.put("spring.jpa.properties.hibernate.hbm2ddl.auto", "none");
+    values.put("spring.sql.init.mode", "never");
+    values.put("spring.jmx.enabled", "false");
+    for (String api : List.of("jakarta", "javax")) {
+      String action =
+          "spring.jpa.properties." + api + ".persistence.schema-generation.database.action";
+      if (context.getEnvironment().containsProperty(action)) {
+        values.put(action, "none");
+      }
+    }
+    for (String port : List.of("server.port", "management.server.port")) {
+      if (!context.getEnvironment().getProperty(port, "8080").equals("-1")
+          && (port.equals("server.port") || context.getEnvironment().containsProperty(port))) {
+        values.put(port, "0");
+      }
+    }
+    context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(BEAN, values));
+  }
+
+  static Application of(ApplicationContext context) {
+    if (!context.containsBean(BEAN)) {
+      throw new IllegalStateException(
+          "the application context was not prepared for @Simulated. If the test replaces the"
+              + " default context customizers, use MergeMode.MERGE_WITH_DEFAULTS.");
+    }
+    return context.getBean(BEAN, Application.class);
+  }
+
+  /** Starts instances until there are this many. */
+  void startInstances(int count) {
+    while (instances.size() < count) {
+      int started = instances.size();
+      STARTING.set(this);
+      try {
+        ((SmartContextLoader) configuration.getContextLoader()).loadContext(configuration);
+      } catch (Exception failure) {
+        instances.subList(started, instances.size()).clear();
+        throw new IllegalStateException(
+            ("instance %d did not start. It uses the database of instance 1, so its startup code"
+                    + " must tolerate the tables and rows that are already there.")
+                .formatted(started + 1),
+            failure);
+      } finally {
+        STARTING.remove();
+      }
+    }
+  }
+
+  void closeFurtherInstances() {
+    instances.stream().skip(1).forEach(instance -> instance.context().close());
+  }
+
+  void beginTest(boolean simulated) {
+    inSimulatedTest = simulated;
+    instances.forEach(InstanceContext::beginTest);
+  }
+
+  void endTest() {
+    inSimulatedTest = false;
+    instances.forEach(instance -> instance.jobs().endTest());
+  }
+
+  /** Whether a simulated test method, or its set-up, is running. */
+  boolean isInSimulatedTest() {
+    return inSimulatedTest;
+  }
+
+  void simulates(@Nullable RunThreads threads) {
+    run = threads;
+  }
+
+  /** Returns the latest run of the simulation that is in progress, for real threads. */
+  @Nullable RunThreads run() {
+    return run;
+  }
+
+  List<InstanceContext> instances() {
+    return List.copyOf(instances);
+  }
+
+  List<InstanceHook> hooks() {
+    return hooks;
+  }
+
+  List<Class<?>> remoteTypes() {
+    return remoteTypes;
+  }
+
+  MergedContextConfiguration configuration() {
+    return configuration;
+  }
+
+  /** Whether a class belongs to the application or its tests, as opposed to a library. */
+  boolean owns(Class<?> type) {
+    return own.has(type);
+  }
+}

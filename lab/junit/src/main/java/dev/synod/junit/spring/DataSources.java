@@ -1,0 +1,149 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Puts the data sources of one instance under the control of simulations.
+ *
+ * <p>Only the data sources that open connections are wrapped. One that routes to others or
+ * decorates another stays as it is, so that its logic runs in the simulation, and gets wrappers in
+ * place of the data sources in its fields. A further instance uses the first instance's pools
+ * behind wrappers of its own, because its configuration may name a new embedded database or
+ * container.
+ */
+final class DataSources {
+
+  /** A pool may keep the driver's data source in a field, and opens it on threads of its own. */
+  private static final List<String> POOLS =
+      List.of(
+          "com.zaxxer.hikari.HikariDataSource",
+          "com.alibaba.druid.pool.DruidDataSource",
+          "org.apache.commons.dbcp2.BasicDataSource",
+          "org.apache.tomcat.jdbc.pool.DataSourceProxy",
+          "com.mchange.v2.c3p0.PooledDataSource",
+          "oracle.ucp.jdbc.PoolDataSource");
+
+  private final @Nullable DataSources first;
+  private final Runnable onConnect;
+
+  /** By the bean's name, and the fields that lead from the bean to the pool. */
+  private final Map<String, SimulatedDataSource> wrappers = new LinkedHashMap<>();
+
+  private final IdentityHashMap<Object, DataSource> replacements = new IdentityHashMap<>();
+  private final Set<Object> controlled = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /**
+   * No data source yet.
+   *
+   * @param first those of the first instance, unless this is the first
+   * @param onConnect runs in each thread that asks for a connection
+   */
+  DataSources(@Nullable DataSources first, Runnable onConnect) {
+    this.first = first;
+    this.onConnect = onConnect;
+  }
+
+  /** Returns what the application uses in place of this data source. */
+  DataSource control(String path, DataSource source) {
+    if (controls(source)) {
+      return source;
+    }
+    DataSource known = replacements.get(source);
+    if (known != null) {
+      return known;
+    }
+    replacements.put(source, source);
+    boolean pool = POOLS.stream().anyMatch(name -> Reflection.is(source.getClass(), name));
+    DataSource result = !pool && controlTargets(path, source) ? source : wrap(path, source);
+    replacements.put(source, result);
+    controlled.add(result);
+    return result;
+  }
+
+  /** Whether all connections of a data source come from wrappers. */
+  boolean controls(Object source) {
+    Object behind = AopProxyUtils.getSingletonTarget(source);
+    return controlled.contains(source) || (behind != null && controls(behind));
+  }
+
+  List<SimulatedDataSource> wrappers() {
+    return List.copyOf(wrappers.values());
+  }
+
+  /** Returns whether the data source delegates to others. */
+  private boolean controlTargets(String path, DataSource source) {
+    boolean delegates = false;
+    for (Field field : Reflection.fields(source)) {
+      String place = path + "." + field.getName();
+      Object value = ReflectionUtils.getField(field, source);
+      if (value instanceof DataSource target) {
+        DataSource replacement = control(place, target);
+        if (field.getType().isInstance(replacement)) {
+          ReflectionUtils.setField(field, source, replacement);
+          delegates = true;
+        }
+      } else if (value instanceof Map<?, ?> targets) {
+        for (Map.Entry<?, ?> entry : new ArrayList<>(targets.entrySet())) {
+          if (entry.getValue() instanceof DataSource target) {
+            replace(field, source, entry.getKey(), control(place + "." + entry.getKey(), target));
+            delegates = true;
+          }
+        }
+      }
+    }
+    return delegates;
+  }
+
+  @SuppressWarnings("unchecked") // The map held a data source under this key.
+  private static void replace(Field field, Object owner, Object key, DataSource replacement) {
+    if (ReflectionUtils.getField(field, owner) instanceof Map<?, ?> targets) {
+      try {
+        ((Map<Object, Object>) targets).put(key, replacement);
+      } catch (UnsupportedOperationException immutable) {
+        Map<Object, Object> copy = new LinkedHashMap<>(targets);
+        copy.put(key, replacement);
+        ReflectionUtils.setField(field, owner, copy);
+      }
+    }
+  }
+
+  private DataSource wrap(String path, DataSource pool) {
+    SimulatedDataSource shared = first == null ? null : first.wrappers.get(path);
+    SimulatedDataSource wrapper = SimulatedDataSource.of(shared == null ? pool : shared.target());
+    wrappers.put(path, wrapper);
+    return (DataSource) Reflection.proxy(pool, call -> intercept(call, wrapper));
+  }
+
+  private @Nullable Object intercept(MethodInvocation call, SimulatedDataSource wrapper)
+      throws Throwable {
+    Method method = call.getMethod();
+    Method standard =
+        ReflectionUtils.findMethod(DataSource.class, method.getName(), method.getParameterTypes());
+    if (standard == null) {
+      return call.proceed();
+    }
+    if (method.getName().equals("getConnection")) {
+      onConnect.run();
+    }
+    try {
+      return standard.invoke(wrapper, call.getArguments());
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getTargetException();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.HistoryRecorder;
+import dev.synod.junit.Request;
+import dev.synod.junit.SimulatedProcess;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+
+/** One instance of the application: an application context that runs as a simulated process. */
+public final class Instance {
+
+  private final ApplicationContext context;
+  private final SimulatedProcess process;
+
+  Instance(ApplicationContext context, SimulatedProcess process) {
+    this.context = context;
+    this.process = process;
+  }
+
+  /** Returns this instance's bean of a type. Call it in requests to this instance. */
+  public <T> T bean(Class<T> type) {
+    return context.getBean(type);
+  }
+
+  /** Returns this instance's bean of a name. */
+  public <T> T bean(String name, Class<T> type) {
+    return context.getBean(name, type);
+  }
+
+  /** Starts a request in this instance, as {@code run.request} does in the first. */
+  public <T extends @Nullable Object> Request<T> request(String name, Callable<T> work) {
+    return process.request(name, work);
+  }
+
+  /** Starts a request without a result in this instance. */
+  public Request<@Nullable Void> request(String name, HistoryRecorder.Action work) {
+    return process.request(name, work);
+  }
+
+  /** Returns the process, which the test can crash, restart and pause. */
+  public SimulatedProcess process() {
+    return process;
+  }
+
+  @Override
+  public String toString() {
+    return process.name();
+  }
+}

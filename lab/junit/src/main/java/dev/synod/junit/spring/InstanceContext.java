@@ -1,0 +1,191 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import java.util.List;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.scheduling.TaskScheduler;
+
+/** The application context of one instance. It replaces beans as the context creates them. */
+final class InstanceContext
+    implements BeanPostProcessor, ApplicationListener<ApplicationEvent>, Ordered {
+
+  private final Application application;
+  private final ConfigurableApplicationContext context;
+  private final int number;
+  private final Beans beans;
+  private final DataSources dataSources;
+  private final Jobs jobs;
+  private final Startup startup;
+  private boolean connected;
+
+  @SuppressWarnings("NullAway") // The data sources call back only after the construction.
+  InstanceContext(Application application, ConfigurableApplicationContext context) {
+    List<InstanceContext> earlier = application.instances();
+    this.application = application;
+    this.context = context;
+    this.number = earlier.size() + 1;
+    this.beans = new Beans(application, context.getBeanFactory());
+    this.jobs = new Jobs(context.getBeanFactory());
+    this.startup = new Startup(application, context, beans);
+    this.dataSources =
+        new DataSources(earlier.isEmpty() ? null : earlier.getFirst().dataSources, this::connects);
+  }
+
+  void install() {
+    ConfigurableListableBeanFactory factory = context.getBeanFactory();
+    factory.addBeanPostProcessor(this);
+    context.addApplicationListener(this);
+    jobs.install();
+    RealClients.refuseServerRequests(application, factory);
+    if (number > 1) {
+      context.addBeanFactoryPostProcessor(
+          new SharedBeans(application.instances().getFirst().beans));
+    }
+  }
+
+  /** Gives a further instance the mocks and fakes of the first, in place of its own. */
+  private record SharedBeans(Beans first) implements BeanDefinitionRegistryPostProcessor {
+
+    @Override
+    public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+      // As a bean without an order, it runs after those that create the mocks.
+      BeanFactoryPostProcessor share = first::shareExternalWith;
+      registry.registerBeanDefinition(
+          SharedBeans.class.getName(),
+          new RootBeanDefinition(BeanFactoryPostProcessor.class, () -> share));
+    }
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {}
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    beans.created(name, bean);
+    startup.initializing(name, bean);
+    return bean;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    startup.initialized(name);
+    if (RunThreads.current() != null || Mocks.isMock(bean)) {
+      return bean;
+    }
+    return switch (bean) {
+      case DataSource source -> dataSources.control(name, source);
+      case TaskScheduler scheduler -> jobs.control(scheduler);
+      case CacheManager caches -> SimulatedCaches.control(name, caches);
+      default -> RealClients.guard(name, ApplicationClock.replace(application, bean));
+    };
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (event instanceof ApplicationContextEvent own
+        && !own.getApplicationContext().equals(context)) {
+      return;
+    }
+    if (event instanceof ContextRefreshedEvent) {
+      beans.createLazyBeans();
+      jobs.refreshed();
+    } else if (event instanceof ContextClosedEvent && number == 1) {
+      application.closeFurtherInstances();
+    }
+    startup.observe(event);
+  }
+
+  private void connects() {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      startup.connects();
+      return;
+    }
+    connected = true;
+    InstanceRun caller = InstanceRun.of(threads, threads.me().node());
+    if (caller != null && caller.number() != number) {
+      throw threads
+          .scope()
+          .watch()
+          .uncontrolled(
+              ("a thread of instance %d used a bean of instance %d. Get the beans of a request with"
+                      + " instances.get(%1$d).bean")
+                  .formatted(caller.number(), number));
+    }
+  }
+
+  void beginTest() {
+    connected = false;
+    jobs.beginTest();
+  }
+
+  /** Whether a simulated thread has asked for a connection in the current test. */
+  boolean hasConnected() {
+    return connected;
+  }
+
+  void requireSimulable(Settings settings) {
+    for (String name : context.getBeanNamesForType(DataSource.class, false, true)) {
+      Object source = context.getBean(name);
+      if (!dataSources.controls(source) && !Mocks.isMock(source)) {
+        throw new IllegalStateException(
+            ("the DataSource bean '%s' is not simulated, because it was registered or replaced"
+                    + " outside the lifecycle of beans. Define it with a @Bean method in the test.")
+                .formatted(name));
+      }
+    }
+    for (String name : settings.skipOnRestart()) {
+      if (!context.containsBean(name)) {
+        throw new IllegalArgumentException(
+            "@Simulated(skipOnRestart): there is no bean named '%s'".formatted(name));
+      }
+    }
+  }
+
+  Application application() {
+    return application;
+  }
+
+  ConfigurableApplicationContext context() {
+    return context;
+  }
+
+  int number() {
+    return number;
+  }
+
+  Beans beans() {
+    return beans;
+  }
+
+  DataSources dataSources() {
+    return dataSources;
+  }
+
+  Jobs jobs() {
+    return jobs;
+  }
+
+  Startup startup() {
+    return startup;
+  }
+}

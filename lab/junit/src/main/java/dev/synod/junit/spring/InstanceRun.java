@@ -1,0 +1,153 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.spring.memory.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance during one run: its requests, its crashes and its restarts.
+ *
+ * <p>The beans outlive a crash, so its threads are unwound to release their locks. Their {@code
+ * catch} and {@code finally} blocks then run, but have no effect: statements and remote calls throw
+ * again, what they do to mocks and fakes is undone, and the beans are reset at the restart.
+ */
+final class InstanceRun {
+
+  /** The instances of a run. */
+  private record All(List<InstanceRun> list) {}
+
+  private final RunThreads threads;
+  private final Node node;
+  private final InstanceContext instance;
+  private final SeedMemory memory;
+  private final List<String> skipped;
+  private final List<Runner> waiters = new ArrayList<>();
+  private @Nullable Snapshot externalAtCrash;
+  private boolean starting;
+
+  private InstanceRun(
+      RunThreads threads,
+      Node node,
+      InstanceContext instance,
+      SeedMemory memory,
+      List<String> skipped) {
+    this.threads = threads;
+    this.node = node;
+    this.instance = instance;
+    this.memory = memory;
+    this.skipped = skipped;
+  }
+
+  static InstanceRun begin(
+      RunThreads threads,
+      Node node,
+      InstanceContext instance,
+      SeedMemory memory,
+      Settings settings) {
+    InstanceRun run = new InstanceRun(threads, node, instance, memory, settings.skipOnRestart());
+    all(threads).add(run);
+    instance.dataSources().wrappers().forEach(SimulatedDataSource::join);
+    node.onCrash(() -> run.externalAtCrash = threads.outside(memory::snapshotOfExternal));
+    node.onRestart(run::restart);
+    instance.jobs().begin(threads, run);
+    instance.application().hooks().forEach(hook -> hook.attach(node, instance.context()));
+    return run;
+  }
+
+  static @Nullable InstanceRun of(RunThreads threads, Node node) {
+    return all(threads).stream().filter(run -> run.node.equals(node)).findFirst().orElse(null);
+  }
+
+  private static List<InstanceRun> all(RunThreads threads) {
+    return threads
+        .resources()
+        .attached(All.class, All.class, () -> new All(new ArrayList<>()))
+        .list();
+  }
+
+  Node node() {
+    return node;
+  }
+
+  int number() {
+    return instance.number();
+  }
+
+  /** Returns the work of a request that the calling thread starts. */
+  <T extends @Nullable Object> Callable<T> request(Callable<T> work) {
+    return ThreadContext.capture().around(instance.context(), () -> serve(work));
+  }
+
+  /** Does work in a thread of this instance, once the instance has started. */
+  <T extends @Nullable Object> T serve(Callable<T> work) throws Exception {
+    if (starting) {
+      threads.await(waiters, () -> !starting, RunThreads.NEVER, () -> "waits for the startup");
+    }
+    try {
+      return work.call();
+    } finally {
+      undoUnwinding();
+    }
+  }
+
+  /** The threads of a crashed process unwind before any other thread runs. */
+  private void undoUnwinding() {
+    Snapshot atCrash = externalAtCrash;
+    if (atCrash != null && threads.me().isKilled() && !threads.isOver()) {
+      threads.outside(() -> {
+        atCrash.restore();
+        return true;
+      });
+    }
+  }
+
+  private void restart() {
+    starting = true;
+    loseMemory();
+    threads.start(node.name(), Runner.Role.JOINED, node, this::start);
+  }
+
+  private void loseMemory() {
+    try {
+      threads.outside(() -> {
+        memory.lose(instance, skipped);
+        return true;
+      });
+    } catch (IllegalStateException unrestorable) {
+      throw threads.scope().watch().uncontrolled(String.valueOf(unrestorable.getMessage()));
+    }
+  }
+
+  private boolean start() {
+    try {
+      instance.startup().repeat(skipped);
+      starting = false;
+      threads.wake(waiters);
+    } catch (Exception failure) {
+      threads.atomically(threads::enter);
+      if (!threads.me().hasMetFault()) {
+        throw threads
+            .scope()
+            .watch()
+            .uncontrolled(
+                "the application does not start again after a crash, because its startup code threw"
+                    + " "
+                    + failure
+                    + ". If that code only inserts sample data, name its bean in"
+                    + " @Simulated(skipOnRestart)");
+      }
+      // A process whose startup fails exits, and is started again.
+      threads.note(() -> "fails to start, and starts again");
+      restart();
+    } finally {
+      undoUnwinding();
+    }
+    return true;
+  }
+}

@@ -1,0 +1,91 @@
+package dev.synod.junit.spring;
+
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Date;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.support.SimpleTriggerContext;
+
+/**
+ * A task that was given to a scheduler, and when it is due.
+ *
+ * @param delay before the first run, unless there is a trigger
+ * @param period between runs; zero if there is a trigger or only one run
+ * @param fixedRate whether the period counts from the start of a run instead of its end
+ */
+record Job(
+    Runnable task, @Nullable Trigger trigger, Duration delay, Duration period, boolean fixedRate) {
+
+  /** When a run was due, began and ended. */
+  record Execution(Instant due, Instant began, Instant ended) {}
+
+  /** Creates the job from a call of a TaskScheduler, which has Date and long before Spring 6. */
+  static Job of(Method method, @Nullable Object[] arguments, Instant now) {
+    Trigger trigger = null;
+    Duration delay = Duration.ZERO;
+    Duration period = Duration.ZERO;
+    for (Object argument : arguments) {
+      switch (argument) {
+        case Runnable task -> {}
+        case Trigger given -> trigger = given;
+        case Instant start -> delay = Duration.between(now, start);
+        case Date start -> delay = Duration.between(now, start.toInstant());
+        case Duration given -> period = given;
+        case Long millis -> period = Duration.ofMillis(millis);
+        case null, default -> throw new IllegalArgumentException("cannot schedule " + argument);
+      }
+    }
+    Runnable task = (Runnable) Objects.requireNonNull(arguments[0]);
+    return new Job(task, trigger, delay, period, method.getName().endsWith("Rate"));
+  }
+
+  boolean repeats() {
+    return trigger != null || !period.isZero();
+  }
+
+  /** Returns the class and method of a scheduled method, and "task" for other tasks. */
+  String name() {
+    String text = task.toString();
+    return text.matches("[\\w.$]+\\.\\w+")
+        ? text.replaceFirst(".*[.$](\\w+\\.\\w+)$", "$1")
+        : "task";
+  }
+
+  /** Returns when the job is due next; null if it has ended. */
+  @Nullable Instant next(Instant now, @Nullable Execution last) {
+    if (trigger != null) {
+      return ask(trigger, now, last);
+    }
+    if (last == null) {
+      return now.plus(delay);
+    }
+    return period.isZero() ? null : (fixedRate ? last.began() : last.ended()).plus(period);
+  }
+
+  private static @Nullable Instant ask(Trigger trigger, Instant now, @Nullable Execution last) {
+    SimpleTriggerContext context =
+        new SimpleTriggerContext(Clock.fixed(now, ZoneId.systemDefault()));
+    if (Reflection.find(trigger, "nextExecution", context).isPresent()) {
+      if (last != null) {
+        context.update(last.due(), last.began(), last.ended());
+      }
+      return trigger.nextExecution(context);
+    }
+    if (last != null) {
+      Reflection.call(
+          context,
+          "update",
+          Date.from(last.due()),
+          Date.from(last.began()),
+          Date.from(last.ended()));
+    }
+    return Reflection.call(trigger, "nextExecutionTime", context) instanceof Date next
+        ? next.toInstant()
+        : null;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** A scheduled job as the application sees it. It may outlive runs, so each has its own state. */
+final class JobFuture implements ScheduledFuture<@Nullable Object> {
+
+  /** The threads of a scheduler, which limit how many of its jobs run at once. */
+  static final class Pool {
+    final int size;
+
+    Pool(int size) {
+      this.size = size;
+    }
+  }
+
+  /** The job in one run. */
+  static final class Progress {
+    final List<Runner> waiters = new ArrayList<>();
+    long dueNanos;
+    boolean cancelled;
+    boolean ended;
+    @Nullable Exception failure;
+  }
+
+  private final Job job;
+  private final Pool pool;
+  private final Progress outsideRuns = new Progress();
+  private boolean hasRun;
+
+  JobFuture(Job job, Pool pool) {
+    this.job = job;
+    this.pool = pool;
+  }
+
+  Job job() {
+    return job;
+  }
+
+  Pool pool() {
+    return pool;
+  }
+
+  Progress progress() {
+    RunThreads threads = RunThreads.current();
+    return threads == null
+        ? outsideRuns
+        : threads.resources().attached(this, Progress.class, Progress::new);
+  }
+
+  /** Whether a real thread has cancelled the job, which then runs in no simulation. */
+  boolean isCancelledForGood() {
+    return outsideRuns.cancelled;
+  }
+
+  void runs() {
+    hasRun = true;
+  }
+
+  boolean hasRun() {
+    return hasRun;
+  }
+
+  void forgetRuns() {
+    hasRun = false;
+  }
+
+  @Override
+  public boolean cancel(boolean mayInterruptIfRunning) {
+    if (isDone()) {
+      return false;
+    }
+    Progress progress = progress();
+    progress.cancelled = true;
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      threads.wake(progress.waiters);
+    }
+    return true;
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return progress().cancelled;
+  }
+
+  @Override
+  public boolean isDone() {
+    return progress().cancelled || progress().ended;
+  }
+
+  @Override
+  public @Nullable Object get() throws InterruptedException, ExecutionException {
+    await(Long.MAX_VALUE);
+    return null;
+  }
+
+  @Override
+  public @Nullable Object get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (!await(unit.toNanos(timeout))) {
+      throw new TimeoutException();
+    }
+    return null;
+  }
+
+  private boolean await(long nanos) throws InterruptedException, ExecutionException {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      throw new IllegalStateException(
+          "in a @Simulated test, scheduled tasks run only within the simulation");
+    }
+    Progress progress = progress();
+    threads.await(
+        progress.waiters, this::isDone, threads.deadline(nanos), () -> "waits for a task");
+    if (progress.cancelled) {
+      throw new CancellationException();
+    }
+    if (progress.failure != null) {
+      throw new ExecutionException(progress.failure);
+    }
+    return progress.ended;
+  }
+
+  @Override
+  public long getDelay(TimeUnit unit) {
+    RunThreads threads = RunThreads.current();
+    long nanos = threads == null ? 0 : progress().dueNanos - threads.now();
+    return unit.convert(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public int compareTo(Delayed other) {
+    return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+  }
+}

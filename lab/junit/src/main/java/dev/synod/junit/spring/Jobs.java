@@ -1,0 +1,183 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.stream.Collectors;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The scheduled tasks of an instance. None of them reaches a real scheduler: those that real
+ * threads schedule are kept for each run, and those of simulated threads belong to their run.
+ */
+final class Jobs {
+
+  /** When a real thread scheduled a job, which determines how long it lasts. */
+  private enum Origin {
+    /** It is part of the application's configuration, and survives a restart. */
+    CONFIGURATION,
+    /** Startup code that a restart repeats, and that then schedules the job again. */
+    STARTUP,
+    /** The set-up of the current test. */
+    SET_UP
+  }
+
+  private record Kept(JobFuture job, Origin origin) {}
+
+  private final ConfigurableListableBeanFactory beans;
+  private final List<Kept> kept = new CopyOnWriteArrayList<>();
+  private volatile Origin phase = Origin.CONFIGURATION;
+
+  Jobs(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /** A singleton without a definition comes after the application's own configurers. */
+  void install() {
+    SchedulingConfigurer configurer = this::configure;
+    beans.registerSingleton(Jobs.class.getName(), configurer);
+  }
+
+  private void configure(ScheduledTaskRegistrar registrar) {
+    TaskScheduler configured = registrar.getScheduler();
+    JobFuture.Pool pool = poolOf(configured != null ? configured : defaultScheduler());
+    MethodInterceptor scheduler =
+        call ->
+            switch (call.getMethod().getName()) {
+              case "getClock" -> Clock.system(ZoneId.systemDefault());
+              case "toString" -> Jobs.class.getName();
+              default ->
+                  schedule(call.getMethod(), call.getArguments(), pool, Origin.CONFIGURATION);
+            };
+    registrar.setTaskScheduler(ProxyFactory.getProxy(TaskScheduler.class, scheduler));
+  }
+
+  private @Nullable Object defaultScheduler() {
+    TaskScheduler unique = beans.getBeanProvider(TaskScheduler.class).getIfUnique();
+    return unique == null && beans.containsBean("taskScheduler")
+        ? beans.getBean("taskScheduler")
+        : unique;
+  }
+
+  /** Spring's default scheduler has one thread, so the jobs of an instance never overlap. */
+  private static JobFuture.Pool poolOf(@Nullable Object scheduler) {
+    Object target = scheduler == null ? null : Reflection.target(scheduler);
+    if (target instanceof ThreadPoolTaskScheduler threads) {
+      return new JobFuture.Pool(threads.getScheduledThreadPoolExecutor().getCorePoolSize());
+    }
+    if (target != null && target.getClass().getSimpleName().equals("SimpleAsyncTaskScheduler")) {
+      return new JobFuture.Pool(Integer.MAX_VALUE);
+    }
+    if (target != null) {
+      for (Field field : Reflection.fields(target)) {
+        if (ReflectionUtils.getField(field, target)
+            instanceof ScheduledThreadPoolExecutor threads) {
+          return new JobFuture.Pool(Math.max(1, threads.getCorePoolSize()));
+        }
+      }
+    }
+    return new JobFuture.Pool(1);
+  }
+
+  /** Returns a scheduler bean whose tasks run in simulations instead. */
+  Object control(TaskScheduler scheduler) {
+    JobFuture.Pool pool = poolOf(scheduler);
+    return Reflection.proxy(
+        scheduler,
+        call ->
+            call.getMethod().getName().startsWith("schedule")
+                    && call.getMethod().getReturnType() == ScheduledFuture.class
+                ? schedule(call.getMethod(), call.getArguments(), pool, phase)
+                : call.proceed());
+  }
+
+  private JobFuture schedule(
+      Method method, @Nullable Object[] arguments, JobFuture.Pool pool, Origin origin) {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      Instant now = Instant.now();
+      JobFuture job = new JobFuture(Job.of(method, arguments, now), pool);
+      kept.add(new Kept(job, origin));
+      return job;
+    }
+    Instant now = RunThreads.START.plusNanos(threads.now());
+    JobFuture job = new JobFuture(Job.of(method, arguments, now), pool);
+    timers(threads).start(job);
+    return job;
+  }
+
+  private Timers timers(RunThreads threads) {
+    return threads
+        .resources()
+        .attached(
+            this,
+            Timers.class,
+            () -> {
+              throw new IllegalStateException(
+                  "a task was scheduled in an instance that is not running");
+            });
+  }
+
+  /** Starts the kept jobs in a run. */
+  void begin(RunThreads threads, InstanceRun instance) {
+    Timers timers =
+        threads.resources().attached(this, Timers.class, () -> Timers.of(threads, instance));
+    List<Kept> jobs = new ArrayList<>(kept);
+    // Spring finds the methods of a bean in an order that differs between JVMs.
+    jobs.sort(Comparator.comparing(each -> each.job().job().name()));
+    jobs.removeIf(each -> each.job().isCancelledForGood());
+    jobs.forEach(each -> timers.startWhenTimePasses(each.job()));
+    instance
+        .node()
+        .onRestart(() ->
+            jobs.stream()
+                .filter(each -> each.origin() == Origin.CONFIGURATION)
+                .forEach(each -> timers.startWhenTimePasses(each.job())));
+  }
+
+  void refreshed() {
+    phase = Origin.STARTUP;
+  }
+
+  void beginTest() {
+    phase = Origin.SET_UP;
+    kept.forEach(each -> each.job().forgetRuns());
+  }
+
+  void endTest() {
+    kept.removeIf(each -> each.origin() == Origin.SET_UP);
+  }
+
+  /** Says which jobs have not run in any seed of the current test. */
+  Optional<String> caveat() {
+    String idle =
+        kept.stream()
+            .map(Kept::job)
+            .filter(job -> !job.hasRun() && !job.isCancelledForGood())
+            .map(job -> job.job().name())
+            .sorted()
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return idle.isEmpty()
+        ? Optional.empty()
+        : Optional.of("scheduled tasks that were never due in run.settle or run.sleep: " + idle);
+  }
+}

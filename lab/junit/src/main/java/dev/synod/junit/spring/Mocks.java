@@ -1,0 +1,31 @@
+package dev.synod.junit.spring;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Mockito's mocks and spies, if the tests have Mockito. */
+final class Mocks {
+
+  private static final @Nullable Class<?> MOCKITO =
+      Reflection.type("org.mockito.Mockito").orElse(null);
+
+  private Mocks() {}
+
+  /** Whether an object is a mock. A spy is not, because it runs the code of the application. */
+  static boolean isMock(Object object) {
+    return details(object).filter(mock -> !(Boolean) Reflection.get(mock, "isSpy")).isPresent();
+  }
+
+  /** Returns the object that holds the stubs and recorded invocations of a mock or spy. */
+  static Optional<Object> stubsAndInvocations(Object object) {
+    return details(object)
+        .map(mock ->
+            Reflection.get(Reflection.get(mock, "getMockHandler"), "getInvocationContainer"));
+  }
+
+  private static Optional<Object> details(Object object) {
+    return Optional.ofNullable(MOCKITO)
+        .map(mockito -> Reflection.get(mockito, "mockingDetails", object))
+        .filter(details -> (Boolean) Reflection.get(details, "isMock"));
+  }
+}

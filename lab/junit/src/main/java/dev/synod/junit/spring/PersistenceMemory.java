@@ -1,0 +1,118 @@
+package dev.synod.junit.spring;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * What Hibernate and MyBatis remember about the database: caches and reserved ranges of IDs.
+ *
+ * <p>This memory is cleared, not restored. A restarted process reserves a new range of IDs, and
+ * with the old range it would hand out the same IDs a second time.
+ */
+final class PersistenceMemory {
+
+  private static final List<String> ENTITY_FACTORIES =
+      List.of("jakarta.persistence.EntityManagerFactory", "javax.persistence.EntityManagerFactory");
+  private static final List<String> RANGE_FIELDS = List.of("noTenantState", "tenantSpecificState");
+
+  private final List<Object> sessionFactories = new ArrayList<>();
+  private final List<Object> generators = new ArrayList<>();
+  private final List<Object> optimizers = new ArrayList<>();
+  private final List<Object> mappers = new ArrayList<>();
+
+  PersistenceMemory(ListableBeanFactory beans) {
+    for (String type : ENTITY_FACTORIES) {
+      beansOf(beans, type).forEach(this::addHibernate);
+    }
+    for (Object factory : beansOf(beans, "org.apache.ibatis.session.SqlSessionFactory")) {
+      mappers.add(Reflection.get(factory, "getConfiguration"));
+    }
+  }
+
+  private static Collection<?> beansOf(ListableBeanFactory beans, String type) {
+    return Reflection.type(type)
+        .<Collection<?>>map(found -> beans.getBeansOfType(found, false, true).values())
+        .orElse(List.of());
+  }
+
+  private void addHibernate(Object entityFactory) {
+    Class<?> type =
+        Reflection.type("org.hibernate.engine.spi.SessionFactoryImplementor").orElse(null);
+    if (type == null) {
+      return;
+    }
+    Object factory = Reflection.get(entityFactory, "unwrap", type);
+    sessionFactories.add(factory);
+    if (Reflection.find(factory, "getMappingMetamodel").isPresent()) {
+      Consumer<Object> each = this::addGenerator;
+      Reflection.call(
+          Reflection.get(factory, "getMappingMetamodel"), "forEachEntityDescriptor", each);
+    } else if (Reflection.get(Reflection.get(factory, "getMetamodel"), "entityPersisters")
+        instanceof Map<?, ?> persisters) {
+      persisters.values().forEach(this::addGenerator);
+    }
+  }
+
+  private void addGenerator(Object persister) {
+    boolean recent = Reflection.find(persister, "getGenerator").isPresent();
+    Object generator =
+        Reflection.call(persister, recent ? "getGenerator" : "getIdentifierGenerator");
+    if (generator != null) {
+      generators.add(generator);
+      addOptimizers(generator);
+    }
+  }
+
+  /** Some generators, such as the native one, delegate to another. */
+  private void addOptimizers(Object generator) {
+    for (Field field : Reflection.fields(generator)) {
+      Object value = ReflectionUtils.getField(field, generator);
+      if (value == null) {
+        continue;
+      }
+      if (Reflection.is(value.getClass(), "org.hibernate.id.enhanced.Optimizer")) {
+        optimizers.add(value);
+      } else if (Reflection.is(value.getClass(), "org.hibernate.id.IdentifierGenerator")) {
+        addOptimizers(value);
+      }
+    }
+  }
+
+  /** Returns the ID generators, some of which count in fields of their own. */
+  List<Object> generators() {
+    return generators;
+  }
+
+  void clear() {
+    for (Object factory : sessionFactories) {
+      Reflection.call(Reflection.get(factory, "getCache"), "evictAllRegions");
+    }
+    optimizers.forEach(PersistenceMemory::forgetRange);
+    for (Object configuration : mappers) {
+      for (Object cache : (Collection<?>) Reflection.get(configuration, "getCaches")) {
+        // The collection also holds markers for ambiguous names.
+        if (Reflection.is(cache.getClass(), "org.apache.ibatis.cache.Cache")) {
+          Reflection.call(cache, "clear");
+        }
+      }
+    }
+  }
+
+  private static void forgetRange(Object optimizer) {
+    for (Field field : Reflection.fields(optimizer)) {
+      if (RANGE_FIELDS.contains(field.getName())) {
+        ReflectionUtils.setField(field, optimizer, null);
+      } else if (field.getType() == Lock.class) {
+        // The optimizer holds its lock while it queries the sequence, where threads switch.
+        ReflectionUtils.setField(field, optimizer, new VirtualLock());
+      }
+    }
+  }
+}

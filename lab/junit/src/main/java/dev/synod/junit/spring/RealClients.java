@@ -1,0 +1,110 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
+
+/** Turns the use of real servers, which no seed controls and no run resets, into an error. */
+final class RealClients {
+
+  /**
+   * A kind of client.
+   *
+   * @param methods the methods that reach the server or return something that does
+   */
+  private record Client(String system, String type, Pattern methods) {
+
+    Client(String system, String type, String methods) {
+      this(system, type, Pattern.compile(methods));
+    }
+  }
+
+  private static final List<Client> CLIENTS =
+      List.of(
+          new Client(
+              "Redis",
+              "org.springframework.data.redis.connection.RedisConnectionFactory",
+              "get\\w*Connection"),
+          new Client("Redis", "org.redisson.api.RedissonClient", "(get|create).*"),
+          new Client("Redis", "redis.clients.jedis.JedisPool", "getResource"),
+          new Client("MongoDB", "com.mongodb.client.MongoClient", "getDatabase|startSession"),
+          new Client("MongoDB", "com.mongodb.reactivestreams.client.MongoClient", "getDatabase"),
+          new Client("Cassandra", "com.datastax.oss.driver.api.core.CqlSession", "execute.*"),
+          new Client("Neo4j", "org.neo4j.driver.Driver", "session|executableQuery"),
+          new Client("Elasticsearch", "co.elastic.clients.transport.Transport", "performRequest.*"),
+          new Client("a database over R2DBC", "io.r2dbc.spi.ConnectionFactory", "create"),
+          new Client("a mail server", "org.springframework.mail.MailSender", "send"));
+
+  private RealClients() {}
+
+  /** Returns a proxy if the bean is a client of a real server, and otherwise the bean. */
+  static Object guard(String name, Object bean) {
+    for (Client client : CLIENTS) {
+      if (Reflection.is(bean.getClass(), client.type())) {
+        return Reflection.proxy(
+            bean,
+            call -> {
+              RunThreads threads = RunThreads.current();
+              if (threads != null
+                  && client.methods().matcher(call.getMethod().getName()).matches()) {
+                throw threads.scope().watch().uncontrolled(explain(name, client));
+              }
+              return call.proceed();
+            });
+      }
+    }
+    return bean;
+  }
+
+  private static String explain(String name, Client client) {
+    return ("the code uses %s through the bean '%s', which the simulation can neither schedule nor"
+            + " reset. Replace the bean that calls it with a mock or an in-memory fake, and list"
+            + " its type in @Simulated(remote)")
+        .formatted(client.system(), name);
+  }
+
+  /** Adds a servlet filter that notices the requests that the web server's own threads handle. */
+  @SuppressWarnings("ReferenceEquality") // The proxy's equals method compares by identity.
+  static void refuseServerRequests(Application application, ConfigurableListableBeanFactory beans) {
+    Class<?> filter =
+        Reflection.type("jakarta.servlet.Filter")
+            .or(() -> Reflection.type("javax.servlet.Filter"))
+            .orElse(null);
+    if (filter == null) {
+      return;
+    }
+    InvocationHandler handler =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "doFilter" -> {
+                refuseRealThread(application);
+                yield Reflection.callThrowing(arguments[2], "doFilter", arguments[0], arguments[1]);
+              }
+              case "getOrder" -> Ordered.HIGHEST_PRECEDENCE;
+              case "hashCode" -> System.identityHashCode(proxy);
+              case "equals" -> proxy == arguments[0];
+              case "toString" -> RealClients.class.getName();
+              default -> null;
+            };
+    beans.registerSingleton(
+        RealClients.class.getName(),
+        Proxy.newProxyInstance(
+            filter.getClassLoader(), new Class<?>[] {filter, Ordered.class}, handler));
+  }
+
+  private static void refuseRealThread(Application application) {
+    RunThreads run = application.run();
+    if (run != null && RunThreads.current() == null) {
+      throw run.scope()
+          .watch()
+          .uncontrolled(
+              "a request reached the application over real HTTP, so a thread of the web server"
+                  + " handles it. Send requests through MockMvc (@AutoConfigureMockMvc), or call"
+                  + " the beans");
+    }
+  }
+}

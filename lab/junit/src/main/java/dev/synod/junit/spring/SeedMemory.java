@@ -1,0 +1,151 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.memory.Snapshot;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.stream.Stream;
+
+/**
+ * The memory of the application and the test when a simulation begins. Each seed starts from it.
+ */
+final class SeedMemory {
+
+  private static final String SHARED_STATICS =
+      ". The instances run in one JVM and share it, but real instances do not, so the result would"
+          + " be wrong. Test with one instance or, if this does not affect the test, name it in"
+          + " @Simulated(ignoring)";
+
+  private final Application application;
+  private final List<InstanceContext> instances;
+  private final List<String> ignored;
+  private final List<PersistenceMemory> persistence = new ArrayList<>();
+  private final List<List<Object>> internal = new ArrayList<>();
+  private final List<Object> external = new ArrayList<>();
+  private final List<Snapshot> snapshots = new ArrayList<>();
+  private final Snapshot statics;
+
+  /**
+   * Records the memory.
+   *
+   * @param tests the test object and those that enclose it
+   */
+  SeedMemory(List<InstanceContext> instances, List<Object> tests, Settings settings) {
+    this.application = instances.getFirst().application();
+    this.instances = instances;
+    this.ignored = settings.ignoring();
+    external.addAll(instances.getFirst().beans().external());
+    Set<Object> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+    shared.addAll(external);
+    List<Object> roots = new ArrayList<>();
+    for (InstanceContext instance : instances) {
+      List<Object> beans = new ArrayList<>(instance.beans().internal());
+      // A further instance has the external beans of the first, but has not seen their creation.
+      beans.removeIf(shared::contains);
+      internal.add(beans);
+      persistence.add(new PersistenceMemory(instance.context()));
+      roots.addAll(beans);
+      roots.addAll(persistence.getLast().generators());
+    }
+    List<Object> all = Stream.concat(roots.stream(), external.stream()).toList();
+    all.forEach(bean -> Mocks.stubsAndInvocations(bean).ifPresent(external::add));
+    Snapshot own = snapshot(roots);
+    Snapshot fakes = snapshot(external);
+    external.addAll(tests);
+    this.statics = Snapshot.ofStatics(own.classes(), application::owns, this::isBean);
+    snapshots.addAll(List.of(statics, own, snapshotOfExternal()));
+    snapshots.add(Snapshot.ofStatics(fakes.classes(), application::owns, this::isBean));
+    snapshots.add(snapshot(SimulatedCaches.entriesOf(roots)));
+    if (instances.size() > 1) {
+      own.classes().forEach(this::refuseStaticLocks);
+    }
+  }
+
+  private Snapshot snapshot(List<Object> roots) {
+    return Snapshot.of(roots, application::owns, this::isBean);
+  }
+
+  private boolean isBean(Object object) {
+    return instances.stream().anyMatch(instance -> instance.beans().has(object));
+  }
+
+  /** Records the memory of the mocks, the fakes and the test. */
+  Snapshot snapshotOfExternal() {
+    List<Object> roots = new ArrayList<>(external);
+    roots.addAll(SimulatedCaches.entriesOf(external));
+    return snapshot(roots);
+  }
+
+  private void refuseStaticLocks(Class<?> type) {
+    for (Field field : type.getDeclaredFields()) {
+      if (Modifier.isStatic(field.getModifiers()) && isLock(field.getType())) {
+        refuse(type.getName() + "." + field.getName(), " is a static lock");
+      }
+    }
+    int both = Modifier.STATIC | Modifier.SYNCHRONIZED;
+    Arrays.stream(type.getDeclaredMethods())
+        .filter(method -> (method.getModifiers() & both) == both)
+        .forEach(method -> refuse(type.getName() + "." + method.getName(), " uses a static lock"));
+  }
+
+  private static boolean isLock(Class<?> type) {
+    return type == Object.class
+        || Stream.of(Lock.class, ReadWriteLock.class, Semaphore.class)
+            .anyMatch(lock -> lock.isAssignableFrom(type));
+  }
+
+  private void refuse(String member, String problem) {
+    if (!isIgnored(member)) {
+      throw new IllegalStateException(member + problem + SHARED_STATICS);
+    }
+  }
+
+  private boolean isIgnored(String member) {
+    return ignored.stream()
+        .anyMatch(name -> (member + ".").startsWith(name + ".") || member.startsWith(name + "$"));
+  }
+
+  /** Restores the memory for a run. */
+  void beginRun(RunThreads threads) {
+    try {
+      threads.outside(() -> {
+        restore();
+        return true;
+      });
+    } catch (IllegalStateException unrestorable) {
+      throw threads.scope().watch().uncontrolled(String.valueOf(unrestorable.getMessage()));
+    }
+    if (instances.size() > 1) {
+      threads
+          .resources()
+          .onEnd(() ->
+              statics.changedFields().forEach(name -> refuse(name, " is static and changed")));
+    }
+  }
+
+  void restore() {
+    SimulatedCaches.clear(external);
+    instances.forEach(this::forgetCaches);
+    snapshots.forEach(Snapshot::restore);
+  }
+
+  /** Resets an instance to what a new process has in memory. */
+  void lose(InstanceContext instance, List<String> skipped) {
+    instance.startup().reset(instances.size() == 1, skipped);
+    forgetCaches(instance);
+  }
+
+  private void forgetCaches(InstanceContext instance) {
+    persistence.get(instance.number() - 1).clear();
+    SimulatedCaches.clear(internal.get(instance.number() - 1));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The {@link Simulated} annotations that apply to a test method.
+ *
+ * @param annotations those of the method, its class and the enclosing classes, in this order
+ */
+record Settings(List<Simulated> annotations) {
+
+  private static final int DEFAULT_SEEDS = 1000;
+  private static final int MOST_INSTANCES = 5;
+
+  static Settings of(Class<?> testClass, Method method) {
+    List<Simulated> all = ofClass(testClass);
+    Simulated own = AnnotatedElementUtils.findMergedAnnotation(method, Simulated.class);
+    if (own != null) {
+      if (own.remote().length > 0) {
+        throw new IllegalArgumentException(
+            "@Simulated(remote) changes the application context, so it must be set on the class"
+                + " instead of the method "
+                + method.getName());
+      }
+      all.addFirst(own);
+    }
+    return new Settings(all);
+  }
+
+  /** Returns the annotations of a class and of all its methods. */
+  static List<Simulated> anywhereIn(Class<?> testClass) {
+    List<Simulated> all = ofClass(testClass);
+    ReflectionUtils.doWithMethods(
+        testClass,
+        method ->
+            Optional.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, Simulated.class))
+                .ifPresent(all::add));
+    return all;
+  }
+
+  /** Returns how many instances the methods of a class need at most. */
+  static int mostInstances(Class<?> testClass) {
+    return anywhereIn(testClass).stream()
+        .mapToInt(each -> Math.min(each.instances(), MOST_INSTANCES))
+        .reduce(1, Math::max);
+  }
+
+  static List<Class<?>> remoteTypes(Class<?> testClass) {
+    return new Settings(ofClass(testClass)).list(Simulated::remote);
+  }
+
+  private static List<Simulated> ofClass(Class<?> testClass) {
+    List<Simulated> all = new ArrayList<>();
+    Simulated own = AnnotatedElementUtils.findMergedAnnotation(testClass, Simulated.class);
+    if (own != null) {
+      all.add(own);
+    }
+    if (ClassUtils.isInnerClass(testClass)) {
+      all.addAll(ofClass(testClass.getEnclosingClass()));
+    }
+    return all;
+  }
+
+  int instances() {
+    int instances = first(Simulated::instances, count -> count != 0).orElse(1);
+    if (instances < 1 || instances > MOST_INSTANCES) {
+      throw new IllegalArgumentException(
+          "@Simulated(instances): found %d, expected 1 to %d".formatted(instances, MOST_INSTANCES));
+    }
+    return instances;
+  }
+
+  List<String> skipOnRestart() {
+    return list(Simulated::skipOnRestart);
+  }
+
+  List<String> ignoring() {
+    return list(Simulated::ignoring);
+  }
+
+  Simulation simulation() {
+    Simulation simulation =
+        Simulation.seeds(first(Simulated::seeds, count -> count != 0).orElse(DEFAULT_SEEDS))
+            .ignoring(ignoring().toArray(String[]::new));
+    simulation =
+        first(Simulated::steps, limit -> limit != 0).map(simulation::withSteps).orElse(simulation);
+    List<Fault> only = list(Simulated::faults);
+    if (!only.isEmpty()) {
+      simulation = simulation.withFaults(only.toArray(Fault[]::new));
+    }
+    int limit = first(Simulated::faultLimit, most -> most != -1).orElse(-1);
+    if (limit != -1) {
+      simulation = limit == 0 ? simulation.withFaults() : simulation.withFaultLimit(limit);
+    }
+    return simulation.withoutFaults(list(Simulated::without).toArray(Fault[]::new));
+  }
+
+  private <T> List<T> list(Function<Simulated, T[]> attribute) {
+    return first(attribute, values -> values.length > 0)
+        .map(values -> List.of(values))
+        .orElse(List.of());
+  }
+
+  private <T> Optional<T> first(Function<Simulated, T> attribute, Predicate<T> isSet) {
+    return annotations.stream().map(attribute).filter(isSet).findFirst();
+  }
+}

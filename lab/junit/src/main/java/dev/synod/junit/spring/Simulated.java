@@ -1,0 +1,82 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.fault.Fault;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs the methods of a Spring Boot test in a simulation, with the application's own beans and
+ * database. A test method that has a {@link dev.synod.junit.SimulatedRun} parameter runs once per
+ * seed. It can also have an {@link Instances} parameter.
+ *
+ * <pre><code>
+ * &#64;SpringBootTest
+ * &#64;Simulated
+ * class ShopTest {
+ *   &#64;Autowired Shop shop;
+ *
+ *   &#64;Test
+ *   void sellsTheLastHatOnce(SimulatedRun run) throws Exception {
+ *     shop.restock("hat", 1);
+ *     run.request("ann", () -&gt; shop.buy("hat"));
+ *     run.request("bob", () -&gt; shop.buy("hat"));
+ *     run.join();
+ *     assertTrue(shop.orders() &lt;= 1);
+ *   }
+ * }
+ * </code></pre>
+ *
+ * <p>On a method, the attributes that are set replace those of the class.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(SimulatedExtension.class)
+public @interface Simulated {
+
+  /** The number of seeds to try. If neither the method nor the class sets it, it is 1,000. */
+  int seeds() default 0;
+
+  /**
+   * The number of application contexts that share the database. If neither the method nor the class
+   * sets it, it is 1.
+   */
+  int instances() default 0;
+
+  /** The step limit of a run, as in {@link dev.synod.junit.Simulation#withSteps}. */
+  long steps() default 0;
+
+  /** The only faults to inject. By default, all kinds are injected. */
+  Fault[] faults() default {};
+
+  /**
+   * The most faults in one run; 0 injects none. If neither the method nor the class sets it, it is
+   * 2.
+   */
+  int faultLimit() default -1;
+
+  /** The faults not to inject, as in {@link dev.synod.junit.Simulation#withoutFaults}. */
+  Fault[] without() default {};
+
+  /**
+   * The types of beans that stand for other systems, typically mocks or fakes. Their methods become
+   * remote calls that can fail. All instances share these beans, and a crash does not reset them.
+   * This attribute can be set only on the class.
+   */
+  Class<?>[] remote() default {};
+
+  /**
+   * The names of beans whose startup code is not run again after a crash, such as a runner that
+   * inserts sample data.
+   */
+  String[] skipOnRestart() default {};
+
+  /** Code that does not affect the test, as in {@link dev.synod.junit.Simulation#ignoring}. */
+  String[] ignoring() default {};
+}

@@ -1,0 +1,31 @@
+package dev.synod.junit.spring;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/** Prepares the contexts of {@link Simulated} tests. Spring finds it in spring.factories. */
+final class SimulatedContexts implements ContextCustomizerFactory {
+
+  /** Spring shares a context between tests whose customizers are equal. */
+  private record Customizer(List<Class<?>> remote) implements ContextCustomizer {
+
+    @Override
+    public void customizeContext(
+        ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+      Application.prepare(context, configuration, remote);
+    }
+  }
+
+  @Override
+  public @Nullable ContextCustomizer createContextCustomizer(
+      Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
+    return Settings.anywhereIn(testClass).isEmpty()
+        ? null
+        : new Customizer(Settings.remoteTypes(testClass));
+  }
+}

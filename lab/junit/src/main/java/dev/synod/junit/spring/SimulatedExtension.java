@@ -1,0 +1,99 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.SimulatedRun;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+
+/** Replaces the one call of a test method with a simulation that calls it for each seed. */
+final class SimulatedExtension
+    implements TestInstancePostProcessor,
+        BeforeEachCallback,
+        AfterEachCallback,
+        ParameterResolver,
+        InvocationInterceptor {
+
+  /** Further instances start before the set-up, so that their startup code cannot undo it. */
+  @Override
+  public void postProcessTestInstance(Object test, ExtensionContext context) {
+    application(context).startInstances(Settings.mostInstances(test.getClass()));
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    application(context).beginTest(isSimulated(context.getRequiredTestMethod()));
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    application(context).endTest();
+  }
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    Class<?> type = parameter.getParameter().getType();
+    return type == SimulatedRun.class || type == Instances.class;
+  }
+
+  /** The real arguments exist only within a run. */
+  @Override
+  public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    if (!(parameter.getDeclaringExecutable() instanceof Method method)
+        || !method.equals(context.getTestMethod().orElse(null))
+        || !isSimulated(method)) {
+      throw new IllegalArgumentException(
+          ("%s cannot have a %s parameter: only a test method with a SimulatedRun parameter runs in"
+                  + " the simulation")
+              .formatted(
+                  parameter.getDeclaringExecutable().getName(),
+                  parameter.getParameter().getType().getSimpleName()));
+    }
+    return null;
+  }
+
+  @Override
+  public void interceptTestMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    Method method = call.getExecutable();
+    if (isSimulated(method)) {
+      invocation.skip();
+      new SimulatedMethod(application(context), context, call.getArguments()).explore();
+    } else if (AnnotationSupport.isAnnotated(method, Simulated.class)) {
+      invocation.skip();
+      throw new IllegalArgumentException(
+          method.getName() + " is annotated with @Simulated, so it needs a SimulatedRun parameter");
+    } else {
+      invocation.proceed();
+    }
+  }
+
+  @Override
+  public void interceptTestTemplateMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    interceptTestMethod(invocation, call, context);
+  }
+
+  private static boolean isSimulated(Method method) {
+    return List.of(method.getParameterTypes()).contains(SimulatedRun.class);
+  }
+
+  private static Application application(ExtensionContext context) {
+    return Application.of(SpringExtension.getApplicationContext(context));
+  }
+}

@@ -1,0 +1,171 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.Coverage;
+import dev.synod.junit.SimulatedRun;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunResources;
+import dev.synod.junit.run.RunThreads;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.util.ReflectionUtils;
+
+/** The simulation of one test method, after its set-up has run on the test's real thread. */
+final class SimulatedMethod {
+
+  private static final String TRANSACTIONS =
+      "org.springframework.transaction.support.TransactionSynchronizationManager";
+
+  private final Application application;
+  private final ExtensionContext test;
+  private final Method method;
+  private final List<?> arguments;
+  private final Settings settings;
+
+  /** The instances that have taken a step in any run; the main thread counts for the first. */
+  private final Set<InstanceContext> active = new HashSet<>();
+
+  private final ThreadContext context = ThreadContext.capture();
+
+  SimulatedMethod(Application application, ExtensionContext test, List<?> arguments) {
+    this.application = application;
+    this.test = test;
+    this.method = test.getRequiredTestMethod();
+    this.arguments = arguments;
+    this.settings = Settings.of(test.getRequiredTestClass(), method);
+  }
+
+  void explore() {
+    refuseTestTransaction();
+    application.startInstances(settings.instances());
+    List<InstanceContext> instances = application.instances().subList(0, settings.instances());
+    instances.forEach(instance -> instance.requireSimulable(settings));
+    SeedMemory memory =
+        new SeedMemory(instances, test.getRequiredTestInstances().getAllInstances(), settings);
+    Coverage coverage;
+    try {
+      coverage =
+          settings
+              .simulation()
+              .explore(
+                  test.getRequiredTestClass(),
+                  method.getName(),
+                  run -> runSeed(run, instances, memory));
+    } finally {
+      application.simulates(null);
+      memory.restore();
+    }
+    List<String> caveats = new ArrayList<>(coverage.caveats());
+    requireUse(instances, caveats);
+    instances.getFirst().jobs().caveat().ifPresent(caveats::add);
+    Simulation.print(
+        test.getRequiredTestClass(),
+        method.getName(),
+        new Coverage(
+            coverage.seeds(),
+            coverage.interleavings(),
+            coverage.allInterleavings(),
+            coverage.faults(),
+            caveats));
+  }
+
+  private static void refuseTestTransaction() {
+    if (Reflection.type(TRANSACTIONS)
+        .filter(type -> (Boolean) Reflection.get(type, "isActualTransactionActive"))
+        .isPresent()) {
+      throw new IllegalStateException(
+          "a simulated test cannot run in a test transaction, because its requests would not see"
+              + " the set-up and would wait for its locks. Remove @Transactional from the test, or"
+              + " set propagation = NOT_SUPPORTED. The simulation resets the database itself.");
+    }
+  }
+
+  private void requireUse(List<InstanceContext> instances, List<String> caveats) {
+    if (instances.stream().noneMatch(InstanceContext::hasConnected)) {
+      boolean none = instances.getFirst().dataSources().wrappers().isEmpty();
+      String problem =
+          none ? "the application has no DataSource bean" : "the test never used a DataSource bean";
+      if (active.isEmpty()) {
+        throw new IllegalStateException(
+            problem
+                + ", and made no remote call, so nothing was simulated. Check that the requests"
+                + " reach the database, and that the repositories are not mocks.");
+      }
+      caveats.add("SQL statements, because " + problem);
+    }
+    for (InstanceContext instance : instances.subList(1, instances.size())) {
+      if (!active.contains(instance)) {
+        throw new IllegalStateException(
+            ("instance %d never executed a statement or a remote call, so the test says nothing"
+                    + " about several instances. Add an Instances parameter, and send a request to"
+                    + " that instance with instances.get(%<d).request.")
+                .formatted(instance.number()));
+      }
+    }
+  }
+
+  private void runSeed(SimulatedRun run, List<InstanceContext> contexts, SeedMemory memory)
+      throws Exception {
+    RunThreads threads = Objects.requireNonNull(RunThreads.current());
+    application.simulates(threads);
+    memory.beginRun(threads);
+    List<Instance> instances = new ArrayList<>();
+    List<InstanceRun> runs = new ArrayList<>();
+    for (InstanceContext each : contexts) {
+      String name = contexts.size() == 1 ? "application" : "instance " + each.number();
+      Node node = new Node(threads, name, Node.Crash.UNWINDS);
+      runs.add(InstanceRun.begin(threads, node, each, memory, settings));
+      instances.add(new Instance(each.context(), run.processOf(node)));
+      threads
+          .resources()
+          .onEnd(() -> {
+            if (each.number() == 1 ? !threads.steps().isEmpty() : threads.steps().hasStepIn(node)) {
+              active.add(each);
+            }
+          });
+    }
+    Node first = runs.getFirst().node();
+    threads.resources().sendRequestsTo(() -> first);
+    threads.resources().decorateRequests(new Requests(runs));
+    context.around(contexts.getFirst().context(), () -> invoke(run, instances)).call();
+  }
+
+  private record Requests(List<InstanceRun> runs) implements RunResources.RequestDecorator {
+
+    @Override
+    public <T extends @Nullable Object> Callable<T> decorate(Node node, Callable<T> work) {
+      for (InstanceRun run : runs) {
+        if (run.node().equals(node)) {
+          return run.request(work);
+        }
+      }
+      return work;
+    }
+  }
+
+  private boolean invoke(SimulatedRun run, List<Instance> instances) throws Exception {
+    @Nullable Object[] values = new Object[arguments.size()];
+    Class<?>[] types = method.getParameterTypes();
+    for (int at = 0; at < values.length; at++) {
+      values[at] =
+          types[at] == SimulatedRun.class
+              ? run
+              : types[at] == Instances.class ? new Instances(instances) : arguments.get(at);
+    }
+    ReflectionUtils.makeAccessible(method);
+    try {
+      method.invoke(test.getRequiredTestInstance(), values);
+    } catch (InvocationTargetException thrown) {
+      ReflectionUtils.rethrowException(thrown.getTargetException());
+    }
+    return true;
+  }
+}

@@ -1,0 +1,178 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Trace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the scheduled jobs of an instance in the virtual time of one run.
+ *
+ * <p>A repeating job starts only in a <em>window</em>: while the test lets time pass, in {@code
+ * run.settle} or {@code run.sleep}. It would otherwise run during the set-up and while the
+ * invariant is checked, and thousands of times during a long pause. Within a window, its first runs
+ * are on schedule. Later ones are spread over the rest of the window, with the last at its end. A
+ * real job can be late as well, so correct code tolerates this.
+ */
+final class Timers {
+
+  private static final int RUNS_ON_SCHEDULE = 8;
+  private static final int SPREAD_RUNS = 8;
+
+  /** Due times are rounded up to this, so that the jobs of several instances run concurrently. */
+  private static final long TICK_NANOS = 1_000_000;
+
+  private record Unstarted(JobFuture job, Instant scheduled) {}
+
+  private final RunThreads threads;
+  private final InstanceRun instance;
+  private final List<Unstarted> unstarted = new ArrayList<>();
+  private final List<JobFuture.Pool> running = new ArrayList<>();
+  private final List<Runner> waiters = new ArrayList<>();
+  private long windowBegin;
+  private long windowEnd;
+  private int dueAtOnce;
+
+  private Timers(RunThreads threads, InstanceRun instance) {
+    this.threads = threads;
+    this.instance = instance;
+  }
+
+  static Timers of(RunThreads threads, InstanceRun instance) {
+    Timers timers = new Timers(threads, instance);
+    threads.resources().whileTimePasses(timers::openWindow);
+    threads.resources().joinWhile(() -> !timers.running.isEmpty() || timers.dueAtOnce > 0);
+    instance
+        .node()
+        .onCrash(() -> {
+          timers.unstarted.clear();
+          timers.running.clear();
+          timers.dueAtOnce = 0;
+        });
+    return timers;
+  }
+
+  private void openWindow(long endNanos) {
+    windowBegin = threads.now();
+    windowEnd = endNanos;
+    threads.wake(waiters);
+    startUnstarted();
+  }
+
+  /** Adds a job that the application had before the run. Most tests never need its thread. */
+  void startWhenTimePasses(JobFuture job) {
+    job.progress().cancelled = false;
+    job.progress().ended = false;
+    unstarted.add(new Unstarted(job, now()));
+    if (threads.now() < windowEnd) {
+      startUnstarted();
+    }
+  }
+
+  private void startUnstarted() {
+    unstarted.forEach(each -> startThread(each.job(), each.scheduled(), true));
+    unstarted.clear();
+  }
+
+  /** Starts a job of this run. A thread may wait for a single task, so that needs no window. */
+  void start(JobFuture job) {
+    startThread(job, now(), job.job().repeats());
+  }
+
+  private void startThread(JobFuture job, Instant scheduled, boolean needsWindow) {
+    boolean atOnce = !needsWindow && !job.job().delay().isPositive() && instance.node().isUp();
+    dueAtOnce += atOnce ? 1 : 0;
+    String name = job.job().name() + (instance.number() == 1 ? "" : " #" + instance.number());
+    threads.start(
+        name,
+        Runner.Role.BACKGROUND,
+        instance.node(),
+        () -> {
+          repeat(job, scheduled, needsWindow);
+          job.progress().ended = !job.progress().cancelled;
+          threads.wake(job.progress().waiters);
+          dueAtOnce -= atOnce ? 1 : 0;
+          threads.recheckJoin();
+          return true;
+        });
+  }
+
+  private void repeat(JobFuture job, Instant scheduled, boolean needsWindow) {
+    int runsInWindow = 0;
+    long began = -1;
+    for (Instant due = job.job().next(scheduled, null); due != null; ) {
+      runsInWindow = began < windowBegin ? 0 : runsInWindow;
+      long nanos = nanosOf(due);
+      if (runsInWindow >= RUNS_ON_SCHEDULE && nanos < windowEnd) {
+        long gap = (windowEnd - windowBegin) / SPREAD_RUNS;
+        nanos = Math.max(nanos, Math.min(roundUp(began + gap), roundUp(windowEnd) - TICK_NANOS));
+      }
+      if (!awaitTurn(job, nanos, needsWindow)) {
+        return;
+      }
+      runsInWindow = began < windowBegin ? 1 : runsInWindow + 1;
+      began = threads.now() / TICK_NANOS * TICK_NANOS;
+      began = Math.max(began, Math.min(threads.now(), windowBegin));
+      run(job);
+      Instant start = RunThreads.START.plusNanos(began);
+      due = job.job().next(now(), new Job.Execution(due, start, now()));
+    }
+  }
+
+  /** Returns whether the job runs, as opposed to having been cancelled. */
+  private boolean awaitTurn(JobFuture job, long dueNanos, boolean needsWindow) {
+    JobFuture.Progress progress = job.progress();
+    progress.dueNanos = dueNanos;
+    threads.awaitUninterruptibly(
+        progress.waiters, () -> progress.cancelled, dueNanos, () -> "waits until it is due");
+    threads.awaitUninterruptibly(
+        waiters,
+        () ->
+            progress.cancelled
+                || ((!needsWindow || threads.now() < windowEnd)
+                    && running.stream().filter(job.pool()::equals).count() < job.pool().size),
+        RunThreads.NEVER,
+        () -> "waits for its scheduler");
+    return !progress.cancelled;
+  }
+
+  private void run(JobFuture job) {
+    running.add(job.pool());
+    job.runs();
+    threads.steps().effect(threads.me());
+    try {
+      instance.serve(() -> {
+        job.job().task().run();
+        return true;
+      });
+    } catch (Exception failure) {
+      // A scheduler logs the exception, and runs the job again when it is next due.
+      threads.atomically(threads::enter);
+      threads.note(() -> "throws " + Trace.name(failure));
+      job.progress().failure = job.job().repeats() ? null : failure;
+    }
+    threads.atomically(threads::enter);
+    running.remove(job.pool());
+    threads.wake(waiters);
+    threads.recheckJoin();
+  }
+
+  private Instant now() {
+    return RunThreads.START.plusNanos(threads.now());
+  }
+
+  private long nanosOf(Instant instant) {
+    long nanos = TimeUnit.NANOSECONDS.convert(Duration.between(RunThreads.START, instant));
+    return nanos <= threads.now() ? 0 : roundUp(nanos);
+  }
+
+  private static long roundUp(long nanos) {
+    return nanos > RunThreads.NEVER - TICK_NANOS
+        ? RunThreads.NEVER
+        : Math.ceilDiv(nanos, TICK_NANOS) * TICK_NANOS;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lock inside a library, which is held across steps. Simulated threads wait for it in virtual
+ * time, also without the agent, and real threads use it as an ordinary lock.
+ */
+final class VirtualLock extends ReentrantLock {
+
+  private static final long serialVersionUID = 1;
+
+  private final transient List<Runner> waiters = new ArrayList<>();
+  private transient @Nullable Runner holder;
+  private transient int holds;
+
+  @Override
+  public void lock() {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      super.lock();
+      return;
+    }
+    awaitRelease(threads);
+    holder = threads.me();
+    holds++;
+  }
+
+  /** Waits until no other simulated thread holds the lock. */
+  void awaitRelease(RunThreads threads) {
+    if (holder != null && !threads.me().equals(holder)) {
+      threads.awaitUninterruptibly(
+          waiters, () -> holder == null, RunThreads.NEVER, () -> "waits for a library's lock");
+    }
+  }
+
+  /** A restart replaces the lock, so the test's main thread may release one that it never took. */
+  @Override
+  public void unlock() {
+    RunThreads threads = RunThreads.current();
+    if (threads == null) {
+      super.unlock();
+    } else if (threads.me().equals(holder) && --holds == 0) {
+      holder = null;
+      threads.wake(waiters);
+    }
+  }
+}

@@ -1,0 +1,299 @@
+package dev.synod.junit.spring.memory;
+
+import dev.synod.core.api.Internal;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of the objects that are reachable from some roots.
+ *
+ * <p>Nothing is copied. The snapshot remembers which value each field and each container had, and
+ * restoring writes those values back into the same objects, so every reference to them stays valid.
+ * The walk enters the fields of the classes that it is told to, and the containers of the JDK. It
+ * stops at all other objects, which keeps it out of the infrastructure that beans refer to.
+ */
+@Internal
+public final class Snapshot {
+
+  /** Libraries whose objects are plain data that decides how the application behaves. */
+  private static final List<String> LIBRARIES =
+      List.of(
+          "io.github.resilience4j.",
+          "org.hibernate.id.",
+          "org.mockito.internal.stubbing.InvocationContainerImpl",
+          "org.mockito.internal.stubbing.StubbedInvocationMatcher",
+          "org.mockito.internal.verification.DefaultRegisteredInvocations",
+          "com.google.common.collect.AbstractMapBasedMultimap",
+          "com.google.common.util.concurrent.AtomicLongMap");
+
+  /** Collections of other libraries may load their elements from a database or a server. */
+  private static final List<String> LOCAL_CONTAINERS =
+      List.of("java.", "com.google.common.", "com.github.benmanes.", "org.springframework.util.");
+
+  private static final List<String> CACHES =
+      List.of("com.github.benmanes.caffeine.cache.Cache", "com.google.common.cache.Cache");
+
+  private static final int MOST_OBJECTS = 1_000_000;
+
+  /** An object and the field through which the walk came to it. */
+  private record Reached(Object object, String field) {}
+
+  private record Cell(String field, Contents contents, List<@Nullable Object> saved) {
+
+    boolean changed() {
+      List<@Nullable Object> now = contents.read().get();
+      if (now.size() != saved.size()) {
+        return true;
+      }
+      for (int at = 0; at < now.size(); at++) {
+        if (!same(now.get(at), saved.get(at))) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  private record LockField(Field field, @Nullable Object owner) {}
+
+  private final Predicate<Class<?>> own;
+  private final Predicate<Object> boundary;
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Deque<Reached> pending = new ArrayDeque<>();
+  private final List<Cell> cells = new ArrayList<>();
+  private final List<LockField> locks = new ArrayList<>();
+  private final List<Class<?>> classes = new ArrayList<>();
+
+  private Snapshot(Predicate<Class<?>> own, Predicate<Object> boundary) {
+    this.own = own;
+    this.boundary = boundary;
+  }
+
+  /**
+   * Records the instance fields of the roots and of what they refer to.
+   *
+   * @param own the classes whose fields are recorded
+   * @param boundary objects that are not entered unless they are roots
+   * @throws IllegalStateException if more than a million objects are reachable
+   */
+  public static Snapshot of(List<?> roots, Predicate<Class<?>> own, Predicate<Object> boundary) {
+    Snapshot snapshot = new Snapshot(own, boundary);
+    for (Object root : roots) {
+      if (snapshot.seen.add(root)) {
+        snapshot.pending.add(new Reached(root, root.getClass().getName()));
+      }
+    }
+    snapshot.walk();
+    return snapshot;
+  }
+
+  /** Records the static fields of these classes, and what they refer to, in the same way. */
+  public static Snapshot ofStatics(
+      List<Class<?>> classes, Predicate<Class<?>> own, Predicate<Object> boundary) {
+    Snapshot snapshot = new Snapshot(own, boundary);
+    classes.forEach(type -> snapshot.recordFields(type, null));
+    snapshot.walk();
+    return snapshot;
+  }
+
+  /** Returns the own classes of the recorded objects, without generated ones. */
+  public List<Class<?>> classes() {
+    return List.copyOf(classes);
+  }
+
+  /**
+   * Returns the names of the fields whose values, or the contents of whose values, have changed.
+   */
+  public List<String> changedFields() {
+    return cells.stream().filter(Cell::changed).map(Cell::field).distinct().toList();
+  }
+
+  /**
+   * Writes the recorded values back.
+   *
+   * @throws IllegalStateException if a value cannot be restored
+   */
+  public void restore() {
+    // Containers come after their elements, whose hash codes may depend on restored fields.
+    for (Cell cell : cells.reversed()) {
+      try {
+        if (cell.changed()) {
+          cell.contents().write().accept(cell.saved());
+        }
+      } catch (UnsupportedOperationException view) {
+        // An unmodifiable view changes with its collection, which is checked below.
+      }
+    }
+    locks.forEach(Snapshot::release);
+    for (Cell cell : cells) {
+      if (cell.contents().read().get().size() != cell.saved().size()) {
+        throw new IllegalStateException(cell.field() + " has changed and cannot be restored");
+      }
+    }
+  }
+
+  private void reach(@Nullable Object object, String field) {
+    if (object != null && !isValue(object) && !boundary.test(object) && seen.add(object)) {
+      pending.add(new Reached(object, field));
+    }
+  }
+
+  private void walk() {
+    for (Reached next = pending.poll(); next != null; next = pending.poll()) {
+      if (seen.size() > MOST_OBJECTS) {
+        throw new IllegalStateException(
+            "the beans hold more than a million objects, too many to restore for each seed; the"
+                + " last were found in "
+                + next.field());
+      }
+      record(next.object(), next.field());
+    }
+  }
+
+  private void record(Object object, String field) {
+    Class<?> type = object.getClass();
+    for (; type != null && isEntered(type); type = type.getSuperclass()) {
+      recordFields(type, object);
+      if (own.test(type) && seen.add(type) && !type.getName().contains("$$")) {
+        classes.add(type);
+      }
+    }
+    if (type != null && (type.isArray() || startsWithAny(type, LOCAL_CONTAINERS))) {
+      Contents contents = Contents.of(object);
+      if (contents != null) {
+        add(field, contents);
+      } else {
+        reach(entriesOfCache(object), field);
+      }
+    }
+  }
+
+  private boolean isEntered(Class<?> type) {
+    return !type.isArray() && (own.test(type) || startsWithAny(type, LIBRARIES));
+  }
+
+  /** Records the static fields if there is no owner, and the owner's fields otherwise. */
+  private void recordFields(Class<?> type, @Nullable Object owner) {
+    for (Field field : type.getDeclaredFields()) {
+      boolean generated = field.getName().startsWith("$") || field.getName().startsWith("CGLIB$");
+      if (Modifier.isStatic(field.getModifiers()) != (owner == null)
+          || generated
+          || !field.trySetAccessible()) {
+        continue;
+      }
+      String name = type.getName() + "." + field.getName();
+      Object value = read(field, owner);
+      if (replacement(value) != null) {
+        locks.add(new LockField(field, owner));
+      } else if (Modifier.isFinal(field.getModifiers())) {
+        reach(value, name);
+      } else {
+        add(
+            name,
+            new Contents(
+                () -> Collections.singletonList(read(field, owner)),
+                saved -> write(field, owner, saved.getFirst())));
+      }
+    }
+  }
+
+  private void add(String field, Contents contents) {
+    List<@Nullable Object> saved = contents.read().get();
+    cells.add(new Cell(field, contents, saved));
+    saved.forEach(value -> reach(value, field));
+  }
+
+  /** Only its holder can release a lock, so a lock that is still held is replaced. */
+  private static void release(LockField lock) {
+    Object current = read(lock.field(), lock.owner());
+    Supplier<Object> fresh = replacement(current);
+    if (fresh != null && isHeld(current)) {
+      write(lock.field(), lock.owner(), fresh.get());
+    }
+  }
+
+  private static @Nullable Supplier<Object> replacement(@Nullable Object value) {
+    return switch (value) {
+      case ReentrantLock lock -> () -> new ReentrantLock(lock.isFair());
+      case ReentrantReadWriteLock lock -> () -> new ReentrantReadWriteLock(lock.isFair());
+      case StampedLock lock -> StampedLock::new;
+      case null, default -> null;
+    };
+  }
+
+  private static boolean isHeld(@Nullable Object value) {
+    return switch (value) {
+      case ReentrantLock lock -> lock.isLocked();
+      case ReentrantReadWriteLock lock -> lock.isWriteLocked() || lock.getReadLockCount() > 0;
+      case StampedLock lock -> lock.isWriteLocked() || lock.isReadLocked();
+      case null, default -> false;
+    };
+  }
+
+  private static @Nullable Map<?, ?> entriesOfCache(Object object) {
+    for (String name : CACHES) {
+      try {
+        Class<?> cache = Class.forName(name, false, object.getClass().getClassLoader());
+        if (cache.isInstance(object)) {
+          return (Map<?, ?>) cache.getMethod("asMap").invoke(object);
+        }
+      } catch (ClassNotFoundException absent) {
+        // The application does not have this library.
+      } catch (ReflectiveOperationException other) {
+        throw new IllegalStateException("cannot read the entries of a " + name, other);
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Object read(Field field, @Nullable Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException closed) {
+      throw new IllegalStateException("cannot read " + field, closed);
+    }
+  }
+
+  private static void write(Field field, @Nullable Object owner, @Nullable Object value) {
+    try {
+      field.set(owner, value);
+    } catch (IllegalAccessException | IllegalArgumentException constant) {
+      throw new IllegalStateException(
+          "%s.%s holds a lock that was never released, and cannot be replaced"
+              .formatted(field.getDeclaringClass().getName(), field.getName()),
+          constant);
+    }
+  }
+
+  private static boolean startsWithAny(Class<?> type, List<String> prefixes) {
+    return prefixes.stream().anyMatch(type.getName()::startsWith);
+  }
+
+  /** Reflection boxes a primitive anew each time, so such values are compared with equals. */
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean same(@Nullable Object one, @Nullable Object other) {
+    return one == other || (one != null && isValue(one) && one.equals(other));
+  }
+
+  private static boolean isValue(Object object) {
+    return object instanceof String
+        || object instanceof Class
+        || object instanceof Boolean
+        || object instanceof Character
+        || (object instanceof Number && object.getClass().getPackageName().equals("java.lang"));
+  }
+}

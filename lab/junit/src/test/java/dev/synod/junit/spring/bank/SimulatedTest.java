@@ -1,0 +1,78 @@
+package dev.synod.junit.spring.bank;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.jvm.WithAgent;
+import dev.synod.junit.spring.Launch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SimulatedTest {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lockedUpdate",
+        "lockedUpdateOnTwoInstances",
+        "idsSurviveCrashes",
+        "seedsAreIndependent",
+        "crashLosesMemory",
+        "crashRunsNoFinally",
+        "recovery",
+        "jobsFollowVirtualTime",
+        "singleTasks",
+        "synchronousCache"
+      })
+  void correctCodePasses(String method) {
+    Launch.passes(BankCases.class, method);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lostUpdate, Bank.java",
+    "lostUpdateOverHttp, but was: 1",
+    "noRecovery, draft 0",
+    "jobOnEachInstance, paid 2",
+    "staleCache, cache balances.put",
+    "synchronizedOnTwoInstances, Bank.java"
+  })
+  void faultsAreFound(String method, String text) {
+    assertThat(Launch.failure(BankCases.class, method))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(text)
+        .hasMessageContaining("to replay");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "inTestTransaction, Remove @Transactional",
+    "withoutDatabase, never used a DataSource",
+    "unusedInstance, instance 2 never executed a statement",
+    "beanOfAnotherInstance, a thread of instance 2 used a bean of instance 1",
+    "staticFieldOfTwoInstances, Payouts.requests is static and changed",
+    "withoutRun, needs a SimulatedRun parameter",
+    "tooManyInstances, 'found -1, expected 1 to 5'",
+    "unknownBean, no bean named 'nothing'"
+  })
+  void whatIsNotSimulatedIsAnError(String method, String text) {
+    assertThat(Launch.failure(BankCases.class, method))
+        .isInstanceOf(RuntimeException.class)
+        .hasMessageContaining(text);
+  }
+
+  @Test
+  @WithAgent
+  void aMonitorProtectsOneInstanceOnly() {
+    Launch.passes(BankCases.class, "synchronizedOnOneInstance");
+    faultsAreFound("synchronizedOnTwoInstances", "Bank.java");
+  }
+
+  @Test
+  @WithAgent
+  void asynchronousMethodsRunInTheInstanceAndEndWithIt() {
+    Launch.passes(BankCases.class, "asynchronous");
+    faultsAreFound("asynchronousWorkIsLost", "crashes");
+  }
+}

@@ -52,6 +52,20 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-patterns</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-store-h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-store-postgres</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Does nothing unless the JVM is started with it. As a dependency, it is already downloaded. -->
     <dependency>
       <groupId>dev.synod</groupId>

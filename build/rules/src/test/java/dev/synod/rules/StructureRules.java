@@ -67,7 +67,7 @@ final class StructureRules {
     uses.put("report", List.of("core"));
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("agent", List.of());
-    uses.put("junit", List.of("core", "agent", "checker", "simulator", "report"));
+    uses.put("junit", List.of("core", "agent", "checker", "simulator", "report", "patterns"));
     uses.put("cli", below(uses));
     uses.put("bench", below(uses));
     uses.put("spring", List.of("core", "patterns", "stores", "micrometer", "kafka"));

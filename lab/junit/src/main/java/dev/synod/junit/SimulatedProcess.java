@@ -1,10 +1,12 @@
 package dev.synod.junit;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.patterns.RunHost;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
+import dev.synod.patterns.host.Host;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -61,6 +63,12 @@ public final class SimulatedProcess {
   /** Starts a request without a result in this process. */
   public Request<@Nullable Void> request(String name, HistoryRecorder.Action work) {
     return run.requestIn(node, name, SimulatedRun.withoutResult(work));
+  }
+
+  /** Returns a host like {@link SimulatedRun#host}, whose threads always belong to this process. */
+  public Host host() {
+    threads.enter();
+    return RunHost.of(threads, node);
   }
 
   /**

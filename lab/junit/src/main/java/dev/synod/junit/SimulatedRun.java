@@ -3,10 +3,16 @@ package dev.synod.junit;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.SimulatedTask.Exceptions;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.patterns.RunHost;
+import dev.synod.junit.patterns.RunStore;
+import dev.synod.junit.patterns.RunTaskStore;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Trace;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.simulator.random.Prng;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * objects can be used only in the run that created them, and only by its threads.
  */
 public final class SimulatedRun {
+
+  static {
+    RunHost.install();
+  }
 
   private final RunThreads threads;
   private final Prng chance;
@@ -235,6 +245,35 @@ public final class SimulatedRun {
     SimulatedDataSource simulated = SimulatedDataSource.of(dataSource);
     simulated.join();
     return simulated;
+  }
+
+  /**
+   * Returns a new client of the run's coordination store, for Synod's locks, idempotency and sagas.
+   * The store is linearizable, and its data survives crashes. The seed orders the calls, and makes
+   * some of them fail or lose their response.
+   */
+  public CoordinationStore store() {
+    threads.enter();
+    return new RunStore(threads);
+  }
+
+  /**
+   * Returns a new client of the run's task store, which has the same faults as {@link #store}. Add
+   * tasks within {@link TaskStore#transaction}, whose connection cannot run SQL.
+   */
+  public TaskStore taskStore() {
+    threads.enter();
+    return new RunTaskStore(threads);
+  }
+
+  /**
+   * Returns a host for Synod's patterns, in virtual time. Its threads belong to the process that
+   * starts them, and neither {@link #join} nor the end of the run waits for them. Patterns that are
+   * created without a host behave in the same way.
+   */
+  public Host host() {
+    threads.enter();
+    return RunHost.ofCaller(threads);
   }
 
   /**

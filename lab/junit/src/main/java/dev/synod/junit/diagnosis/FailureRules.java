@@ -144,9 +144,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
   }
 
   private boolean isCall(int at) {
-    return event(at) instanceof Event.Call call
-        && call.changed()
-        && call.target() != Event.Target.CACHE;
+    return event(at) instanceof Event.Call call && call.changed() && call.target().hasEffects();
   }
 
   private Optional<SqlShape> write(int at) {

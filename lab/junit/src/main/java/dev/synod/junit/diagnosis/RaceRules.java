@@ -94,7 +94,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
       if (lines.get(at).thread().equals(read.thread())
           && lines.get(at).event() instanceof Event.Call own
           && own.changed()
-          && own.target() != Event.Target.CACHE) {
+          && own.target().hasEffects()) {
         Optional<Integer> same = call(write.thread(), 0, call -> call.what().equals(own.what()));
         if (same.isPresent() && !read.isEmpty()) {
           return found(

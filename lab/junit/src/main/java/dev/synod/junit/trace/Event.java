@@ -87,7 +87,14 @@ public sealed interface Event {
   enum Target {
     SERVICE,
     BROKER,
-    CACHE
+    CACHE,
+    /** A store of Synod's patterns, which repeat its operations safely. */
+    STORE;
+
+    /** Returns whether a change to the target is one of the application's effects. */
+    public boolean hasEffects() {
+      return this == SERVICE || this == BROKER;
+    }
   }
 
   /** How a statement ended. */

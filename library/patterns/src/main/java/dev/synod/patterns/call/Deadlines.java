@@ -2,6 +2,7 @@ package dev.synod.patterns.call;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.host.SimulationHook;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class Deadlines {
 
   private final Host host;
   private final Host.Signal alarm;
+  private final boolean isOfASimulatedTest = SimulationHook.current() != null;
   private final AtomicBoolean watching = new AtomicBoolean();
   private final AtomicLong intervalNanos = new AtomicLong(MOST_INTERVAL_NANOS);
   private final AtomicReference<@Nullable Caller> arrivals = new AtomicReference<>();
@@ -63,9 +65,12 @@ public final class Deadlines {
     reading = host.nanoTime();
   }
 
-  /** Returns the JVM-wide instance. */
+  /** Returns the JVM-wide instance, or in a simulated test that of the calling process. */
   public static Deadlines ofJvm() {
-    return OfJvm.DEADLINES;
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    return simulated == null
+        ? OfJvm.DEADLINES
+        : simulated.singleton(Deadlines.class, () -> new Deadlines(simulated));
   }
 
   /** One instance per JVM, so that calls inherit deadlines from all others. */
@@ -217,6 +222,13 @@ public final class Deadlines {
   }
 
   private Caller register(Caller caller) {
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    if (simulated != null && !isOfASimulatedTest) {
+      // The watchdog and the sampled time are real, so no simulated deadline would ever expire.
+      throw simulated.uncontrolled(
+          "a Calls object that was built outside the simulation measures real time;"
+              + " build it inside the run");
+    }
     callers.set(caller);
     arrivals.updateAndGet(before -> {
       caller.before = before;

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
  * The {@link Host} for production use, backed by the JVM's monotonic clock and a secure random
  * number generator. It runs ordinary tasks in virtual threads and time-critical tasks in platform
  * threads. No other class in the pattern library reads the system clock.
+ *
+ * <p>In a thread of a simulated test, it uses the simulation's time and threads instead.
  */
 public final class JvmHost implements Host {
 
@@ -47,49 +49,72 @@ public final class JvmHost implements Host {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    Host simulated = SimulationHook.current();
+    return simulated == null ? System.nanoTime() : simulated.nanoTime();
   }
 
   @Override
   public Optional<Instant> timeOfDay() {
-    return Optional.of(Instant.ofEpochMilli(System.currentTimeMillis()));
+    Host simulated = SimulationHook.current();
+    return simulated == null
+        ? Optional.of(Instant.ofEpochMilli(System.currentTimeMillis()))
+        : simulated.timeOfDay();
   }
 
   @Override
   public long randomLong() {
-    return random.nextLong();
+    Host simulated = SimulationHook.current();
+    return simulated == null ? random.nextLong() : simulated.randomLong();
   }
 
   @Override
   public Signal signal() {
-    return new ConditionSignal();
+    Host simulated = SimulationHook.current();
+    return simulated == null ? new ConditionSignal() : simulated.signal();
   }
 
   @Override
   public Task start(String name, Runnable work) {
-    return new ThreadTask(Thread.ofVirtual().name(name).start(work));
+    Host simulated = SimulationHook.current();
+    return simulated == null
+        ? new ThreadTask(Thread.ofVirtual().name(name).start(work))
+        : simulated.start(name, work);
   }
 
   @Override
   public Runnable startAt(String name, long instant, Runnable work) {
-    return timer.startAt(name, instant, work);
+    Host simulated = SimulationHook.current();
+    return simulated == null
+        ? timer.startAt(name, instant, work)
+        : simulated.startAt(name, instant, work);
   }
 
   /** Runs a task in a platform thread, which busy or pinned virtual threads cannot starve. */
   @Override
   public Task startWatch(String name, Runnable work) {
+    Host simulated = SimulationHook.current();
+    if (simulated != null) {
+      return simulated.startWatch(name, work);
+    }
     return new ThreadTask(
         Thread.ofPlatform().daemon().name(name).inheritInheritableThreadLocals(false).start(work));
   }
 
   @Override
   public Task current() {
-    return new ThreadTask(Thread.currentThread());
+    Host simulated = SimulationHook.current();
+    return simulated == null ? new ThreadTask(Thread.currentThread()) : simulated.current();
   }
 
   @Override
   public Optional<Transaction> transaction() {
     return transactions.get();
+  }
+
+  @Override
+  public void report(String what, Throwable failure) {
+    SimulationHook.logger(Host.class.getPackageName())
+        .log(System.Logger.Level.WARNING, what, failure);
   }
 
   @Override

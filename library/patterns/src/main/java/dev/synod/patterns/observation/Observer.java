@@ -1,5 +1,6 @@
 package dev.synod.patterns.observation;
 
+import dev.synod.patterns.host.SimulationHook;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public interface Observer {
    * are logged as warnings, with their causes.
    */
   static Observer logging() {
-    return new LoggingObserver(System.getLogger("dev.synod.patterns"));
+    return new LoggingObserver(SimulationHook.logger("dev.synod.patterns"));
   }
 
   /** Receives an event from a lock, guard, election, idempotent request or store operation. */

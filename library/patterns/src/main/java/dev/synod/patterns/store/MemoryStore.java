@@ -80,7 +80,7 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
 
   /** Decides on all operations before it writes the first. */
   private Answer applyLocked(List<Operation> operations) {
-    long now = now();
+    long now = nowMicros;
     List<Stored> writes = new ArrayList<>();
     List<Entry> entries = new ArrayList<>();
     for (Operation operation : operations) {
@@ -122,16 +122,13 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
   @Override
   public Optional<Entry> read(String key) {
     CAPABILITIES.limits().checkKey(key);
-    return locked(() -> {
-      long now = now();
-      return rows.get(key).map(stored -> stored.entry(now));
-    });
+    return locked(() -> rows.get(key).map(stored -> stored.entry(nowMicros)));
   }
 
   @Override
   public int cleanUp(int limit) {
     CAPABILITIES.limits().checkRows(limit);
-    return locked(() -> rows.forget(now(), limit));
+    return locked(() -> rows.forget(nowMicros, limit));
   }
 
   @Override
@@ -146,12 +143,11 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
   public List<Entry> due(String prefix, int limit) {
     CAPABILITIES.limits().checkPrefix(prefix);
     CAPABILITIES.limits().checkRows(limit);
-    return locked(() -> entries(rows.due(prefix, now(), limit)));
+    return locked(() -> entries(rows.due(prefix, nowMicros, limit)));
   }
 
   private List<Entry> entries(List<Stored> found) {
-    long now = now();
-    return found.stream().map(stored -> stored.entry(now)).toList();
+    return found.stream().map(stored -> stored.entry(nowMicros)).toList();
   }
 
   @Override
@@ -181,14 +177,12 @@ public final class MemoryStore implements CoordinationStore, OrderedScan, Severa
     subscriptions.clear();
   }
 
-  private long now() {
-    nowMicros = Math.max(nowMicros, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
-    return nowMicros;
-  }
-
+  /** The clock is the caller's code, and may block or switch threads, so it is read first. */
   private <T> T locked(Supplier<T> action) {
+    long reading = ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant());
     lock.lock();
     try {
+      nowMicros = Math.max(nowMicros, reading);
       if (closed) {
         throw StoreException.closed();
       }

@@ -1,0 +1,48 @@
+package dev.synod.junit.patterns;
+
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.simulator.random.Prng;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** What the hosts of one process share. A crash clears it, except for the random numbers. */
+final class ProcessMemory {
+
+  private static final Object KEY = new Object();
+
+  private record ByProcess(Map<String, ProcessMemory> memories) {}
+
+  private final Prng random;
+  private final Map<Class<?>, Object> singletons = new HashMap<>();
+
+  private ProcessMemory(RunThreads threads, Node node) {
+    random = threads.random("host of " + node.name());
+    node.onCrash(singletons::clear);
+    // Another process can use the host while this one is down, and its threads never start.
+    node.onRestart(singletons::clear);
+  }
+
+  static ProcessMemory of(RunThreads threads, Node node) {
+    threads.me();
+    return threads
+        .resources()
+        .attached(KEY, ByProcess.class, () -> new ByProcess(new HashMap<>()))
+        .memories()
+        .computeIfAbsent(node.name(), name -> new ProcessMemory(threads, node));
+  }
+
+  long randomLong() {
+    return random.nextLong();
+  }
+
+  <T> T singleton(Class<T> type, Supplier<T> create) {
+    Object instance = singletons.get(type);
+    if (instance == null) {
+      instance = create.get();
+      singletons.put(type, instance);
+    }
+    return type.cast(instance);
+  }
+}

@@ -1,0 +1,125 @@
+package dev.synod.junit.patterns;
+
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.trace.Trace;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook;
+import dev.synod.patterns.host.Timer;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A host on the threads and the virtual time of a run. */
+public final class RunHost implements SimulationHook.ProcessHost {
+
+  private final RunThreads threads;
+  private final @Nullable Node node;
+
+  private RunHost(RunThreads threads, @Nullable Node node) {
+    this.threads = threads;
+    this.node = node;
+  }
+
+  /** Makes the patterns use the simulation in simulated threads, even if given no host. */
+  public static void install() {
+    SimulationHook.install(() -> {
+      RunThreads threads = RunThreads.current();
+      return threads == null ? null : new RunHost(threads, threads.me().node());
+    });
+  }
+
+  /** Returns a host whose threads belong to the process of whichever thread starts them. */
+  public static Host ofCaller(RunThreads threads) {
+    return new RunHost(threads, null);
+  }
+
+  /** Returns a host whose threads belong to one process. */
+  public static Host of(RunThreads threads, Node node) {
+    return new RunHost(threads, node);
+  }
+
+  private Node node() {
+    return node == null ? threads.me().node() : node;
+  }
+
+  private ProcessMemory memory() {
+    return ProcessMemory.of(threads, node());
+  }
+
+  @Override
+  public long nanoTime() {
+    threads.me();
+    return threads.now();
+  }
+
+  @Override
+  public Optional<Instant> timeOfDay() {
+    return Optional.of(RunThreads.START.plusNanos(nanoTime()));
+  }
+
+  @Override
+  public long randomLong() {
+    return memory().randomLong();
+  }
+
+  @Override
+  public Signal signal() {
+    return new RunSignal(threads);
+  }
+
+  @Override
+  public Task start(String name, Runnable work) {
+    return HostThread.start(
+        threads,
+        node(),
+        name,
+        () -> {
+          try {
+            work.run();
+          } catch (RuntimeException uncaught) {
+            // In production, this ends only the thread, and recovery takes over its work.
+            report("the thread has ended", uncaught);
+          }
+        });
+  }
+
+  @Override
+  public Runnable startAt(String name, long instant, Runnable work) {
+    return singleton(Timer.class, () -> new Timer(of(threads, node())))
+        .startAt(name, instant, work);
+  }
+
+  @Override
+  public Task current() {
+    return HostThread.of(threads, threads.me());
+  }
+
+  @Override
+  public void throwIfInterrupted() throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+  }
+
+  @Override
+  public void report(String what, Throwable failure) {
+    log(what, failure);
+  }
+
+  @Override
+  public void log(String message, @Nullable Throwable thrown) {
+    threads.note(() -> "logs " + message + (thrown == null ? "" : ": " + Trace.name(thrown)));
+  }
+
+  @Override
+  public <T> T singleton(Class<T> type, Supplier<T> create) {
+    return threads.withoutPreemption(() -> memory().singleton(type, create));
+  }
+
+  @Override
+  public RuntimeException uncontrolled(String problem) {
+    return threads.scope().watch().uncontrolled(problem);
+  }
+}

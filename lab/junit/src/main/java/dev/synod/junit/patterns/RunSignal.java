@@ -1,0 +1,35 @@
+package dev.synod.junit.patterns;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.patterns.host.Host;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A signal in virtual time. */
+final class RunSignal implements Host.Signal {
+
+  private final RunThreads threads;
+  private final List<Runner> waiters = new ArrayList<>();
+  private boolean raised;
+
+  RunSignal(RunThreads threads) {
+    this.threads = threads;
+  }
+
+  @Override
+  public void raise() {
+    threads.me();
+    raised = true;
+    threads.wake(waiters);
+  }
+
+  @Override
+  public boolean awaitUntil(long deadline) throws InterruptedException {
+    threads.interleave();
+    long until = threads.deadline(deadline - threads.now());
+    boolean wasRaised = threads.await(waiters, () -> raised, until, () -> "waits for a signal");
+    raised = false;
+    return wasRaised;
+  }
+}

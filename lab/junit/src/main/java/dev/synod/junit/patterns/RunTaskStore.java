@@ -1,0 +1,207 @@
+package dev.synod.junit.patterns;
+
+import dev.synod.junit.patterns.StoreCalls.Shown;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A client of the run's task table. A crash rolls back the open transactions of its process. */
+public final class RunTaskStore implements TaskStore {
+
+  private static final Object KEY = new Object();
+
+  private final RunThreads threads;
+  private final MemoryTaskStore server;
+  private final StoreCalls calls;
+
+  /** Connects to the task table, which is created on first use. */
+  public RunTaskStore(RunThreads threads) {
+    this.threads = threads;
+    server =
+        threads
+            .resources()
+            .attached(
+                KEY, MemoryTaskStore.class, () -> new MemoryTaskStore(RunHost.ofCaller(threads)));
+    calls = new StoreCalls(threads);
+  }
+
+  @Override
+  public <R> R transaction(TransactionWork<R> work) throws Exception {
+    Connection connection = calls.local(server::connect);
+    threads.me().onKilled(() -> end(connection, false));
+    try {
+      R result = work.run(connection);
+      calls.call("commit", () -> end(connection, true), done -> new Shown(true, ""));
+      return result;
+    } finally {
+      if (!threads.me().isKilled()) {
+        end(connection, false);
+      }
+    }
+  }
+
+  private boolean end(Connection connection, boolean commit) {
+    return threads.withoutPreemption(() -> {
+      try {
+        if (commit) {
+          connection.commit();
+        }
+        connection.close();
+        return commit;
+      } catch (SQLException impossible) {
+        throw new IllegalStateException("an in-memory transaction failed to end", impossible);
+      }
+    });
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return calls.call(
+        tasks.stream()
+            .map(task -> task.queue() + "/" + task.id())
+            .collect(Collectors.joining(", ", "add task ", "")),
+        () -> server.add(connection, tasks),
+        added -> new Shown(added.contains(true), added.contains(false) ? "duplicate" : ""));
+  }
+
+  @Override
+  public boolean cancel(Connection connection, String queue, String id) {
+    return calls.call(
+        "cancel task " + queue + "/" + id,
+        () -> server.cancel(connection, queue, id),
+        RunTaskStore::applied);
+  }
+
+  @Override
+  public boolean complete(Connection connection, String queue, TaskLease lease) {
+    return calls.call(
+        "complete task " + queue + "/" + lease.id(),
+        () -> server.complete(connection, queue, lease),
+        RunTaskStore::applied);
+  }
+
+  @Override
+  public boolean resolve(StoredTask seen, Resolution resolution, String note) {
+    return calls.call(
+        resolution + " task " + seen.queue() + "/" + seen.id(),
+        () -> server.resolve(seen, resolution, note),
+        RunTaskStore::applied);
+  }
+
+  private static Shown applied(boolean changed) {
+    return new Shown(changed, changed ? "" : "rejected");
+  }
+
+  @Override
+  public Optional<StoredTask> find(Connection connection, String queue, String id) {
+    return calls.call(
+        "read task " + queue + "/" + id,
+        () -> server.find(connection, queue, id),
+        RunTaskStore::found);
+  }
+
+  @Override
+  public Optional<StoredTask> find(String queue, String id) {
+    return calls.call(
+        "read task " + queue + "/" + id, () -> server.find(queue, id), RunTaskStore::found);
+  }
+
+  private static Shown found(Optional<StoredTask> task) {
+    return new Shown(false, task.map(stored -> stored.state().name()).orElse("none"));
+  }
+
+  @Override
+  public Poll.Response poll(Poll request) {
+    return calls.call(
+        "poll " + request.queue(),
+        () -> server.poll(request),
+        response -> polled(request, response));
+  }
+
+  private static @Nullable Shown polled(Poll request, Poll.Response response) {
+    List<String> parts = new ArrayList<>();
+    for (Settlement settlement : request.settlements()) {
+      if (!response.lost().contains(settlement.lease())
+          && !response.skipped().contains(settlement)) {
+        parts.add(verb(settlement) + " " + settlement.lease().id());
+      }
+    }
+    response.lost().forEach(lease -> parts.add("has lost " + lease.id()));
+    response.claimed().forEach(task -> parts.add("claims " + task.lease().id()));
+    return parts.isEmpty() ? null : new Shown(true, String.join(", ", parts));
+  }
+
+  private static String verb(Settlement settlement) {
+    return switch (settlement) {
+      case Settlement.Completed completed -> "completes";
+      case Settlement.Retry retry -> "retries";
+      case Settlement.Postponed postponed -> "postpones";
+      case Settlement.Dead dead -> "dead-letters";
+    };
+  }
+
+  @Override
+  public Scope watch(String queue, Runnable listener) {
+    BooleanSupplier connected = calls.connection();
+    Scope watch =
+        calls.local(() ->
+            server.watch(
+                queue,
+                () -> {
+                  if (connected.getAsBoolean()) {
+                    listener.run();
+                  }
+                }));
+    return () ->
+        threads.withoutPreemption(() -> {
+          watch.close();
+          return true;
+        });
+  }
+
+  @Override
+  public int cleanUp(String queue, Duration retention, int limit) {
+    return calls.call(
+        "clean up " + queue,
+        () -> server.cleanUp(queue, retention, limit),
+        deleted -> deleted == 0 ? null : new Shown(true, deleted + " deleted"));
+  }
+
+  @Override
+  public List<String> queues() {
+    return calls.call("list queues", server::queues, names -> null);
+  }
+
+  @Override
+  public QueueStatistics statistics(String queue) {
+    return calls.call("count tasks of " + queue, () -> server.statistics(queue), counts -> null);
+  }
+
+  @Override
+  public List<StoredTask> list(String queue, TaskState state, long after, int limit) {
+    return calls.call(
+        "list tasks of " + queue, () -> server.list(queue, state, after, limit), tasks -> null);
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+}

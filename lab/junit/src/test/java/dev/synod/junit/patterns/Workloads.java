@@ -1,0 +1,149 @@
+package dev.synod.junit.patterns;
+
+import static dev.synod.junit.patterns.Fakes.RELIABLE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.synod.junit.Request;
+import dev.synod.junit.SimulatedProcess;
+import dev.synod.junit.SimulatedRun;
+import dev.synod.junit.patterns.Fakes.Counter;
+import dev.synod.junit.patterns.Fakes.Stock;
+import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.lock.Purpose;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.task.TaskQueues;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Services on Synod's patterns, each in a safe and an unsafe version, for any store. */
+final class Workloads {
+
+  /** Longer than a lease and a recovery pass. */
+  private static final Duration RECOVERY = Duration.ofMinutes(2);
+
+  record Order(String item) {}
+
+  private Workloads() {}
+
+  /** Two processes increment a counter under a lock. */
+  static void increment(SimulatedRun run, Supplier<CoordinationStore> stores, boolean fenced)
+      throws Exception {
+    Stock stock = new Stock(fenced);
+    Counter counter = run.remote(Counter.class, stock, RELIABLE);
+    for (String name : List.of("a", "b")) {
+      DistributedLock lock = DistributedLock.over(stores.get(), Purpose.GUARDED_CORRECTNESS);
+      run.process(name, self -> {})
+          .request(
+              "to " + name,
+              () ->
+                  lock.executeWithLock(
+                      "stock",
+                      Duration.ofSeconds(30),
+                      Duration.ofMinutes(5),
+                      held -> {
+                        counter.write(counter.read(held.token()) + 1, held.token());
+                        return true;
+                      }));
+    }
+    run.join();
+    assertEquals(stock.writes, stock.value, "lost update");
+  }
+
+  interface Participant {
+    void apply(String step);
+
+    void undo(String step);
+  }
+
+  /** If it deduplicates, it also ignores an action that arrives after its compensation. */
+  private static final class Ledger implements Participant {
+    private final boolean deduplicates;
+    private final Set<String> seen = new HashSet<>();
+    private final List<String> effects = new ArrayList<>();
+
+    Ledger(boolean deduplicates) {
+      this.deduplicates = deduplicates;
+    }
+
+    @Override
+    public void apply(String step) {
+      if (seen.add(step) || !deduplicates) {
+        effects.add(step);
+      }
+    }
+
+    @Override
+    public void undo(String step) {
+      seen.add(step);
+      if (!effects.remove(step) && !deduplicates) {
+        effects.add("refund without a " + step);
+      }
+    }
+  }
+
+  /** A saga of two steps runs in a process that may crash. */
+  static void checkout(SimulatedRun run, Supplier<CoordinationStore> stores, boolean deduplicates)
+      throws Exception {
+    Ledger ledger = new Ledger(deduplicates);
+    Participant services = run.remote(Participant.class, ledger, RELIABLE);
+    Saga<Order> saga =
+        Saga.of("checkout", Order.class)
+            .step(
+                "reserve",
+                (it, key) -> apply(services, "reserve", it),
+                (it, key) -> services.undo("reserve"))
+            .step(
+                "charge",
+                (it, key) -> apply(services, "charge", it),
+                (it, key) -> services.undo("charge"));
+    CoordinationStore store = stores.get();
+    SimulatedProcess shop =
+        run.process("shop", self -> Sagas.over(store, saga).recoverEvery(Duration.ofSeconds(10)));
+    shop.request("checkout", () -> Sagas.over(store, saga).run("order-1", new Order("hat")));
+    run.settle(RECOVERY);
+    assertTrue(
+        ledger.effects.isEmpty() || ledger.effects.equals(List.of("reserve", "charge")),
+        "all or nothing: " + ledger.effects);
+  }
+
+  private static Order apply(Participant services, String step, Order order) {
+    services.apply(step);
+    return order;
+  }
+
+  /** A request adds a task, whose handler sends a mail. */
+  static void mail(SimulatedRun run, Supplier<TaskStore> stores, boolean deduplicates)
+      throws Exception {
+    Ledger sent = new Ledger(deduplicates);
+    Participant mailer = run.remote(Participant.class, sent, RELIABLE);
+    TaskStore store = stores.get();
+    SimulatedProcess shop =
+        run.process(
+            "shop",
+            self ->
+                TaskQueues.over(store)
+                    .of("mail", Order.class, (order, task) -> mailer.apply(task.idempotencyKey())));
+    Request<Boolean> order =
+        shop.request(
+            "order",
+            () ->
+                store.transaction(connection ->
+                    TaskQueues.over(store)
+                        .of("mail", Order.class)
+                        .in(connection)
+                        .add("order-1", new Order("hat"))));
+    run.sleep(Duration.ofSeconds(2));
+    run.settle(RECOVERY);
+    boolean committed = store.find("mail", "order-1").isPresent();
+    assertTrue(committed ? order.mayHaveSucceeded() : !order.succeeded());
+    assertEquals(committed ? 1 : 0, sent.effects.size(), "mails sent");
+  }
+}

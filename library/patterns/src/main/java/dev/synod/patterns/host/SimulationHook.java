@@ -1,0 +1,93 @@
+package dev.synod.patterns.host;
+
+import dev.synod.patterns.api.Internal;
+import java.text.MessageFormat;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a simulated test replace the JVM's clock, threads and log for the calling thread.
+ *
+ * <p>Applications create patterns with factories that take no {@link Host}, often long before a
+ * test begins. {@link JvmHost} therefore asks this class on each call. Outside of tests, nothing is
+ * installed, and the cost is one volatile read.
+ */
+@Internal
+public final class SimulationHook {
+
+  /** The host of one simulated process, from its start until it crashes. */
+  public interface ProcessHost extends Host {
+
+    /** Returns the process's instance of a class of which a real process has only one. */
+    <T> T singleton(Class<T> type, Supplier<T> create);
+
+    /** Adds a warning to the trace. */
+    void log(String message, @Nullable Throwable thrown);
+
+    /** Ends the test with an error, and returns an exception for the caller to throw. */
+    RuntimeException uncontrolled(String problem);
+  }
+
+  private static volatile @Nullable Supplier<@Nullable ProcessHost> hosts;
+
+  private SimulationHook() {}
+
+  /** Installs the source of the calling thread's host, which returns null in real threads. */
+  public static void install(Supplier<@Nullable ProcessHost> source) {
+    hosts = source;
+  }
+
+  /** Returns the host of the calling thread's simulated process, or null in a real thread. */
+  public static @Nullable ProcessHost current() {
+    Supplier<@Nullable ProcessHost> source = hosts;
+    return source == null ? null : source.get();
+  }
+
+  /**
+   * Returns a system logger whose warnings go to the trace if a simulated thread logs them.
+   * Thousands of runs with injected faults would otherwise flood the real log.
+   */
+  public static System.Logger logger(String name) {
+    return new RedirectedLogger(System.getLogger(name));
+  }
+
+  private record RedirectedLogger(System.Logger real) implements System.Logger {
+
+    @Override
+    public String getName() {
+      return real.getName();
+    }
+
+    @Override
+    public boolean isLoggable(Level level) {
+      return current() == null
+          ? real.isLoggable(level)
+          : level.getSeverity() >= Level.WARNING.getSeverity();
+    }
+
+    @Override
+    public void log(
+        Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable thrown) {
+      ProcessHost simulated = current();
+      if (simulated == null) {
+        real.log(level, bundle, message, thrown);
+      } else if (isLoggable(level)) {
+        simulated.log(message, thrown);
+      }
+    }
+
+    @Override
+    public void log(
+        Level level, @Nullable ResourceBundle bundle, String format, Object @Nullable ... values) {
+      ProcessHost simulated = current();
+      if (simulated == null) {
+        real.log(level, bundle, format, values);
+      } else if (isLoggable(level)) {
+        boolean plain = values == null || values.length == 0;
+        simulated.log(plain ? format : new MessageFormat(format, Locale.ROOT).format(values), null);
+      }
+    }
+  }
+}

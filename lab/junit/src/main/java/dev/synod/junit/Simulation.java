@@ -3,6 +3,7 @@ package dev.synod.junit;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.jvm.ControlledRun;
 import dev.synod.junit.run.RunSettings;
 import dev.synod.junit.run.TestScope;
 import dev.synod.simulator.threads.RunLimits;
@@ -193,7 +194,7 @@ public final class Simulation {
   @Internal
   public Coverage explore(Class<?> testClass, String method, Test test) {
     RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
-    RunSettings settings = new RunSettings(limits, faults, faultLimit, false);
+    RunSettings settings = new RunSettings(limits, faults, faultLimit, ControlledRun.ifInstalled());
     OptionalLong only = replayed.isPresent() ? replayed : seedOfProperty();
     FailureReport report = new FailureReport(name(testClass, method), FailurePage.usualFolder());
     try (TestScope scope = new TestScope(settings, new OwnCode(testClass, ignored))) {

@@ -116,7 +116,9 @@ final class JavaChecks extends TreeScanner<Void, Void> {
 
   /** The agent simulates monitors and sleeps, so its code and its tests have to use them. */
   private boolean concernsTheAgent() {
-    return source.path().matches("lab/agent/.*|lab/junit/src/.*/junit/jvm/.*");
+    return source
+        .path()
+        .matches("lab/agent/.*|lab/junit/src/.*/junit/jvm/.*|.*/threads/MonitorWait.java");
   }
 
   private void report(Tree tree, String message) {

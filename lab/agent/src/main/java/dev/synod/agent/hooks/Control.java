@@ -51,6 +51,13 @@ public interface Control {
   /** Reports that the thread acquires (1) or releases (-1) a read lock. */
   void reads(Object lock, int change);
 
+  /**
+   * Throws if the thread, which is not active, would wait forever for a simulated one.
+   *
+   * @param monitor the monitor that it is about to acquire, or null if it is about to park
+   */
+  void blocksReally(@Nullable Object monitor);
+
   /** Takes over a thread that is being started. Returns false if it must start as a real one. */
   boolean start(Thread thread);
 
@@ -73,7 +80,7 @@ public interface Control {
   boolean interrupted();
 
   /** A thread that is not active notifies a monitor. Returns whether this thread waits on it. */
-  boolean notified(Object monitor, boolean all);
+  boolean notified(Object monitor);
 
   /** Returns the simulated state to any other thread, or null if the real one applies. */
   Thread.@Nullable State state();

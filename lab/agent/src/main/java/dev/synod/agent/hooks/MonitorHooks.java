@@ -1,6 +1,7 @@
 package dev.synod.agent.hooks;
 
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Monitors. A simulated monitor is acquired before the real one, and released after it. */
 public final class MonitorHooks {
@@ -10,32 +11,40 @@ public final class MonitorHooks {
   private MonitorHooks() {}
 
   /** Precedes the acquisition of a monitor. */
-  public static void enter(Object monitor) {
-    ControlledThread me = ControlledThread.current();
-    if (me != null) {
-      try {
-        Control control = me.suspend();
-        if (monitor != null) {
-          if (me.quiet == 0) {
-            control.switchPoint();
-          }
-          control.enter(monitor, false);
-        }
-      } finally {
-        me.resume();
-      }
-    }
+  public static void enter(@Nullable Object monitor) {
+    acquire(monitor, false);
   }
 
   /** Precedes the acquisition of a monitor in the JDK or a framework. */
-  public static void enterQuietly(Object monitor) {
+  public static void enterQuietly(@Nullable Object monitor) {
+    acquire(monitor, true);
+  }
+
+  private static void acquire(@Nullable Object monitor, boolean quiet) {
+    if (!ControlledThread.exists() || monitor == null) {
+      return;
+    }
     ControlledThread me = ControlledThread.current();
-    if (me != null) {
+    if (me == null) {
+      blockReally(monitor);
+      return;
+    }
+    try {
+      Control control = me.suspend();
+      if (!quiet && me.quiet == 0) {
+        control.switchPoint();
+      }
+      control.enter(monitor, quiet);
+    } finally {
+      me.resume();
+    }
+  }
+
+  static void blockReally(@Nullable Object monitor) {
+    ControlledThread me = ControlledThread.self();
+    if (me != null && me.suspended == 0) {
       try {
-        Control control = me.suspend();
-        if (monitor != null) {
-          control.enter(monitor, true);
-        }
+        me.suspend().blocksReally(monitor);
       } finally {
         me.resume();
       }
@@ -123,7 +132,7 @@ public final class MonitorHooks {
     }
     boolean found = false;
     for (ControlledThread waiter : ControlledThread.all()) {
-      found |= (all || !found) && waiter.control.notified(monitor, all);
+      found |= (all || !found) && waiter.control.notified(monitor);
     }
     return found;
   }

@@ -17,6 +17,7 @@ public final class ParkHooks {
   public static long park(long time, boolean absolute) {
     ControlledThread me = ControlledThread.current();
     if (me == null) {
+      MonitorHooks.blockReally(null);
       return time;
     }
     try {
@@ -68,10 +69,10 @@ public final class ParkHooks {
     }
   }
 
-  /** Follows the acquisition of a read lock. */
-  public static void readLocked(Object lock) {
+  /** Follows an attempt to acquire a read lock, whose result is positive if it succeeded. */
+  public static void readLocked(int result, Object lock) {
     ControlledThread me = ControlledThread.current();
-    if (me != null) {
+    if (me != null && result > 0) {
       try {
         me.suspend().reads(lock, 1);
       } finally {

@@ -5,8 +5,12 @@ import static dev.synod.agent.rewrite.Rule.Redirect.ANY;
 import static dev.synod.agent.rewrite.Rule.intercept;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ATHROW;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.DUP2;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.L2I;
+import static org.objectweb.asm.Opcodes.LRETURN;
 import static org.objectweb.asm.Opcodes.POP;
 
 import dev.synod.agent.hooks.ClockHooks;
@@ -18,6 +22,7 @@ import dev.synod.agent.hooks.ThreadHooks;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -103,8 +108,9 @@ final class ThreadRules {
               queue + "$ConditionObject", "await", (owner, method) -> reportLeaving(method)));
     }
     String readWrite = LOCKS + "ReentrantReadWriteLock$Sync";
-    rules.add(intercept(readWrite, "tryAcquireShared(", READ_LOCKED));
-    rules.add(intercept(readWrite, "tryReadLock(", READ_LOCKED));
+    rules.add(
+        new Rule.Edit(readWrite, "tryAcquireShared(", (owner, method) -> reportReader(method)));
+    rules.add(new Rule.Edit(readWrite, "tryReadLock(", (owner, method) -> reportReader(method)));
     rules.add(intercept(readWrite, "tryReleaseShared(", READ_UNLOCKED));
     return rules;
   }
@@ -123,6 +129,20 @@ final class ThreadRules {
   private static void reportEnd(MethodNode method) {
     for (MethodInsnNode call : Bodies.calls(method, "clearReferences")) {
       method.instructions.insertBefore(call, END.call());
+    }
+  }
+
+  /** The result is a {@code long} in JDK 25. */
+  private static void reportReader(MethodNode method) {
+    for (AbstractInsnNode instruction : method.instructions.toArray()) {
+      if (Bodies.isReturn(instruction)) {
+        InsnList report =
+            instruction.getOpcode() == LRETURN
+                ? code(new InsnNode(DUP2), new InsnNode(L2I))
+                : code(new InsnNode(DUP));
+        report.add(code(new VarInsnNode(ALOAD, 0), READ_LOCKED.call()));
+        method.instructions.insertBefore(instruction, report);
+      }
     }
   }
 

@@ -78,8 +78,7 @@ public final class Transformer implements ClassFileTransformer {
     new Fields().access(loader, "dev/synod/agent/Agent", "started");
   }
 
-  /** Retransforming a class is slow even if nothing changes, so its class file is tried first. */
-  private List<Class<?>> unseen(Instrumentation jvm, Set<Class<?>> seen) throws IOException {
+  private List<Class<?>> unseen(Instrumentation jvm, Set<Class<?>> seen) {
     List<Class<?>> unseen = new ArrayList<>();
     for (Class<?> type : jvm.getAllLoadedClasses()) {
       ClassLoader loader = type.getClassLoader();

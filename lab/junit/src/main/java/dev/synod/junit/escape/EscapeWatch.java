@@ -15,15 +15,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EscapeWatch implements AutoCloseable {
 
-  /** The last line of a message about code that may be harmless. */
+  /** The last lines of a message about code that may be harmless. */
   public static final String ADVICE =
-      "If this does not affect the test (metrics or logging, for example), exclude it with"
+      "To simulate this code unchanged, start the JVM with -javaagent:synod-agent.jar.\n"
+          + "If it does not affect the test (metrics or logging, for example), exclude it with"
           + " Simulation.ignoring.";
+
+  private static final String BLOCKED_WITHOUT_AGENT =
+      " waiting on a JDK lock, monitor, queue, latch or future never returns; use run.newLock and"
+          + " futures from run.executor, or start the JVM with -javaagent:synod-agent.jar\n";
+
+  private static final String BLOCKED_WITH_AGENT =
+      " a wait that the agent does not control holds up the run: for a real thread, for I/O, for a"
+          + " class initializer, or in a synchronized method of the JDK\n";
 
   private static final long LOOK_NANOS = 1_000_000;
   private static final int SHOWN_FRAMES = 6;
 
   private final OwnCode own;
+  private final boolean instrumented;
   private final AtomicReference<@Nullable String> found = new AtomicReference<>();
   private volatile @Nullable Thread running;
   private volatile boolean closed;
@@ -33,6 +43,9 @@ public final class EscapeWatch implements AutoCloseable {
       new InheritableThreadLocal<>() {
         @Override
         protected Boolean childValue(Boolean parent) {
+          if (instrumented) {
+            return false;
+          }
           List<StackTraceElement> stack = stackOf(Thread.currentThread());
           if (parent && stack.stream().noneMatch(EscapeWatch::carries) && !own.ignores(stack)) {
             // An exception here could break the initialization of a class for all later tests.
@@ -42,14 +55,17 @@ public final class EscapeWatch implements AutoCloseable {
         }
       };
 
-  private EscapeWatch(OwnCode own) {
+  private EscapeWatch(OwnCode own, boolean instrumented) {
+    this.instrumented = instrumented;
     this.own = own;
   }
 
-  /** Begins to watch. */
-  public static EscapeWatch start(OwnCode own) {
-    EscapeWatch watch = new EscapeWatch(own);
-    Thread.ofPlatform().daemon().name("synod-escape-watch").start(watch::lookForSleep);
+  /** Begins to watch. With the agent, threads and sleeps are simulated and need no watching. */
+  public static EscapeWatch start(OwnCode own, boolean instrumented) {
+    EscapeWatch watch = new EscapeWatch(own, instrumented);
+    if (!instrumented) {
+      Thread.ofPlatform().daemon().name("synod-escape-watch").start(watch::lookForSleep);
+    }
     return watch;
   }
 
@@ -95,12 +111,17 @@ public final class EscapeWatch implements AutoCloseable {
         null,
         blocked.thread().replaceFirst("^[^/]*/", "")
             + " is blocked or spinning outside the simulator. Only one thread runs at a time, so"
-            + " waiting on a JDK lock, monitor, queue, latch or future never returns; use"
-            + " run.newLock and futures from run.executor\n"
+            + (instrumented ? BLOCKED_WITH_AGENT : BLOCKED_WITHOUT_AGENT)
             + frames(blocked.stack()));
   }
 
-  private void report(String problem, List<StackTraceElement> stack, String advice) {
+  /** Ends the test with an error that has this message. */
+  public void report(String message) {
+    found.compareAndSet(null, message);
+  }
+
+  /** The same, for a problem at a place in the code. */
+  public void report(String problem, List<StackTraceElement> stack, String advice) {
     found.compareAndSet(
         null, problem + "\n" + frames(stack.stream().map(Object::toString).toList()) + advice);
   }
@@ -166,7 +187,8 @@ public final class EscapeWatch implements AutoCloseable {
 
   private static boolean isSimulation(String frame) {
     return frame.matches(
-        "(.*/)?dev\\.synod\\.(junit\\.((escape|run|trace)\\.)?[A-Z]|simulator\\.).*");
+        "(.*/)?dev\\.synod\\.(junit\\.((escape|run|trace)\\.)?[A-Z]|simulator\\."
+            + "|agent\\.|junit\\.jvm\\.(ThreadLink|RealThreads)).*");
   }
 
   @Override

@@ -29,8 +29,7 @@ final class Lifecycle {
 
   Runner start(String name, Role role, Node node, Callable<?> work) {
     Runner parent = role == Role.TEST ? null : threads.me();
-    long id = parent == null ? 1 : Prng.mix(parent.id * 31 + parent.children++);
-    Runner runner = new Runner(threads, name, role, node, id, started++);
+    Runner runner = create(name, role, node, parent);
     Runnable body = () -> live(runner, work);
     if (parent == null) {
       add(runner, runner.process.start(name, body));
@@ -42,37 +41,65 @@ final class Lifecycle {
     return runner;
   }
 
+  Runner adopt(String name, Thread thread) {
+    Runner parent = threads.me();
+    Runner runner = create(name, Role.BACKGROUND, parent.node, parent);
+    runner.adopted = true;
+    add(runner, runner.process.adopt(name, thread));
+    return runner;
+  }
+
+  private Runner create(String name, Role role, Node node, @Nullable Runner parent) {
+    long id = parent == null ? 1 : Prng.mix(parent.id * 31 + parent.children++);
+    return new Runner(threads, name, role, node, id, started++);
+  }
+
   private void add(Runner runner, SimulatedThread thread) {
     runner.thread = thread;
     interleaver.add(thread, runner);
     threads.roster().add(runner);
+    if (threads.control != null) {
+      threads.control.add(runner, thread.jvmThread());
+    }
   }
 
   private void live(Runner me, Callable<?> work) {
-    RunThreads.CURRENT.set(me);
     Thread.currentThread().setContextClassLoader(threads.scope().loader());
-    threads.scope().watch().simulates(true);
+    begin(me);
     try {
       work.call();
     } catch (ProcessCrashedError over) {
       throw over;
     } catch (Throwable failure) { // also an assertion, which is an error
-      // Throws if the run has ended: then this failure is only a result of that.
-      threads.atomically(me.process::enter);
-      thrown = new Thrown(me.name, failure);
-      me.place = "";
-      threads.add(me, () -> new Event.Note("throws " + Trace.name(failure)));
-      threads.scheduler.stop("a thread failed");
+      fail(me, failure);
     }
-    if (me.isKilled()) {
-      return;
-    }
-    Roster roster = threads.roster();
-    roster.remove(me);
-    threads.recheckJoin();
-    if (me.role == Role.TEST) {
+    end(me);
+    if (me.role == Role.TEST && !me.isKilled()) {
+      Roster roster = threads.roster();
       BooleanSupplier done = () -> !roster.has(Role.JOINED) && !roster.has(Role.FOREGROUND);
       threads.awaitUninterruptibly(roster.waiters, done, RunThreads.NEVER, () -> "has ended");
+    }
+  }
+
+  void begin(Runner me) {
+    RunThreads.CURRENT.set(me);
+    threads.scope().watch().simulates(true);
+  }
+
+  void fail(Runner me, Throwable failure) {
+    // Throws if the run has ended: then this failure is only a result of that.
+    threads.atomically(me.process::enter);
+    thrown = new Thrown(me.name, failure);
+    me.place = "";
+    threads.add(me, () -> new Event.Note("throws " + Trace.name(failure)));
+    threads.scheduler.stop("a thread failed");
+  }
+
+  void end(Runner me) {
+    if (!me.isKilled()) {
+      me.ended = true;
+      threads.roster().remove(me);
+      threads.recheckJoin();
     }
   }
 

@@ -26,6 +26,16 @@ public final class Roster {
     return List.copyOf(alive);
   }
 
+  /** Returns the number of threads. */
+  public int size() {
+    return alive.size();
+  }
+
+  /** Returns the list in which threads wait for others to end; it is woken at each end. */
+  public List<Runner> waiters() {
+    return waiters;
+  }
+
   boolean has(Role role) {
     return alive.stream().anyMatch(runner -> runner.role == role);
   }

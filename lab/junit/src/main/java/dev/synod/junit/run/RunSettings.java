@@ -3,13 +3,24 @@ package dev.synod.junit.run;
 import dev.synod.junit.fault.Fault;
 import dev.synod.simulator.threads.RunLimits;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all runs of a test have in common.
  *
  * @param faults the faults that may be drawn
  * @param faultLimit the most faults that are drawn in one run
- * @param instrumented whether the agent controls the JVM's waits, clocks and threads
+ * @param control creates the control of each run; null if the JVM runs without the agent
  */
 public record RunSettings(
-    RunLimits limits, Set<Fault> faults, int faultLimit, boolean instrumented) {}
+    RunLimits limits,
+    Set<Fault> faults,
+    int faultLimit,
+    @Nullable Function<RunThreads, ThreadControl> control) {
+
+  /** Returns whether the agent controls the JVM's waits, clocks and threads. */
+  public boolean instrumented() {
+    return control != null;
+  }
+}

@@ -7,6 +7,7 @@ import dev.synod.junit.search.Decision.Kind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import dev.synod.simulator.random.Prng;
+import dev.synod.simulator.threads.Carriers;
 import dev.synod.simulator.threads.Outcome;
 import dev.synod.simulator.threads.Scheduler;
 import dev.synod.simulator.threads.Scheduling;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ public final class RunThreads {
 
   final Scheduler scheduler;
   final Lifecycle lifecycle;
+  final @Nullable ThreadControl control;
   private final TestScope scope;
   private final EscapeWatch watch;
   private final Decider decider;
@@ -71,7 +74,10 @@ public final class RunThreads {
     this.random = new Prng(seed);
     this.trace = trace;
     this.interleaver = new Interleaver(decider);
-    Scheduling scheduling = new Scheduling(interleaver, scope.settings().instrumented());
+    Function<RunThreads, ThreadControl> agent = scope.settings().control();
+    this.control = agent == null ? null : agent.apply(this);
+    Scheduling scheduling =
+        new Scheduling(interleaver, control == null ? Carriers.VIRTUAL : control);
     this.scheduler = new Scheduler(seed, scope.settings().limits(), scheduling);
     this.lifecycle = new Lifecycle(this, interleaver);
     this.faults = new RunFaults(this, decider, scope.settings());
@@ -96,6 +102,9 @@ public final class RunThreads {
     Outcome outcome = scheduler.run();
     ended = true;
     watch.runs(null);
+    if (control != null) {
+      control.close(outcome);
+    }
     resources.close();
     return outcome;
   }
@@ -103,6 +112,11 @@ public final class RunThreads {
   /** Starts a thread, without letting another one run. What it throws ends the run. */
   public Runner start(String name, Role role, Node node, Callable<?> work) {
     return lifecycle.start(name, role, node, work);
+  }
+
+  /** Takes over a thread that the caller is starting, as a background thread of its node. */
+  public Runner adopt(String name, Thread thread) {
+    return lifecycle.adopt(name, thread);
   }
 
   /** Waits until no thread has the role {@link Role#JOINED}, and no other work is pending. */
@@ -150,11 +164,22 @@ public final class RunThreads {
     return me;
   }
 
-  /** A switch point in rewritten code, at which the thread can also be late. */
-  public void preempt() {
+  /**
+   * A switch point in rewritten code, at which the thread can also be late.
+   *
+   * @param where continues the event that the trace shows if another thread runs
+   */
+  public void preempt(Supplier<String> where) {
     Runner me = me();
-    if (me.unpreemptible == 0 && me.atomic == 0 && !me.isKilled()) {
+    if (me.isPreemptible() && !me.isKilled()) {
+      long instant = now();
+      long switches = interleaver.switches();
       interleave();
+      if (trace != null && switches != interleaver.switches()) {
+        trace.add(
+            new Trace.Line(
+                instant, me.name, new Event.Note("is preempted" + where.get()), me.place));
+      }
       faults.atSwitchPoint(me);
     }
   }
@@ -251,6 +276,11 @@ public final class RunThreads {
     if (trace != null) {
       trace.add(new Trace.Line(now(), me.name, outside(event::get), me.place));
     }
+  }
+
+  /** Returns whether events are recorded. */
+  public boolean isTraced() {
+    return trace != null;
   }
 
   /** Adds a line of text. */

@@ -7,6 +7,7 @@ import dev.synod.simulator.threads.SimulatedSignal;
 import dev.synod.simulator.threads.SimulatedThread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,13 @@ public final class Runner {
   boolean timedOut;
   boolean faulted;
   boolean killed;
+  boolean ended;
+
+  /** Whether the code under test created its JVM thread, which then runs none of our code. */
+  boolean adopted;
+
+  boolean begun;
+  private boolean deferredInterrupt;
 
   Runner(RunThreads threads, String name, Role role, Node node, long id, int ordinal) {
     this.threads = threads;
@@ -111,8 +119,64 @@ public final class Runner {
     }
   }
 
-  /** See {@link RunThreads#await}. The calling thread is this one. */
-  boolean await(List<Runner> waiters, BooleanSupplier condition, long until, Supplier<String> what)
+  /** Returns whether its work is done or its process has crashed. */
+  public boolean hasEnded() {
+    return ended || killed;
+  }
+
+  /** Returns the interrupt status of a thread that is not running. */
+  public boolean isInterrupted() {
+    return deferredInterrupt || carrier().isInterrupted();
+  }
+
+  /** Returns the number of steps that it has taken. */
+  public int steps() {
+    return steps;
+  }
+
+  /** Returns whether it is in {@link RunThreads#outside}. */
+  public boolean isOutside() {
+    return outside > 0;
+  }
+
+  /** Returns whether its code allows {@link RunThreads#preempt} to switch. */
+  public boolean isPreemptible() {
+    return unpreemptible == 0 && atomic == 0;
+  }
+
+  /** Returns the scheduler's thread. There is none if the node was down at the start. */
+  public SimulatedThread carrier() {
+    return Objects.requireNonNull(thread);
+  }
+
+  /**
+   * Prepares an {@linkplain RunThreads#adopt adopted} thread, the first time that it calls this.
+   */
+  public void beginIfAdopted() {
+    if (adopted && !begun) {
+      begun = true;
+      threads.lifecycle.begin(this);
+      carrier().begin();
+    }
+  }
+
+  /** Ends an adopted thread, which calls this method last. */
+  public void endIfAdopted() {
+    if (adopted) {
+      beginIfAdopted();
+      threads.lifecycle.end(this);
+      carrier().finish();
+    }
+  }
+
+  /** Fails the run because this thread, which calls the method, has thrown. It does not return. */
+  public void fail(Throwable failure) {
+    threads.lifecycle.fail(this, failure);
+  }
+
+  /** See {@link RunThreads#await}, but without a switch first. The calling thread is this one. */
+  public boolean await(
+      List<Runner> waiters, BooleanSupplier condition, long until, Supplier<String> what)
       throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
@@ -139,19 +203,20 @@ public final class Runner {
     threads.scope().watch().runs(Thread.currentThread());
   }
 
-  void awaitUninterruptibly(
+  /** The same, except that an interrupt stays pending. */
+  public void awaitUninterruptibly(
       List<Runner> waiters, BooleanSupplier condition, long until, Supplier<String> what) {
-    boolean interrupted = false;
     while (true) {
       try {
         await(waiters, condition, until, what);
         break;
       } catch (InterruptedException later) {
-        interrupted = true;
+        deferredInterrupt = true;
       }
     }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    if (deferredInterrupt) {
+      deferredInterrupt = false;
+      carrier().interruptWithoutYielding();
     }
   }
 

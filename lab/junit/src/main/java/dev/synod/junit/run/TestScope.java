@@ -24,7 +24,7 @@ public final class TestScope implements AutoCloseable {
   public TestScope(RunSettings settings, OwnCode own) {
     this.settings = settings;
     this.own = own;
-    this.watch = EscapeWatch.start(own);
+    this.watch = EscapeWatch.start(own, settings.instrumented());
   }
 
   /** Returns the settings. */

@@ -10,8 +10,13 @@ final class Baton {
   /** The running thread. The previous one writes it. */
   private volatile @Nullable SimulatedThread holder;
 
+  private final Carriers carriers;
   private volatile boolean finished;
   private @Nullable Thread driver;
+
+  Baton(Carriers carriers) {
+    this.carriers = carriers;
+  }
 
   @Nullable SimulatedThread holder() {
     return holder;
@@ -32,18 +37,26 @@ final class Baton {
       LockSupport.unpark(driver);
       return;
     }
+    // The thread can run as soon as it is the holder, so its fields are read first.
+    boolean launched = next.launched;
+    MonitorWait wait = next.monitorWait;
+    next.launched = true;
     holder = next;
-    if (next.thread.getState() == Thread.State.NEW) {
-      next.thread.start();
+    if (!launched) {
+      carriers.start(next.thread);
+    } else if (wait != null) {
+      wait.resume();
     } else {
-      LockSupport.unpark(next.thread);
+      carriers.unpark(next.thread);
     }
   }
 
   /** Lets another thread run, and returns when it is the caller's turn again. */
   void passAndWait(SimulatedThread me, @Nullable SimulatedThread next) {
-    boolean interrupted = Thread.interrupted();
+    me.interrupted |= Thread.interrupted();
+    MonitorWait wait = me.monitorWait;
     passTo(next);
+    boolean interrupted = wait != null && wait.pause();
     while (holder != me) {
       LockSupport.park(this);
       interrupted |= Thread.interrupted();

@@ -6,6 +6,7 @@ import dev.synod.simulator.threads.SimulatedThread.Wake;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** All threads that have not ended: ready, waiting, or ending after a crash. */
@@ -16,6 +17,7 @@ final class LiveThreads {
   private final List<SimulatedThread> alive = new ArrayList<>();
   private final List<SimulatedThread> ready = new ArrayList<>();
   private final ArrayDeque<SimulatedThread> dying = new ArrayDeque<>();
+  private final List<SimulatedThread> releasing = new ArrayList<>();
   private int foreground;
 
   LiveThreads(Prng random, @Nullable Selector selector) {
@@ -61,7 +63,36 @@ final class LiveThreads {
 
   /** The next thread that has to end; null if there is none. */
   @Nullable SimulatedThread pollDying() {
-    return dying.pollFirst();
+    for (SimulatedThread thread : dying) {
+      if (thread.monitorWait == null || thread.monitorWait.isFree()) {
+        dying.remove(thread);
+        return thread;
+      }
+    }
+    return null;
+  }
+
+  /** Sets or clears the monitor that the running thread releases while others run. */
+  void setMonitorWait(SimulatedThread thread, @Nullable MonitorWait wait) {
+    thread.monitorWait = wait;
+    releasing.remove(thread);
+    if (wait != null) {
+      releasing.add(thread);
+    }
+  }
+
+  /** Makes the threads that have released a monitor ready only while they can take it back. */
+  void reviewMonitors() {
+    for (int at = 0; at < releasing.size(); at++) {
+      SimulatedThread thread = releasing.get(at);
+      MonitorWait wait = Objects.requireNonNull(thread.monitorWait);
+      if (wait.excluded && wait.isFree()) {
+        wait.excluded = false;
+        makeReady(thread);
+      } else if (thread.state == State.READY && !wait.isFree() && ready.remove(thread)) {
+        wait.excluded = true;
+      }
+    }
   }
 
   void beginWait(SimulatedThread thread, List<SimulatedThread> waiters, String what) {
@@ -91,7 +122,7 @@ final class LiveThreads {
     if (thread.state == State.WAITING && thread.interruptible) {
       wake(thread, Wake.INTERRUPTED);
     } else if (thread.state == State.RUNNING) {
-      thread.thread.interrupt();
+      thread.raiseInterrupt();
     } else if (thread.state != State.ENDED) {
       thread.interrupted = true;
     }
@@ -132,7 +163,7 @@ final class LiveThreads {
     ready.remove(thread);
     thread.process.held.remove(thread);
     leaveWaiters(thread);
-    if (thread.thread.getState() == Thread.State.NEW) {
+    if (!thread.launched) {
       ended(thread);
     } else {
       thread.state = State.READY;

@@ -29,9 +29,9 @@ public final class Scheduler {
   private final RunLimits limits;
   final Scheduling scheduling;
   private final EventQueue events = new EventQueue(64);
-  private final LiveThreads roster;
+  final LiveThreads roster;
   private final Watchdog watchdog;
-  private final Baton baton = new Baton();
+  final Baton baton;
 
   private volatile @Nullable Outcome outcome;
 
@@ -42,7 +42,7 @@ public final class Scheduler {
   private boolean choosing = true;
 
   private long steps;
-  private int started;
+  int started;
   private long now;
   private long hash;
 
@@ -54,6 +54,7 @@ public final class Scheduler {
   /** Creates a scheduler with no processes, which selects and runs threads as specified. */
   public Scheduler(long seed, RunLimits limits, Scheduling scheduling) {
     this.scheduling = scheduling;
+    baton = new Baton(scheduling.carriers());
     Prng all = new Prng(seed);
     random = all.split("schedule");
     processes = all.split("processes");
@@ -137,7 +138,11 @@ public final class Scheduler {
     SimulatedThread thread =
         new SimulatedThread(started++, name, process, kind, () -> live(self[0], work));
     self[0] = thread;
-    if (process.crashed() || outcome != null) {
+    return admit(thread);
+  }
+
+  SimulatedThread admit(SimulatedThread thread) {
+    if (thread.process.crashed() || outcome != null) {
       thread.state = State.ENDED;
     } else {
       roster.add(thread);
@@ -156,6 +161,11 @@ public final class Scheduler {
         end(new Outcome.Threw(me.name, failure));
       }
     }
+    finish(me);
+  }
+
+  void finish(SimulatedThread me) {
+    me.executing = false;
     if (baton.holder() == me) {
       roster.ended(me);
       baton.passTo(choose());
@@ -216,8 +226,7 @@ public final class Scheduler {
     }
     if (++me.callsAfterCrash > MOST_CALLS_AFTER_CRASH) {
       end(new Outcome.Blocked(me.name, Watchdog.stack(me.thread)));
-      roster.ended(me);
-      baton.passTo(choose());
+      finish(me);
       while (true) { // the thread catches every error, so only parking stops it
         LockSupport.park(this);
       }
@@ -234,6 +243,7 @@ public final class Scheduler {
     me.interruptible = true;
     block(me, waiters, what, process.instantOf(deadline));
     if (me.wake == Wake.INTERRUPTED) {
+      me.wake = Wake.CALLED;
       throw new InterruptedException();
     }
   }
@@ -293,6 +303,7 @@ public final class Scheduler {
   // ---- switches between threads
 
   private void switchThread(SimulatedThread me) {
+    me.executing = false;
     SimulatedThread next = choose();
     if (next != me) {
       baton.passAndWait(me, next);
@@ -300,12 +311,13 @@ public final class Scheduler {
     resumed(me);
   }
 
-  private void resumed(SimulatedThread me) {
+  void resumed(SimulatedThread me) {
+    me.executing = true;
     choosing = false;
     me.state = State.RUNNING;
     if (me.interrupted) {
       me.interrupted = false;
-      Thread.currentThread().interrupt();
+      me.raiseInterrupt();
     }
     requireAlive(me);
   }
@@ -330,6 +342,7 @@ public final class Scheduler {
       if (dying != null || outcome != null) {
         return dying;
       }
+      roster.reviewMonitors();
       if (roster.hasReady()) {
         SimulatedThread chosen = roster.drawReady();
         hash = Prng.mix(hash + GOLDEN * (now + 1) + chosen.number);
@@ -355,6 +368,7 @@ public final class Scheduler {
       now = Math.max(now, events.at());
       happen();
     } else if (events.size() == 0) {
+      scheduling.carriers().beforeDeadlock();
       end(new Outcome.Deadlocked(roster.describe()));
     } else {
       end(new Outcome.OutOfTime(roster.describe()));

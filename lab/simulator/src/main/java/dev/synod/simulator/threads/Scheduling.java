@@ -6,11 +6,10 @@ import org.jspecify.annotations.Nullable;
  * How a scheduler selects and runs threads.
  *
  * @param selector selects each thread; if it is null, the seed does
- * @param platformThreads whether platform threads execute the simulated ones. They switch more
- *     slowly than virtual threads, but any number of them can wait while they hold a JVM monitor.
+ * @param carriers the JVM threads that execute the simulated ones
  */
-public record Scheduling(@Nullable Selector selector, boolean platformThreads) {
+public record Scheduling(@Nullable Selector selector, Carriers carriers) {
 
   /** The seed selects among virtual threads. */
-  public static final Scheduling RANDOM = new Scheduling(null, false);
+  public static final Scheduling RANDOM = new Scheduling(null, Carriers.VIRTUAL);
 }

@@ -76,6 +76,16 @@ public final class SimulatedProcess {
     return scheduler.start(this, threadName, Kind.FOREGROUND, work);
   }
 
+  /**
+   * Takes over a platform thread that has not been started, as a background thread. The scheduler
+   * starts it; it must call {@link SimulatedThread#begin} and {@link SimulatedThread#finish}. No
+   * other thread runs during this call.
+   */
+  public SimulatedThread adopt(String threadName, Thread thread) {
+    return scheduler.admit(
+        new SimulatedThread(scheduler.started++, threadName, this, Kind.PLATFORM, thread));
+  }
+
   /** Returns the calling thread. */
   public SimulatedThread current() {
     return scheduler.running(this);

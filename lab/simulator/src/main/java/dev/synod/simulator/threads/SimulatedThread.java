@@ -2,6 +2,7 @@ package dev.synod.simulator.threads;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a simulated process. */
@@ -64,16 +65,92 @@ public final class SimulatedThread {
   /** How many ports it has called since its process crashed. */
   int callsAfterCrash;
 
+  /** Whether its JVM thread has been started, which happens at its first turn. */
+  boolean launched;
+
+  /** Whether it runs its own code, and not the scheduler's. Only the thread itself writes this. */
+  volatile boolean executing;
+
+  @Nullable MonitorWait monitorWait;
+
   SimulatedThread(int number, String name, SimulatedProcess process, Kind kind, Runnable work) {
+    this(
+        number,
+        name,
+        process,
+        kind,
+        // Nothing of the thread that happens to start it may influence the run.
+        process
+            .scheduler()
+            .scheduling
+            .carriers()
+            .builder()
+            .name(process.name() + "/" + name)
+            .inheritInheritableThreadLocals(false)
+            .unstarted(work));
+  }
+
+  SimulatedThread(int number, String name, SimulatedProcess process, Kind kind, Thread thread) {
     this.number = number;
     this.name = process.name() + "/" + name;
     this.process = process;
     this.foreground = kind == Kind.FOREGROUND;
     this.virtual = kind == Kind.VIRTUAL;
-    // Nothing of the thread that happens to start it may influence the run.
-    boolean platform = process.scheduler().scheduling.platformThreads();
-    Thread.Builder builder = platform ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-    thread = builder.name(this.name).inheritInheritableThreadLocals(false).unstarted(work);
+    this.thread = thread;
+  }
+
+  /** Returns the JVM thread that executes this one. */
+  public Thread jvmThread() {
+    return thread;
+  }
+
+  /** Returns whether the thread runs its own code, and neither waits nor selects the next one. */
+  public boolean isExecuting() {
+    return executing;
+  }
+
+  /** Returns whether the caller is the thread that this one's scheduler currently runs. */
+  public boolean isCalledByItsRun() {
+    SimulatedThread holder = process.scheduler().baton.holder();
+    return holder != null && holder.thread == Thread.currentThread();
+  }
+
+  /** Begins the first turn of an {@linkplain SimulatedProcess#adopt adopted} thread. */
+  public void begin() {
+    process.scheduler().resumed(this);
+  }
+
+  /** Ends an adopted thread, which calls this method last, and lets the next one run. */
+  public void finish() {
+    process.scheduler().finish(this);
+  }
+
+  /**
+   * Makes the thread, which calls this method, release a JVM monitor whenever it lets others run.
+   *
+   * @param free whether no other simulated thread holds the monitor; the thread runs only then
+   */
+  public void releaseWhileWaiting(Object monitor, BooleanSupplier free) {
+    process.scheduler().roster.setMonitorWait(this, new MonitorWait(monitor, free));
+  }
+
+  /** Ends the effect of {@link #releaseWhileWaiting}. */
+  public void stopReleasing() {
+    process.scheduler().roster.setMonitorWait(this, null);
+  }
+
+  /** Interrupts the thread without letting another one run first. */
+  public void interruptWithoutYielding() {
+    process.scheduler().roster.interrupt(this);
+  }
+
+  /** Returns the interrupt status of a thread that is not running. */
+  public boolean isInterrupted() {
+    return interrupted || wake == Wake.INTERRUPTED;
+  }
+
+  void raiseInterrupt() {
+    process.scheduler().scheduling.carriers().interrupt(thread);
   }
 
   /** Interrupts the thread. Has no effect if it has finished. */

@@ -1,0 +1,121 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.agent.hooks.ControlledThread;
+import dev.synod.agent.hooks.Installation;
+import dev.synod.agent.hooks.Natives;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.run.ThreadControl;
+import dev.synod.simulator.threads.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The threads of one run under the agent. */
+public final class ControlledRun implements ThreadControl {
+
+  /** The JDK and libraries number their threads and pools with counters that outlive a run. */
+  private static final Pattern COUNTERS =
+      Pattern.compile("[-_#@ ]*\\p{XDigit}*\\d\\p{XDigit}*\\b|\\d+");
+
+  final RunThreads threads;
+  final Monitors monitors = new Monitors();
+  final Locks locks = new Locks(this);
+  final RealThreads realThreads;
+  final SwitchBudget budget;
+  private final List<ThreadLink> links = new ArrayList<>();
+  private final Map<String, Integer> names = new HashMap<>();
+
+  private ControlledRun(RunThreads threads) {
+    this.threads = threads;
+    this.realThreads = new RealThreads(threads.scope());
+    this.budget = new SwitchBudget(threads.scope());
+  }
+
+  /** Returns what creates the control of each run, or null if the JVM runs without the agent. */
+  public static @Nullable Function<RunThreads, ThreadControl> ifInstalled() {
+    return Installation.isInstalled() ? ControlledRun::new : null;
+  }
+
+  @Override
+  public void add(Runner runner, Thread thread) {
+    ThreadLink link = new ThreadLink(this, runner, thread);
+    links.add(link);
+    ControlledThread.register(thread, link);
+  }
+
+  /** Returns the link of a thread of this run, or null for any other thread. */
+  @Nullable ThreadLink linkOf(@Nullable Thread thread) {
+    ControlledThread entry = thread == null ? null : ControlledThread.of(thread);
+    return entry != null && entry.control() instanceof ThreadLink link && link.run.equals(this)
+        ? link
+        : null;
+  }
+
+  List<ThreadLink> links() {
+    return links;
+  }
+
+  /** Returns a name for the trace that is the same in equal runs. */
+  String nameOf(Thread thread) {
+    String name = COUNTERS.matcher(thread.getName()).replaceAll("");
+    boolean plain = !name.isEmpty() && name.equals(thread.getName());
+    String stem = name.isEmpty() ? "thread" : name;
+    int number = names.merge(stem, 1, Integer::sum);
+    return plain && number == 1 ? stem : stem + "-" + number;
+  }
+
+  /** Any number of platform threads can wait while they hold a monitor, also on JDK 21. */
+  @Override
+  public Thread.Builder builder() {
+    return Thread.ofPlatform().daemon();
+  }
+
+  @Override
+  public void start(Thread thread) {
+    Natives.start(thread);
+  }
+
+  @Override
+  public void unpark(Thread thread) {
+    Natives.unpark(thread);
+  }
+
+  @Override
+  public void interrupt(Thread thread) {
+    Natives.interrupt(thread);
+  }
+
+  @Override
+  public void beforeDeadlock() {
+    links.forEach(link -> link.waits.refreshDescription());
+    if (links.stream().anyMatch(ThreadLink::canBeWokenByRealThread)) {
+      realThreads.allowLateWakeUp();
+    }
+  }
+
+  @Override
+  public void close(Outcome outcome) {
+    links.forEach(link -> ControlledThread.unregister(link.thread));
+    if (!(outcome instanceof Outcome.Ended)) {
+      realThreads.reportUnansweredHandOver();
+    }
+    Installation.failures().forEach(this::reportUnchanged);
+  }
+
+  private void reportUnchanged(String className, String reason) {
+    if (!threads.scope().own().ignores(List.of(new StackTraceElement(className, "", null, 0)))) {
+      threads
+          .scope()
+          .watch()
+          .report(
+              "the agent could not rewrite %s, so its waits and clocks are real: %s\n"
+                      .formatted(className, reason)
+                  + "If the class does not affect the test, exclude it with Simulation.ignoring.");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+
+/**
+ * Lets virtual time pass for a thread that spins. Time advances only when threads wait, so a loop
+ * that polls the clock or a flag would never end. The delays start small, so that code that merely
+ * computes is not held up, and grow, so that waiting for minutes fits into the step limit.
+ */
+final class Spins {
+
+  private static final int ROUND = 1_000;
+  private static final long MICROSECOND = 1_000;
+
+  private final RunThreads threads;
+  private final Runner runner;
+  private final Waits waits;
+  private long polls;
+  private long yields;
+  private int stepsBefore;
+  private boolean killed;
+
+  /** Frameworks read the clock more often when they are cold, so their count restarts sooner. */
+  private long quietPolls;
+
+  private long quietAt;
+
+  Spins(RunThreads threads, Runner runner, Waits waits) {
+    this.threads = threads;
+    this.runner = runner;
+    this.waits = waits;
+  }
+
+  /** The thread waits for something, so it has not been spinning. */
+  void reset() {
+    polls = 0;
+    yields = 0;
+  }
+
+  /** The thread accesses shared state. */
+  void poll() {
+    resetAfterProgress();
+    if (++polls % ROUND == 0) {
+      waits.spin(delay(polls / ROUND));
+    }
+  }
+
+  /** The thread says that it spins, so others must get a turn. */
+  void yieldToOthers() {
+    resetAfterProgress();
+    yields++;
+    waits.spin(2 * MICROSECOND + yields * yields);
+  }
+
+  /** Returns the virtual time. */
+  long readClock() {
+    pollQuietly();
+    return threads.now();
+  }
+
+  /** The thread may be spinning, in code that must not affect the schedule otherwise. */
+  void pollQuietly() {
+    quietPolls = quietAt == threads.now() ? quietPolls + 1 : 1;
+    if (quietPolls % ROUND == 0) {
+      waits.spin(delay(quietPolls / ROUND));
+    }
+    quietAt = threads.now();
+  }
+
+  /** A killed thread gets a whole round for its {@code finally} blocks. */
+  private void resetAfterProgress() {
+    if (runner.steps() != stepsBefore || runner.isKilled() != killed) {
+      stepsBefore = runner.steps();
+      killed = runner.isKilled();
+      reset();
+    }
+  }
+
+  private static long delay(long round) {
+    return MICROSECOND * round + round * round;
+  }
+}

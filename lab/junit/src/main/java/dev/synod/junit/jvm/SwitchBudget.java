@@ -1,0 +1,47 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.junit.run.TestScope;
+import java.util.Locale;
+
+/**
+ * Limits the optional switch points of a run. Each one costs a step, so correct code that merely
+ * computes for long would exceed the step limit. After a fifth of that limit, the distance between
+ * the points that are used doubles at regular intervals.
+ */
+final class SwitchBudget {
+
+  private static final int WIDEST_SHIFT = 30;
+
+  private final TestScope scope;
+  private final long unlimited;
+  private final long perDoubling;
+  private long used;
+  private long skipping;
+
+  SwitchBudget(TestScope scope) {
+    this.scope = scope;
+    long steps = scope.settings().limits().steps();
+    this.unlimited = steps / 5;
+    this.perDoubling = Math.max(1, steps / 100);
+  }
+
+  /** Returns whether the next switch point is used. */
+  boolean allows() {
+    if (skipping > 0) {
+      skipping--;
+      return false;
+    }
+    if (used == unlimited) {
+      scope.caveat(
+          String.format(
+              Locale.ROOT,
+              "Some runs passed more than %,d switch points, and used only a sample of the rest"
+                  + " (see withSteps).",
+              unlimited));
+    }
+    if (++used > unlimited) {
+      skipping = 1L << Math.min(WIDEST_SHIFT, (used - unlimited) / perDoubling);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,332 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.agent.hooks.Control;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Trace;
+import dev.synod.simulator.threads.ProcessCrashedError;
+import java.time.Instant;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the hooks that one thread calls, and those that concern it, to its run. */
+@SuppressWarnings("ReferenceEquality") // Monitors and threads are compared by identity.
+final class ThreadLink implements Control {
+
+  /** About nine years: readings from before the run lie in the past, as for the time of day. */
+  private static final long NANO_ORIGIN = 1L << 58;
+
+  final ControlledRun run;
+  final Runner runner;
+  final Thread thread;
+  final Waits waits;
+  private final RunThreads threads;
+  private final Spins spins;
+
+  /** The monitor that the thread waits to acquire. */
+  @Nullable Object wanted;
+
+  /** The monitor on which the thread is in {@link Object#wait}. Real threads read this. */
+  volatile @Nullable Object released;
+
+  /** The object for which the thread is parked, if it names one. */
+  @Nullable Object blocker;
+
+  /** The number of monitors that the thread holds in the JDK and in frameworks. */
+  int quietHolds;
+
+  private volatile boolean parked;
+  private boolean permit;
+  private boolean leavingCondition;
+
+  ThreadLink(ControlledRun run, Runner runner, Thread thread) {
+    this.run = run;
+    this.runner = runner;
+    this.thread = thread;
+    this.threads = run.threads;
+    this.waits = new Waits(run, runner);
+    this.spins = new Spins(threads, runner, waits);
+  }
+
+  @Override
+  public boolean isActive() {
+    runner.beginIfAdopted();
+    return runner.carrier().isExecuting() && !runner.isOutside();
+  }
+
+  @Override
+  public long nanoTime() {
+    return NANO_ORIGIN + spins.readClock();
+  }
+
+  @Override
+  public Instant instant() {
+    return RunThreads.START.plusNanos(spins.readClock());
+  }
+
+  @Override
+  public void switchPoint() {
+    if (quietHolds > 0 || !runner.isPreemptible()) {
+      return;
+    }
+    spins.poll();
+    if (threads.roster().size() > 1 && !runner.isKilled() && run.budget.allows()) {
+      threads.preempt(waits::libraryLine);
+    }
+  }
+
+  @Override
+  public void spin(boolean quiet) {
+    if (quiet || quietHolds > 0) {
+      spins.pollQuietly();
+    } else {
+      spins.yieldToOthers();
+    }
+  }
+
+  @Override
+  public void sleep(long nanos) throws InterruptedException {
+    if (nanos == 0 && !thread.isInterrupted()) {
+      spin(false);
+      return;
+    }
+    spins.reset();
+    threads.atomically(threads::interleave);
+    waits.interruptibly(() -> false, nanos, () -> "sleeps " + Trace.time(nanos));
+  }
+
+  @Override
+  public boolean park(long nanos) {
+    Object object = LockSupport.getBlocker(thread);
+    if (permit || nanos <= 0 || thread.isInterrupted()) {
+      permit = false;
+      spins.pollQuietly();
+    } else if (object != null && Locks.isLock(object) && run.locks.isHeldReally(object, this)) {
+      return false;
+    } else {
+      parkFor(object, nanos);
+    }
+    return true;
+  }
+
+  private void parkFor(@Nullable Object object, long nanos) {
+    spins.reset();
+    blocker = object;
+    parked = true;
+    try {
+      waits.interruptibly(() -> permit, nanos, () -> describePark(object));
+    } catch (InterruptedException interrupted) {
+      permit = true;
+      run.interrupt(thread);
+    } catch (ProcessCrashedError killed) {
+      if (!(object instanceof Condition) || leavingCondition) {
+        throw killed;
+      }
+      // The condition may outlive the run. An interrupt makes the JDK dequeue the thread and
+      // reacquire the lock; the error is thrown when the wait ends.
+      leavingCondition = true;
+      run.interrupt(thread);
+    } finally {
+      if (!permit && !Locks.isLock(object)) {
+        run.realThreads.waitedInVain();
+      }
+      parked = false;
+      blocker = null;
+      permit = false;
+    }
+  }
+
+  private String describePark(@Nullable Object object) {
+    if (object == null) {
+      return "is parked";
+    }
+    ThreadLink holder = Locks.isLock(object) ? run.locks.holderOf(object) : null;
+    String type =
+        object instanceof Condition ? "Condition" : object.getClass().getNestHost().getSimpleName();
+    return "waits for "
+        + Waits.withArticle(type)
+        + (holder == null ? "" : ", held by " + holder.runner.name());
+  }
+
+  void permit() {
+    permit = true;
+    if (parked) {
+      waits.wake();
+    }
+  }
+
+  boolean canBeWokenByRealThread() {
+    return released != null || (parked && !Locks.isLock(blocker));
+  }
+
+  @Override
+  public void requireAlive() {
+    leavingCondition = false;
+    waits.requireAlive();
+  }
+
+  @Override
+  public void enter(Object monitor, boolean quiet) {
+    run.monitors.enter(this, monitor, quiet);
+  }
+
+  @Override
+  public void exit() {
+    run.monitors.exit(this);
+  }
+
+  @Override
+  public void await(Object monitor, long nanos) throws InterruptedException {
+    spins.reset();
+    run.monitors.await(this, monitor, nanos);
+  }
+
+  @Override
+  public boolean signal(Object monitor, boolean all) {
+    return run.monitors.signal(this, monitor, all, quietHolds == 0);
+  }
+
+  @Override
+  public void reads(Object lock, int change) {
+    run.locks.read(this, lock, change);
+  }
+
+  @Override
+  public void blocksReally(@Nullable Object monitor) {
+    if (!runner.isOutside()) {
+      return;
+    }
+    Object lock = LockSupport.getBlocker(thread);
+    ThreadLink holder =
+        monitor != null
+            ? run.monitors.rivalFor(monitor, this)
+            : lock != null && Locks.isLock(lock) ? run.locks.holderOf(lock) : null;
+    if (holder != null && holder != this) {
+      throw new IllegalStateException(
+          "%s needs a lock that %s holds, while the simulation stands still"
+              .formatted(runner.name(), holder.runner.name()));
+    }
+  }
+
+  @Override
+  public boolean start(Thread child) {
+    // The JDK's own service threads, such as the cleaner, belong to the JVM.
+    if (child.getClass().getName().startsWith("jdk.internal.")) {
+      return false;
+    }
+    waits.requireAlive();
+    Runner started = threads.adopt(run.nameOf(child), child);
+    waits.note(() -> "starts " + started.name());
+    return true;
+  }
+
+  @Override
+  public boolean join(Thread other, long nanos) throws InterruptedException {
+    ThreadLink link = run.linkOf(other);
+    if (link != null && !link.runner.hasEnded()) {
+      spins.reset();
+      waits.interruptibly(
+          threads.roster().waiters(),
+          link.runner::hasEnded,
+          nanos,
+          () -> "waits for " + link.runner.name() + " to end");
+    }
+    return link != null;
+  }
+
+  @Override
+  public void wakesRealThread(Thread real) {
+    Object object = LockSupport.getBlocker(real);
+    if (object != null && Locks.isLock(object)) {
+      run.locks.passToRealThread(object);
+    } else {
+      run.realThreads.isWoken(real, runner.name());
+    }
+  }
+
+  @Override
+  public boolean uncaught(Throwable failure) {
+    if (runner.isKilled()) {
+      return true;
+    }
+    boolean handled =
+        thread.getUncaughtExceptionHandler().getClass() != ThreadGroup.class
+            || Thread.getDefaultUncaughtExceptionHandler() != null;
+    if (handled && !(failure instanceof AssertionError)) {
+      threads.note(() -> "passes " + Trace.name(failure) + " to its uncaught exception handler");
+      return false;
+    }
+    try {
+      runner.fail(failure);
+    } catch (ProcessCrashedError over) {
+      // The failure has ended the run, and the thread has nothing left to unwind.
+    }
+    return true;
+  }
+
+  @Override
+  public void end() {
+    runner.endIfAdopted();
+  }
+
+  @Override
+  public boolean unparked() {
+    if (runner.carrier().isCalledByItsRun()) {
+      // A thread that does real work parks really, even for itself.
+      boolean simulated = thread != Thread.currentThread() || !runner.isOutside();
+      if (simulated) {
+        permit();
+      }
+      return simulated;
+    }
+    if (parked) {
+      run.realThreads.wakes(runner.name());
+    }
+    return false;
+  }
+
+  @Override
+  public boolean interrupted() {
+    if (!runner.carrier().isCalledByItsRun()) {
+      if (!runner.carrier().isExecuting() && !runner.hasEnded()) {
+        run.realThreads.wakes(runner.name());
+      }
+      return false;
+    }
+    ThreadLink caller = run.linkOf(Thread.currentThread());
+    if (caller != null && !runner.hasEnded()) {
+      caller.waits.note(() -> "interrupts " + runner.name());
+    }
+    runner.carrier().interruptWithoutYielding();
+    return true;
+  }
+
+  @Override
+  public boolean notified(Object monitor) {
+    if (released != monitor) {
+      return false;
+    }
+    if (runner.carrier().isCalledByItsRun()) {
+      return run.monitors.wake(this);
+    }
+    run.realThreads.wakes(runner.name());
+    return true;
+  }
+
+  @Override
+  public Thread.@Nullable State state() {
+    if (!runner.carrier().isCalledByItsRun()) {
+      return null;
+    }
+    if (runner.hasEnded()) {
+      return Thread.State.TERMINATED;
+    }
+    return wanted == null ? waits.state() : Thread.State.BLOCKED;
+  }
+
+  @Override
+  public @Nullable Boolean interruptStatus() {
+    return runner.carrier().isCalledByItsRun() ? runner.isInterrupted() : null;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.trace.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The waits of one thread, and how they appear in the trace and in the report of a deadlock. */
+final class Waits {
+
+  static final long FOREVER = RunThreads.NEVER;
+
+  private static final Pattern PLUMBING =
+      Pattern.compile("(java|jdk|sun|dev\\.synod\\.(agent|junit|simulator))\\..*");
+
+  private static final StackWalker STACK =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+  private final ControlledRun run;
+  private final RunThreads threads;
+  private final Runner runner;
+  private final List<Runner> self = new ArrayList<>();
+  private @Nullable Supplier<String> reason;
+  private String library = "";
+
+  /** Computed ahead, because a deadlock is reported after its threads have released their locks. */
+  private String description = "";
+
+  private Thread.State state = Thread.State.RUNNABLE;
+
+  Waits(ControlledRun run, Runner runner) {
+    this.run = run;
+    this.threads = run.threads;
+    this.runner = runner;
+  }
+
+  /** Waits for a condition, which {@link #wake} announces. Returns whether it holds. */
+  boolean interruptibly(BooleanSupplier condition, long nanos, Supplier<String> what)
+      throws InterruptedException {
+    return interruptibly(self, condition, nanos, what);
+  }
+
+  boolean interruptibly(
+      List<Runner> waiters, BooleanSupplier condition, long nanos, Supplier<String> what)
+      throws InterruptedException {
+    boolean shown = begin(nanos, what);
+    try {
+      boolean holds = runner.await(waiters, condition, threads.deadline(nanos), () -> description);
+      if (shown && !holds && !description.startsWith("sleeps")) {
+        threads.note(() -> "times out");
+      }
+      return holds;
+    } finally {
+      end();
+    }
+  }
+
+  void uninterruptibly(BooleanSupplier condition, long nanos, Supplier<String> what) {
+    begin(nanos, what);
+    try {
+      runner.awaitUninterruptibly(self, condition, threads.deadline(nanos), () -> description);
+    } finally {
+      end();
+    }
+  }
+
+  /** Lets time pass without an event in the trace. */
+  void spin(long nanos) {
+    requireAlive();
+    runner.awaitUninterruptibly(self, () -> false, threads.deadline(nanos), () -> "spins");
+  }
+
+  private boolean begin(long nanos, Supplier<String> what) {
+    requireAlive();
+    state = nanos == FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+    if (!threads.isTraced()) {
+      description = "waits";
+      return false;
+    }
+    String place = libraryPlace();
+    // A thread that runs only the JDK's code is a pool's worker without a task.
+    reason = place == null ? () -> "is idle" : what;
+    library = place == null ? "" : place;
+    refreshDescription();
+    if (place != null) {
+      boolean timeout = nanos != FOREVER && !description.startsWith("sleeps");
+      threads.note(() -> timeout ? description + ", at most " + Trace.time(nanos) : description);
+    }
+    return place != null;
+  }
+
+  private void end() {
+    state = Thread.State.RUNNABLE;
+    reason = null;
+  }
+
+  void refreshDescription() {
+    if (reason != null) {
+      description = reason.get() + library;
+    }
+  }
+
+  void wake() {
+    threads.wake(self);
+  }
+
+  Thread.State state() {
+    return state;
+  }
+
+  /** Unwinds a thread whose process has crashed or whose run has ended. */
+  void requireAlive() {
+    if (runner.isKilled()) {
+      threads.enter();
+    }
+  }
+
+  /** Adds an event of the calling thread to the trace, with the line of the library, if any. */
+  void note(Supplier<String> event) {
+    if (threads.isTraced()) {
+      String line = libraryLine();
+      threads.note(() -> event.get() + line);
+    }
+  }
+
+  String libraryLine() {
+    return Objects.requireNonNullElse(libraryPlace(), "");
+  }
+
+  /**
+   * Returns the innermost line outside the JDK if it is in a library, nothing if it is the
+   * project's, which the trace shows anyway, and null if there is none.
+   */
+  private @Nullable String libraryPlace() {
+    return STACK
+        .walk(frames ->
+            frames
+                .filter(frame -> isOwn(frame) || !PLUMBING.matcher(frame.getClassName()).matches())
+                .findFirst())
+        .map(frame -> isOwn(frame) ? "" : where(List.of(frame.toStackTraceElement())))
+        .orElse(null);
+  }
+
+  private boolean isOwn(StackWalker.StackFrame frame) {
+    return run.threads.scope().own().has(frame.getDeclaringClass());
+  }
+
+  /** Returns the innermost line outside the JDK and the simulation, as a suffix of a sentence. */
+  static String where(List<StackTraceElement> stack) {
+    return stack.stream()
+        .filter(frame ->
+            frame.getFileName() != null && !PLUMBING.matcher(frame.getClassName()).matches())
+        .findFirst()
+        .map(frame -> " in " + frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse("");
+  }
+
+  /** Names an object by its class, because anything else would run its code or differ by JVM. */
+  static String nameOf(Object object) {
+    return object instanceof Class<?> type
+        ? "class " + simpleName(type)
+        : withArticle(simpleName(object.getClass()));
+  }
+
+  static String withArticle(String name) {
+    return ("AEIOU".indexOf(name.charAt(0)) < 0 ? "a " : "an ") + name;
+  }
+
+  private static String simpleName(Class<?> type) {
+    String name =
+        type.getSimpleName().isEmpty() ? type.getNestHost().getSimpleName() : type.getSimpleName();
+    return name.replaceFirst("\\$\\$.*", "");
+  }
+}

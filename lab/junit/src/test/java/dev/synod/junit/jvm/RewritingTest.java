@@ -1,0 +1,119 @@
+package dev.synod.junit.jvm;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.Simulation;
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+class RewritingTest {
+
+  @SuppressWarnings("serial") // The test is about the default.
+  private static final class Account implements Serializable {
+    synchronized void close() {}
+  }
+
+  /** Loads a class that has no room for a hook, and simulates with and without ignoring it. */
+  static final class Program {
+    public static void main(String[] arguments) {
+      define("Huge", Opcodes.V21, 65_534);
+      Simulation.seeds(1).ignoring("Huge").explore(run -> Thread.sleep(1));
+      System.out.println("ignored");
+      Simulation.seeds(1).explore(run -> Thread.sleep(1));
+    }
+  }
+
+  /** Defines a class whose static synchronized method {@code work} does nothing, at some length. */
+  private static Class<?> define(String name, int version, int length) {
+    ClassWriter writer = new ClassWriter(0);
+    writer.visit(version, Opcodes.ACC_PUBLIC, name, null, "java/lang/Object", null);
+    MethodVisitor method =
+        writer.visitMethod(
+            Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNCHRONIZED,
+            "work",
+            "()V",
+            null,
+            null);
+    for (int at = 0; at < length; at++) {
+      method.visitInsn(Opcodes.NOP);
+    }
+    method.visitInsn(Opcodes.RETURN);
+    method.visitMaxs(0, 0);
+    byte[] bytes = writer.toByteArray();
+    return new ClassLoader() {
+      Class<?> define() {
+        return defineClass(name, bytes, 0, bytes.length);
+      }
+    }.define();
+  }
+
+  private static String failureOfProgram(String options) throws Exception {
+    String agent =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> option.matches("-javaagent:.*(synod-|/)agent[^/]*\\.jar"))
+            .findFirst()
+            .orElseThrow();
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                agent + options,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Program.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes());
+    assertThat(process.waitFor()).as(output).isNotZero();
+    return output;
+  }
+
+  @Test
+  @Tag("agent-too")
+  void theDefaultSerialVersionDoesNotDependOnTheAgent() {
+    assertThat(ObjectStreamClass.lookup(Account.class).getSerialVersionUID())
+        .isEqualTo(-5210500443992659413L);
+  }
+
+  @Test
+  @WithAgent
+  void aClassForJavaOneIsRewritten() {
+    Class<?> old = define("Old", Opcodes.V1_1, 1);
+    Simulation.seeds(1)
+        .explore(run -> {
+          run.start(
+              "holder",
+              () -> {
+                synchronized (old) {
+                  Thread.sleep(2_000);
+                }
+              });
+          Thread.sleep(1_000);
+          old.getMethod("work").invoke(null);
+          assertThat(run.nanoTime()).isGreaterThan(SECONDS.toNanos(2));
+        });
+  }
+
+  @Test
+  @WithAgent
+  void aClassThatCannotBeRewrittenIsAnErrorUnlessItIsIgnored() throws Exception {
+    assertThat(failureOfProgram("=framework=dev.synod.junit.jvm"))
+        .contains("the agent could not rewrite Huge", "Method too large")
+        .contains("ignored\n");
+  }
+
+  @Test
+  @WithAgent
+  void anUnknownOptionStopsTheJvm() throws Exception {
+    assertThat(failureOfProgram("=projects=shop")).contains("unknown option \"projects=shop\"");
+  }
+}

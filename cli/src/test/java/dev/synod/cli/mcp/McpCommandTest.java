@@ -66,7 +66,13 @@ class McpCommandTest {
     Streams() {
       super(
           ServerParameters.builder(Path.of(System.getProperty("java.home"), "bin/java").toString())
-              .args("-cp", System.getProperty("java.class.path"), Main.class.getName(), "mcp")
+              .args(
+                  "-XX:TieredStopAtLevel=1",
+                  "-XX:+UseSerialGC",
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  Main.class.getName(),
+                  "mcp")
               .build(),
           McpJsonDefaults.getMapper());
     }

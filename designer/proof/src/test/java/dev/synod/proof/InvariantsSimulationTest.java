@@ -19,6 +19,8 @@ import dev.synod.design.architecture.ClassDesign.Survival;
 import dev.synod.design.architecture.Design;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,11 +33,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of invariant holds on sound replication, and is violated on the other. */
+@Scaled
 class InvariantsSimulationTest {
 
   private static final Design DESIGN = Designs.threeRegions();
   private static final ClassDesign STOCK = DESIGN.classes().getFirst();
-  private static final int SEEDS = Integer.getInteger("synod.invariants.seeds", 5);
+  private static final int SEEDS = Integer.getInteger("synod.invariants.seeds", Cases.of(2, 5));
   private static final int SEEDS_TO_BREAK = 200;
   private static final List<Survival> ONE_NODE =
       List.of(new Survival(FailureDomain.NODE, 1, Basis.HEURISTIC, null));

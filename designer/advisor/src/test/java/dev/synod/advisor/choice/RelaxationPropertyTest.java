@@ -7,6 +7,8 @@ import dev.synod.advisor.search.Score;
 import dev.synod.advisor.search.SelectedDeployment;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Goal;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +21,10 @@ import org.junit.jupiter.api.Test;
  * Asking for less never gives a worse answer: in a random file that can be met one requirement is
  * relaxed; it still can be met, and the first goal is met as well or better.
  */
+@Scaled
 class RelaxationPropertyTest {
 
-  private static final int FILES = 4;
+  private static final int FILES = Cases.of(2, 4);
 
   @Test
   void aRelaxedRequirementNeverWorsensADesign() throws Exception {

@@ -13,19 +13,22 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Design.Undecided;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Scaled
 class EngineChoicePropertyTest {
   private static final List<String> PLAIN = List.of("first", "second");
   private static final List<String> SUGGESTIVE =
       List.of("encounters", "sessionCache", "payments", "p99Ms", "timeline", "events");
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("synod.seeds", 4));
+    return LongStream.range(0, Long.getLong("synod.seeds", Cases.of(2, 4)));
   }
 
   private static Design design(String yaml) throws Exception {

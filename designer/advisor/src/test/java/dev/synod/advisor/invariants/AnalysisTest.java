@@ -10,12 +10,16 @@ import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.Semantics;
 import dev.synod.design.requirements.DataClass.StateKind;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Scaled
 class AnalysisTest {
 
   private static final Conflict REJECT = new Conflict(Semantics.REJECT, null, null);
@@ -208,6 +212,7 @@ class AnalysisTest {
 
   @Test
   void strangeIdsAndExpressionsDoNoHarm() {
+    SplittableRandom random = new SplittableRandom(1);
     for (String expr :
         List.of(
             "",
@@ -241,7 +246,9 @@ class AnalysisTest {
       for (InvariantType type : InvariantType.values()) {
         for (OperationKind kind : OperationKind.values()) {
           for (StateKind state : StateKind.values()) {
-            assertThat(of(type, expr, state, REJECT, kind, kind).verdict()).isNotNull();
+            if (random.nextInt(100) < Cases.of(20, 100)) {
+              assertThat(of(type, expr, state, REJECT, kind, kind).verdict()).isNotNull();
+            }
           }
         }
       }

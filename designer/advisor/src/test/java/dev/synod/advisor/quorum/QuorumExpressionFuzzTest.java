@@ -2,13 +2,16 @@ package dev.synod.advisor.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is given to the parser, it is an expression or one clear error. */
+@Scaled
 class QuorumExpressionFuzzTest {
 
-  private static final int CASES = 30_000;
+  private static final int CASES = Cases.of(6_000, 30_000);
 
   private static final String[] TOKENS = {
     "a",

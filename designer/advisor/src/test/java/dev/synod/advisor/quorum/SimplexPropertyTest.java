@@ -3,6 +3,8 @@ package dev.synod.advisor.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -11,9 +13,10 @@ import org.ojalgo.optimisation.ExpressionsBasedModel;
 import org.ojalgo.optimisation.Optimisation;
 
 /** The simplex method against ojAlgo on random programs, and against its own duals. */
+@Scaled
 class SimplexPropertyTest {
 
-  private static final int CASES = 5_000;
+  private static final int CASES = Cases.of(1_000, 5_000);
 
   /** A random program, all of whose variables are bounded by the last row. */
   private record Program(double[][] rows, double[] right, int equations, double[] cost) {

@@ -3,6 +3,8 @@ package dev.synod.advisor.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +16,10 @@ import org.ojalgo.optimisation.Variable;
  * Optimal strategies against a model of ojAlgo over all sets that are quorums after the failures,
  * not only the minimal ones, and against random strategies.
  */
+@Scaled
 class StrategyPropertyTest {
 
-  private static final int CASES = 700;
+  private static final int CASES = Cases.of(200, 700);
   private static final int NODES = 5;
 
   private record Problem(

@@ -9,6 +9,8 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.design.clouds.MachineType;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -18,9 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** On one engine, more load or more data never gets less capacity. */
+@Scaled
 class CapacityPropertyTest {
 
-  private static final int SEEDS = Integer.getInteger("synod.capacity.seeds", 16);
+  private static final int SEEDS = Integer.getInteger("synod.capacity.seeds", Cases.of(5, 16));
   private static final int STEPS = 3;
 
   /** The rounding error of the utilization in a design. */

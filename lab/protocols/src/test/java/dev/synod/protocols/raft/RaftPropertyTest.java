@@ -7,14 +7,17 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Whole clusters in a hostile network, a few thousand short lives of them. */
+@Scaled
 class RaftPropertyTest {
 
-  private static final int SEEDS = Integer.getInteger("raft.seeds", 60);
+  private static final int SEEDS = Integer.getInteger("raft.seeds", Cases.of(24, 60));
   private static final long FIRST = Long.getLong("raft.first", 0);
 
   /** Answers questions of configuration by chance. */

@@ -3,6 +3,8 @@ package dev.synod.patterns.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
@@ -13,9 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The header, compared with the grammar of RFC 9651 as one expression. */
+@Scaled
 class IdempotencyKeyFuzzTest {
 
-  private static final int RUNS = 200_000;
+  private static final int RUNS = Cases.of(30_000, 200_000);
   private static final String ALPHABET = "\"\"\"\\\\ ;;=aZ1.-?:*@%/\t\u00e4";
 
   private static final String STRING = "\"((?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*)\"";

@@ -3,13 +3,16 @@ package dev.synod.patterns.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class RecordCodecFuzzTest {
 
-  private static final int RUNS = 1_000;
+  private static final int RUNS = Cases.of(250, 1_000);
 
   private final ResultCodec<AllKinds> codec = ResultCodec.of(AllKinds.class);
 

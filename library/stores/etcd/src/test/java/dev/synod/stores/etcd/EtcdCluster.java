@@ -237,6 +237,11 @@ public final class EtcdCluster implements AutoCloseable {
     client.getKVClient().delete(first, DeleteOption.builder().withRange(first).build()).join();
   }
 
+  /** Pauses between two polls, which would otherwise occupy a CPU for the second of a lease. */
+  static void pause() {
+    LockSupport.parkNanos(20_000_000);
+  }
+
   @Override
   public void close() {
     for (int index = 0; index < nodes.size(); index++) {

@@ -39,5 +39,7 @@ class EtcdConnectionLossTest implements ConnectionLossContract {
   }
 
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
 }

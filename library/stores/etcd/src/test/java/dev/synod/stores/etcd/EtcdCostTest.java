@@ -42,7 +42,9 @@ class EtcdCostTest implements StoreUnderTest {
   }
 
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
 
   /** Calls that somebody waits for. */
   private record Cost(long transactions, long grants, long others) {

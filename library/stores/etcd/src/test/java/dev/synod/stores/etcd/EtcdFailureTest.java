@@ -38,7 +38,9 @@ class EtcdFailureTest implements StoreUnderTest {
   }
 
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
 
   @Test
   void aLeaseThatEndedBeforeItCouldServeAgainIsReplaced() {

@@ -47,7 +47,9 @@ class EtcdGroupCommitTest implements StoreUnderTest {
   }
 
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
 
   private interface Task {
     void run(int thread) throws Exception;

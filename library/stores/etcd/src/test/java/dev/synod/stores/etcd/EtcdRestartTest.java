@@ -32,7 +32,9 @@ class EtcdRestartTest implements RestartContract {
   }
 
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
 
   @Override
   public void killAndRestart() {

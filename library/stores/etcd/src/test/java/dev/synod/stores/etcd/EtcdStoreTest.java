@@ -3,11 +3,14 @@ package dev.synod.stores.etcd;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
 import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool("etcd")
+@Scaled
 class EtcdStoreTest implements CoordinationStoreContract {
 
   private EtcdSession session;
@@ -34,5 +37,12 @@ class EtcdStoreTest implements CoordinationStoreContract {
 
   /** The server's time passes by itself. */
   @Override
-  public void tick() {}
+  public void tick() {
+    EtcdCluster.pause();
+  }
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 }

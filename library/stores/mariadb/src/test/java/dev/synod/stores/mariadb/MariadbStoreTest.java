@@ -4,7 +4,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
 import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@Scaled
 class MariadbStoreTest implements CoordinationStoreContract {
 
   private final MariadbServer server;
@@ -50,4 +53,9 @@ class MariadbStoreTest implements CoordinationStoreContract {
   /** The server's time passes by itself. */
   @Override
   public void tick() {}
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 }

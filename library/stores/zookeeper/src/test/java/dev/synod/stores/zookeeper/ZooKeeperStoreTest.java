@@ -6,6 +6,8 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class ZooKeeperStoreTest implements CoordinationStoreContract {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
@@ -60,6 +63,11 @@ class ZooKeeperStoreTest implements CoordinationStoreContract {
   /** The leader's time passes by itself. */
   @Override
   public void tick() {}
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 
   @Test
   void oneServerIsNotCalledAnEnsemble() {

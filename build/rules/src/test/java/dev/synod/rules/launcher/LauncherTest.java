@@ -264,14 +264,14 @@ class LauncherTest {
   }
 
   @Test
-  void theSoakRunsOnlyWhatBearsItsTag() throws IOException {
+  void theSoakRunsOnlyWhatBearsItsTags() throws IOException {
     project.script(project.tools().resolve("mvn"), "echo \"$@\" >>maven.log");
     project.run("test", "--soak", "-o");
 
     assertThat(project.builds())
         .first()
         .asString()
-        .contains(" -Dgroups=soak -Dsynod.tests.excluded=none -o verify")
+        .contains(" -Dsynod.soak=true -Dgroups=soak,scaled -Dsynod.tests.excluded=none -o verify")
         .doesNotContain("--soak");
   }
 

@@ -28,8 +28,8 @@ import org.apache.maven.project.MavenProject;
  * regardless of their dependencies. Maven's own builder does not compile a module before the tests
  * of its dependencies have ended, so the CPUs are idle while these tests wait for a server.
  *
- * <p>The property {@code synod.tests.first} lists the modules whose tests begin first. The class
- * is compiled for Java 11, because Maven 3.8 ignores components in newer class files.
+ * <p>The property {@code synod.tests.first} lists the modules whose tests begin first. The class is
+ * compiled for Java 11, because Maven 3.8 ignores components in newer class files.
  */
 @Named("build-then-test")
 public final class BuildThenTest implements Builder {

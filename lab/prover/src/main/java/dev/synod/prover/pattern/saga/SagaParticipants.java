@@ -84,9 +84,14 @@ final class SagaParticipants {
     return receipt;
   }
 
-  /** In every third saga a service refuses a step: each in turn, up to the pivot. */
+  /** In every third saga a service refuses a step. */
+  static boolean isRefused(int saga) {
+    return saga % 3 == 0;
+  }
+
+  /** Each step is refused in turn, up to the pivot. */
   private boolean refuses(int saga, int step) {
-    return saga % 3 == 0 && step == saga / 3 % (shape.pivot() + 1);
+    return isRefused(saga) && step == saga / 3 % (shape.pivot() + 1);
   }
 
   private void judgeAction(int saga, int step, String receipt) {

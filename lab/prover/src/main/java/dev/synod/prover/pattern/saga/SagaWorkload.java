@@ -48,6 +48,7 @@ final class SagaWorkload implements StoreWorld.Workload {
   private final SagaParticipants participants;
   private final Absences absences;
   private final ScriptedHolds holds = new ScriptedHolds();
+  private final RestartsAtDecisions restarts = new RestartsAtDecisions();
   private final SagaWriters writers;
 
   /** Whether some processes have a new definition, and others do not know it. */
@@ -316,6 +317,9 @@ final class SagaWorkload implements StoreWorld.Workload {
   private void undo(Member member, Trip trip, StepKey key)
       throws IOException, InterruptedException {
     int step = SagaParticipants.STEPS.indexOf(key.step());
+    if (!SagaParticipants.isRefused(trip.number())) {
+      restarts.beforeCompensation(member, trip.number());
+    }
     work(member);
     absences.call(step, world.now(), member.process());
     boolean undone =

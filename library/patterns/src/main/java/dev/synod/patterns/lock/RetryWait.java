@@ -1,5 +1,7 @@
 package dev.synod.patterns.lock;
 
+import static dev.synod.patterns.host.Deadlines.earliest;
+
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.lease.Leases;
@@ -74,10 +76,6 @@ final class RetryWait implements AutoCloseable {
     long soonest = busy.mayEndNanos() - now > 0 ? busy.mayEndNanos() : now;
     long end = soonest + backoff.pauseNanos(1, leases.host()::randomLong);
     return earliest(deadline, earliest(poll, end));
-  }
-
-  private static long earliest(long one, long other) {
-    return one - other < 0 ? one : other;
   }
 
   @Override

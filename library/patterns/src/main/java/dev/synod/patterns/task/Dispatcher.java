@@ -1,6 +1,6 @@
 package dev.synod.patterns.task;
 
-import static dev.synod.patterns.task.HeldTasks.earlier;
+import static dev.synod.patterns.host.Deadlines.earliest;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
@@ -21,6 +21,9 @@ final class Dispatcher {
 
   /** How long interrupted handlers have to return their tasks during a shutdown. */
   private static final long LINGER_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** How soon a shutdown sends a settlement again that has met a locked task. */
+  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
 
   private final Delivery<?> delivery;
   private final TaskRuntime runtime;
@@ -65,6 +68,11 @@ final class Dispatcher {
   void expectWork() {
     expecting.set(true);
     notifyOfWork();
+  }
+
+  /** Returns whether a regular poll will learn of a task with this delay before it is due. */
+  boolean pollsWithin(Duration delay) {
+    return delay.compareTo(delivery.options().pollInterval()) >= 0;
   }
 
   private void notifyOfWork() {
@@ -129,9 +137,11 @@ final class Dispatcher {
       return searchAt;
     }
     long now = host.nanoTime();
-    return held.isIdle()
-        ? now
-        : now - stopDeadline < 0 ? stopDeadline : stopDeadline + LINGER_NANOS;
+    if (held.isIdle()) {
+      return now;
+    }
+    long deadline = now - stopDeadline < 0 ? stopDeadline : stopDeadline + LINGER_NANOS;
+    return held.hasSkipped() ? earliest(deadline, now + RESEND_NANOS) : deadline;
   }
 
   private void backOff(Throwable failure) throws InterruptedException {
@@ -196,12 +206,12 @@ final class Dispatcher {
         expecting.getAndSet(false) ? FIRST_PAUSE_NANOS : Math.min(interval, 2 * pauseNanos);
     searchAt = now + pauseNanos;
     if (request.from() != 0) {
-      searchAt = earlier(searchAt, position.rewindAt());
+      searchAt = earliest(searchAt, position.rewindAt());
     }
     if (response.claimed().size() == request.limit()) {
       searchAt = now;
     }
-    response.nextDue().ifPresent(due -> searchAt = earlier(searchAt, now + due.toNanos()));
+    response.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
   }
 
   private void tell(Poll request, Poll.Response response) {

@@ -1,5 +1,7 @@
 package dev.synod.patterns.task;
 
+import static dev.synod.patterns.host.Deadlines.earliest;
+
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Poll;
@@ -10,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -114,10 +118,12 @@ final class HeldTasks {
 
   /** Applies the response to a poll that was sent at the given time, and starts handlers. */
   void accept(Report report, Poll.Response response, long sent) {
-    interrupt(Interruption.LEASE_LOST, held -> response.lost().contains(held.task().lease()));
+    Set<TaskLease> lost = new HashSet<>(response.lost());
+    Set<TaskLease> renewed = new HashSet<>(report.renewals());
+    interrupt(Interruption.LEASE_LOST, held -> lost.contains(held.task().lease()));
     locked(() -> {
       for (HeldTask held : running) {
-        if (report.renewals().contains(held.task().lease())) {
+        if (renewed.contains(held.task().lease())) {
           held.leasedAt = sent;
         }
       }
@@ -213,7 +219,12 @@ final class HeldTasks {
   }
 
   boolean isIdle() {
-    return locked(() -> running.isEmpty() && ready.isEmpty() && settlements.isEmpty());
+    return locked(
+        () -> running.isEmpty() && ready.isEmpty() && settlements.isEmpty() && skipped.isEmpty());
+  }
+
+  boolean hasSkipped() {
+    return locked(() -> !skipped.isEmpty());
   }
 
   /** Returns when {@link #report} is next needed, or the given time if that is earlier. */
@@ -223,16 +234,12 @@ final class HeldTasks {
       long next = settlements.isEmpty() ? latest : now;
       for (HeldTask held : running) {
         if (held.interruption() == Interruption.NONE) {
-          next = earlier(next, held.leasedAt + renewalNanos);
-          next = earlier(next, held.startedAt + options.timeout().toNanos());
+          next = earliest(next, held.leasedAt + renewalNanos);
+          next = earliest(next, held.startedAt + options.timeout().toNanos());
         }
       }
-      return ready.isEmpty() ? next : earlier(next, ready.getFirst().leasedAt + waitNanos);
+      return ready.isEmpty() ? next : earliest(next, ready.getFirst().leasedAt + waitNanos);
     });
-  }
-
-  static long earlier(long first, long second) {
-    return first - second < 0 ? first : second;
   }
 
   private <R> R locked(Supplier<R> work) {

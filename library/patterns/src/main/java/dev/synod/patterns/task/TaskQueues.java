@@ -161,11 +161,22 @@ public final class TaskQueues implements AutoCloseable {
     }
   }
 
-  /** Tells the local worker of a queue that a task has been committed, or is about to be. */
-  void wake(String queue) {
+  /** Tells the local worker of a queue about work that is due after the given delay. */
+  void wakeAfterCommit(String queue, Duration delay) {
     Dispatcher dispatcher = dispatchers.get(queue);
-    if (dispatcher != null) {
-      dispatcher.expectWork();
+    if (dispatcher == null || !dispatcher.pollsWithin(delay)) {
+      runtime.transactions().afterCommit(new WakeUp(this, queue));
+    }
+  }
+
+  /** The wake-ups of a queue are equal, so a transaction keeps only one of them. */
+  private record WakeUp(TaskQueues queues, String queue) implements Runnable {
+    @Override
+    public void run() {
+      Dispatcher dispatcher = queues.dispatchers.get(queue);
+      if (dispatcher != null) {
+        dispatcher.expectWork();
+      }
     }
   }
 

@@ -22,7 +22,7 @@ public interface TaskTransactions {
 
   /**
    * Calls a listener after the calling thread's transaction has committed, or immediately if the
-   * commit cannot be observed.
+   * commit cannot be observed. Of equal listeners in one transaction, one may be called for all.
    */
   void afterCommit(Runnable listener);
 

@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,20 +159,48 @@ public final class Tasks<T> {
   }
 
   private int add(List<NewTask> tasks) {
-    List<Boolean> added = change(joined -> queues.runtime().store().add(joined, tasks));
-    // Sagas cancel their own tasks, and expect to meet those IDs again.
-    if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {
-      IntStream.range(0, tasks.size())
-          .filter(index -> !added.get(index))
-          .limit(MAX_EXAMINED_DUPLICATES)
-          .forEach(index -> reportIfCanceled(tasks.get(index).id()));
-    }
+    List<Boolean> added = inTransaction(joined -> insert(joined, tasks));
+    IntStream.range(0, tasks.size())
+        .filter(added::get)
+        .mapToObj(index -> tasks.get(index).delay())
+        .min(Duration::compareTo)
+        .ifPresent(soonest -> queues.wakeAfterCommit(name, soonest));
     return Collections.frequency(added, true);
   }
 
+  private List<Boolean> insert(Connection joined, List<NewTask> tasks) {
+    List<Boolean> added = queues.runtime().store().add(joined, tasks);
+    // Sagas cancel their own tasks, and expect to meet those IDs again.
+    if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {
+      boolean committed = autoCommits(joined); // A failed lookup can close the connection.
+      try {
+        IntStream.range(0, tasks.size())
+            .filter(index -> !added.get(index))
+            .limit(MAX_EXAMINED_DUPLICATES)
+            .forEach(index -> reportIfCanceled(joined, tasks.get(index).id()));
+      } catch (StoreException failure) {
+        // The failure may have aborted an open transaction, but it cannot undo a committed insert.
+        if (!committed) {
+          throw failure;
+        }
+        queues.runtime().host().report("cannot read a duplicate in queue '" + name + "'", failure);
+      }
+    }
+    return added;
+  }
+
+  private static boolean autoCommits(Connection connection) {
+    try {
+      return connection.getAutoCommit();
+    } catch (SQLException failure) {
+      throw new StoreException("cannot read the auto-commit mode: " + failure, false, failure);
+    }
+  }
+
   /** A caller that cancels a task and adds its ID again probably expects the new task to run. */
-  private void reportIfCanceled(String id) {
-    if (find(id).filter(task -> task.state() == TaskState.CANCELED).isPresent()) {
+  private void reportIfCanceled(Connection joined, String id) {
+    Optional<StoredTask> first = queues.runtime().store().find(joined, name, id);
+    if (first.filter(task -> task.state() == TaskState.CANCELED).isPresent()) {
       queues.runtime().observer().happened(new TaskEvent.CanceledIdReused(name, id));
     }
   }
@@ -185,13 +214,11 @@ public final class Tasks<T> {
    */
   public boolean cancel(String id) {
     NewTask.checkText("ID", id);
-    return change(joined -> queues.runtime().store().cancel(joined, name, id));
-  }
-
-  private <R> R change(Function<Connection, R> work) {
-    R result = inTransaction(work);
-    queues.runtime().transactions().afterCommit(() -> queues.wake(name));
-    return result;
+    boolean canceled = inTransaction(joined -> queues.runtime().store().cancel(joined, name, id));
+    if (canceled) {
+      queues.wakeAfterCommit(name, Duration.ZERO); // The next task of its key may be due.
+    }
+    return canceled;
   }
 
   private <R> R inTransaction(Function<Connection, R> work) {

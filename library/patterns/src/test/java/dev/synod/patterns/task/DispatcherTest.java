@@ -3,6 +3,7 @@ package dev.synod.patterns.task;
 import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
@@ -191,6 +192,33 @@ class DispatcherTest {
       assertThat(queues.stop(Duration.ofSeconds(2))).isFalse();
       assertThat(world.task("a").state()).isEqualTo(TaskState.WAITING);
       assertThat(world.task("a").attempts()).isZero();
+    });
+  }
+
+  @Test
+  void onlyAChangeThatTheNextPollWouldFindTooLateWakesTheWorker() {
+    world.host.run(() -> {
+      AtomicInteger polls = new AtomicInteger();
+      TaskQueues queues =
+          world.process((method, request) -> {
+            polls.addAndGet(method.equals("poll") ? 1 : 0);
+            return method.equals("watch") ? Scope.NONE : request.call();
+          });
+      TaskOptions options = TaskOptions.DEFAULT.withPollInterval(Duration.ofSeconds(10));
+      Tasks<Mail> mails = world.mails(queues).handle(options, world::record);
+      world.pass(1);
+      polls.set(0);
+      add(mails.after(Duration.ofSeconds(10)), "later");
+      add(mails, "later");
+      mails.cancel("unknown");
+      world.pass(1);
+      assertThat(polls).hasValue(0);
+
+      add(mails.after(Duration.ofMillis(900)), "soon");
+      world.pass(1);
+      assertThat(world.handled).containsExactly("soon");
+      world.host.sleep(Duration.ofMillis(8_001));
+      assertThat(world.handled).containsExactly("soon", "later");
     });
   }
 }

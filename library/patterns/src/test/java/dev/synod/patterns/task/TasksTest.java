@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.observation.TaskEvent;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.sql.Connection;
 import java.time.Duration;
@@ -172,6 +174,37 @@ class TasksTest {
       Tasks<Mail> mails = world.mails().handle(world::record);
       assertThatThrownBy(() -> mails.handle(world::record))
           .hasMessageContaining("already has a handler");
+    });
+  }
+
+  private TaskQueues failingLookups() {
+    return world.process((method, request) -> {
+      if (method.equals("find")) {
+        throw new StoreException("down", true, null);
+      }
+      return request.call();
+    });
+  }
+
+  @Test
+  void aFailedLookupOfADuplicateDoesNotHideTasksThatHaveCommitted() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails(failingLookups());
+      add(mails, "old");
+      var batch = new LinkedHashMap<String, Mail>();
+      batch.put("old", new Mail("old"));
+      batch.put("new", new Mail("new"));
+      assertThat(mails.addAll(batch)).isEqualTo(1);
+      assertThat(world.task("new").state()).isEqualTo(TaskState.WAITING);
+    });
+  }
+
+  @Test
+  void aFailedLookupOfADuplicateFailsAnOpenTransaction() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails(failingLookups()).in(world.store.connect());
+      add(mails, "old");
+      assertThatThrownBy(() -> add(mails, "old")).isInstanceOf(StoreException.class);
     });
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.observation.TaskEvent;
@@ -133,6 +134,33 @@ class WorkerFaultTest {
       world.pass(7);
       assertThat(world.handled).containsExactly("a");
       assertThat(world.task("a").state()).isEqualTo(TaskState.RUNNING);
+    });
+  }
+
+  @Test
+  void aShutdownSendsASettlementAgainThatMetALockedTask() {
+    world.host.run(() -> {
+      Connection open = world.store.connect();
+      TaskQueues queues = world.process();
+      TaskHandler<Mail> locking =
+          (mail, task) -> {
+            StoredTask held = world.task("a");
+            world.store.complete(open, "mail", new TaskLease("a", held.sequence(), held.token()));
+          };
+      add(world.mails(queues).handle(locking), "a");
+      world.pass(3);
+      long began = world.host.nanoTime();
+      world.host.start(
+          "rollback",
+          () -> {
+            world.pass(2);
+            assertThatCode(open::rollback).doesNotThrowAnyException();
+          });
+
+      assertThat(queues.stop(Duration.ofSeconds(30))).isTrue();
+      assertThat(world.task("a").state()).isEqualTo(TaskState.COMPLETED);
+      assertThat(Duration.ofNanos(world.host.nanoTime() - began))
+          .isLessThan(Duration.ofMillis(2_200));
     });
   }
 }

@@ -7,8 +7,8 @@ import dev.synod.patterns.task.TaskTransactions;
 import dev.synod.spring.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -202,7 +202,7 @@ final class JoinedTransactions implements TaskTransactions {
 
   private static final class WakeUps implements TransactionSynchronization {
 
-    private final List<Runnable> listeners = new ArrayList<>();
+    private final Set<Runnable> listeners = new LinkedHashSet<>();
 
     @Override
     public void afterCompletion(int status) {

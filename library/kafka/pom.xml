@@ -109,4 +109,21 @@
       </properties>
     </profile>
   </profiles>
+
+  <build>
+    <plugins>
+      <!-- The broker, for the benchmarks. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

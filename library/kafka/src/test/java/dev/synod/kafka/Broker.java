@@ -20,8 +20,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** A Kafka broker in its own process, which the tests of this module share. */
-final class Broker {
+/** A Kafka broker in its own process, which the tests of this module or the benchmarks share. */
+public final class Broker {
   private static final String SETTINGS =
       """
       process.roles=broker,controller
@@ -61,7 +61,8 @@ final class Broker {
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete));
   }
 
-  static Broker shared() {
+  /** Returns the broker, which starts at the first call and ends with this process. */
+  public static Broker shared() {
     try {
       shared = shared == null ? new Broker() : shared;
       return shared;
@@ -94,7 +95,8 @@ final class Broker {
     return jvm;
   }
 
-  String servers() {
+  /** Returns the value for {@code bootstrap.servers}. */
+  public String servers() {
     return "127.0.0.1:" + port;
   }
 
@@ -102,7 +104,8 @@ final class Broker {
     return Admin.create(Map.of("bootstrap.servers", servers(), "default.api.timeout.ms", 180_000));
   }
 
-  void create(String topic, int partitions, Map<String, String> settings) throws Exception {
+  /** Creates a topic, as soon as the broker is ready. */
+  public void create(String topic, int partitions, Map<String, String> settings) throws Exception {
     try (Admin admin = admin()) {
       admin
           .createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(settings)))
@@ -112,7 +115,7 @@ final class Broker {
   }
 
   /** Returns all records of a topic. Those of each partition are in order. */
-  List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+  public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
     try (KafkaConsumer<byte[], byte[]> consumer =
         new KafkaConsumer<>(
             Map.of("bootstrap.servers", servers(), "fetch.max.wait.ms", 20),

@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 
 /** The delay until an idle system starts a task, or continues a saga after a signal. */
 final class LatencyBenchmark {
-  private static final int SAMPLES = 200;
+  private static final int SAMPLES = 500;
   private static final String HEADER = "%-30s %9s %9s %12s %12s";
 
   /** Sagas that wait for a signal, and whose next step calls {@link Ledger#ran}. */

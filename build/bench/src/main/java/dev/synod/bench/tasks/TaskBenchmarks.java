@@ -28,6 +28,7 @@ public final class TaskBenchmarks {
     rows.put("backlog", BacklogBenchmark::run);
     rows.put("signal", LatencyBenchmark::signals);
     rows.put("waiting", WaitingBenchmark::run);
+    rows.put("relay", RelayBenchmark::run);
     List<String> wanted =
         List.of(
             System.getProperty("synod.bench.rows", String.join(",", rows.keySet())).split(",", -1));

@@ -2,10 +2,7 @@ package dev.synod.bench.tasks;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,24 +54,8 @@ final class Turn implements AutoCloseable {
 
   /** Measures from the first order to the last completion, with workers that have been started. */
   Rate endToEnd(int producers, Duration duration) throws Exception {
-    long end = System.nanoTime() + duration.toNanos();
-    Callable<Boolean> producer =
-        () -> {
-          do {
-            contender.order(ledger.issue(1));
-          } while (System.nanoTime() - end < 0);
-          return true;
-        };
-    try (ExecutorService threads = Executors.newFixedThreadPool(producers)) {
-      return measure(
-          ledger.issued(),
-          () -> {
-            for (Future<Boolean> done :
-                threads.invokeAll(Collections.nCopies(producers, producer))) {
-              done.get();
-            }
-          });
-    }
+    Producers load = new Producers(producers, duration);
+    return measure(ledger.issued(), () -> load.run(() -> contender.order(ledger.issue(1))));
   }
 
   /** Returns the milliseconds from each commit to the start of its handler. */

@@ -21,10 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 record RelayChoice(EventRelay relay, String reason) {
 
-  /** The peak throughput up to which a database gets Synod's relay. */
+  /**
+   * The peak throughput up to which a database gets Synod's relay. The relay drains a backlog
+   * several times as fast ({@code bench tasks}), which it needs to catch up after an outage.
+   */
   static final double MAX_EVENTS_PER_SECOND = 1_000;
 
-  /** The events of a key go one at a time, each with a claim, a send and a completion. */
+  /**
+   * The events of a key go one at a time, each with a claim, a send and a completion. This is about
+   * a third of the rate on loopback, which leaves room for the network and for replication.
+   */
   static final double MAX_KEY_EVENTS_PER_SECOND = 25;
 
   /** Half of the limit of a task, because the requirements give typical sizes. */
@@ -87,7 +93,7 @@ record RelayChoice(EventRelay relay, String reason) {
     if (busiest > MAX_KEY_EVENTS_PER_SECOND) {
       return Optional.of(
           ("the busiest key of `%s` has %s events/s, and Synod's relay sends those of a key one at"
-                  + " a time, at an estimated %s events/s")
+                  + " a time, so Synod plans at most %s")
               .formatted(stream.id(), number(busiest), number(MAX_KEY_EVENTS_PER_SECOND)));
     }
     if (stream.largestEventBytes() > MAX_EVENT_BYTES) {

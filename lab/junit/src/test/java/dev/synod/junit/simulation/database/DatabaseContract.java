@@ -384,14 +384,15 @@ abstract class DatabaseContract {
     Simulation.seeds(seeds)
         .run(run -> {
           DataSource database = run.jdbc(pool);
-          for (int from : List.of(1, 2, 1)) {
+          for (String name : List.of("there", "back", "again")) {
+int from = name.equals("back") ? 2 : 1;
             Jdbc.Transaction work =
                 connection -> {
                   update(connection, DEPOSIT, -1, from);
                   update(connection, "insert into entry (account) values (?)", from);
                   update(connection, DEPOSIT, 1, 3 - from);
                 };
-            run.process("p", started -> {}).request("r", () -> transaction(database, work));
+            run.process(name, started -> {}).request(name, () -> transaction(database, work));
           }
           run.join();
           assertThat(number(database, "select sum(balance) from account")).isEqualTo(200);

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
 import dev.synod.simulator.random.Prng;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,6 +26,13 @@ final class DatabaseRun {
   final Set<String> written = new HashSet<>();
 
   final List<Lease> leases = new ArrayList<>();
+
+  /** The threads that wait for the next of the {@link #commits}. */
+  final List<Runner> listeners = new ArrayList<>();
+
+  /** How many transactions that may have written have ended. */
+  long commits;
+
   private final Prng seeds;
   private int connections;
 
@@ -79,6 +87,11 @@ final class DatabaseRun {
           return true;
         });
     waits.wake();
+  }
+
+  void committed() {
+    commits++;
+    threads.wake(listeners);
   }
 
   Instant now() {

@@ -2,6 +2,8 @@ package dev.synod.junit.jdbc;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ParameterMetaData;
@@ -11,6 +13,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Wrapper;
 import java.util.List;
+import javax.sql.rowset.serial.SerialBlob;
+import javax.sql.rowset.serial.SerialClob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +33,8 @@ final class DriverObject {
 
   /** The methods of drivers' own interfaces that neither run statements nor expose the socket. */
   private static final String HARMLESS =
-      "createArrayOf|escape\\w+|get(ParameterStatus(es)?|PreferQueryMode|TransactionState)"
-          + "|haveMinimumServerVersion|getServer\\w+Version";
+      "createArrayOf|escape\\w+|get(BackendPID|ParameterStatus(es)?|PreferQueryMode)"
+          + "|getTransactionState|haveMinimumServerVersion|getServer\\w+Version";
 
   private DriverObject() {}
 
@@ -66,7 +70,9 @@ final class DriverObject {
       return statement;
     }
     if (name.equals("isWrapperFor")) {
-      return ((Class<?>) values[0]).isInstance(proxy);
+      Class<?> type = (Class<?>) values[0];
+      return type.isInstance(proxy)
+          || (type.isInterface() && lease.local(() -> ((Wrapper) real).isWrapperFor(type)));
     }
     return lease.local(() -> {
       if (name.equals("unwrap")) {
@@ -76,8 +82,22 @@ final class DriverObject {
         throw new UncontrolledException(
             "ResultSet." + name + " is not simulated. Use a SQL statement.");
       }
-      return wrap(lease, Reflection.invoke(real, method, values), statement, method);
+      Object result = Reflection.invoke(real, method, values);
+      return wrap(
+          lease, real instanceof ResultSet ? loaded(result, method) : result, statement, method);
     });
+  }
+
+  /** A driver may fetch a large object, and its stream, from the server as it is read. */
+  private static @Nullable Object loaded(@Nullable Object value, Method origin)
+      throws SQLException {
+    return switch (value) {
+      case Blob blob when origin.getReturnType().equals(Blob.class) ->
+          new SerialBlob(blob.getBytes(1, (int) blob.length()));
+      case Clob clob when origin.getReturnType().equals(Clob.class) ->
+          new SerialClob(clob.getSubString(1, (int) clob.length()).toCharArray());
+      case null, default -> value;
+    };
   }
 
   @SuppressWarnings("ReferenceEquality") // this implements equals
@@ -111,6 +131,10 @@ final class DriverObject {
         (unwrapped, method, values) -> {
           if (method.getDeclaringClass().isInstance(proxy)) {
             return Reflection.invoke(proxy, method, values);
+          }
+          if (method.getName().equals("getNotifications")) {
+            return Notifications.await(
+                lease, inner, method, values == null ? new Object[0] : values);
           }
           return lease.local(() -> {
             if (!method.getName().matches(HARMLESS)) {

@@ -120,12 +120,19 @@ final class Lease {
     if (!done.abandoned) {
       boolean aborts = failure instanceof SQLException && run.engine.abortsOnError();
       session.aborted = session.inTransaction && aborts;
-      run.control(() -> run.engine.afterStatement(session, sql));
-      if (fault != null) {
-        throw fail(fault, () -> "loses its connection before the response arrives");
-      }
+      finish(sql, fault);
     }
     return done.job().get();
+  }
+
+  private void finish(@Nullable Sql sql, @Nullable Fault responseLoss) throws SQLException {
+    run.control(() -> run.engine.afterStatement(session, sql));
+    if (wrote && !session.inTransaction) {
+      run.committed();
+    }
+    if (responseLoss != null) {
+      throw fail(responseLoss, () -> "loses its connection before the response arrives");
+    }
   }
 
   private boolean callsRoutine(Sql sql) {
@@ -185,10 +192,7 @@ final class Lease {
     if (!done.abandoned) {
       session.inTransaction = false;
       session.aborted = false;
-      run.control(() -> run.engine.afterStatement(session, null));
-      if (fault != null) {
-        throw fail(fault, () -> "loses its connection before the response arrives");
-      }
+      finish(null, fault);
     }
     return done.job().get();
   }

@@ -115,7 +115,7 @@ final class Literals {
       if (count++ < ROWS) {
         List<String> row = new ArrayList<>();
         for (int column = 1; column <= columns.size(); column++) {
-          row.add(value(rows, column, meta.getColumnType(column)));
+          row.add(value(rows, column, meta));
         }
         first.add(row);
       }
@@ -124,8 +124,12 @@ final class Literals {
     return new Result.Rows(columns, first, count);
   }
 
-  private static String value(ResultSet rows, int column, int type) {
+  private static String value(ResultSet rows, int column, ResultSetMetaData meta) {
     try {
+      int type = meta.getColumnType(column);
+      if (type == Types.BIGINT && meta.getColumnTypeName(column).equals("oid")) {
+        return "'(large object)'";
+      }
       // Reading a cursor as an object would fetch its rows.
       return of(type == Types.REF_CURSOR ? "(cursor)" : rows.getObject(column));
     } catch (SQLException | RuntimeException unreadable) {

@@ -124,6 +124,11 @@ final class PostgresClock {
       """
           .formatted(PostgresData.own("c", "relnamespace"));
 
+  private static final String LARGE_OBJECTS =
+      "select 1 from pg_attribute a join pg_class c on c.oid = a.attrelid where c.relkind = 'r'"
+          + " and attnum > 0 and atttypid = 'oid'::regtype and "
+          + PostgresData.own("c", "relnamespace");
+
   private final Control control;
   private final List<String> caveats = new ArrayList<>();
   private final Set<String> routines = new HashSet<>();
@@ -187,6 +192,9 @@ final class PostgresClock {
           }
         });
     routines.remove("");
+    if (!control.rows(LARGE_OBJECTS).isEmpty()) {
+      caveats.add("large objects (@Lob), which are not reset between seeds");
+    }
     for (List<String> row : control.rows(OTHER_DEFINITIONS)) {
       Tokens tokens = new Tokens(row.get(1), Tokens.Syntax.STANDARD);
       if (!rewrite(tokens).isEmpty() || tokens.isChanged()) {

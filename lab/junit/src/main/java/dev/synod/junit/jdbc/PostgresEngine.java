@@ -132,7 +132,9 @@ final class PostgresEngine implements Engine {
     if (tokens.is(0, "do")) {
       tokens = new Tokens(text, Tokens.Syntax.ROUTINE);
     }
-    String unsupported = PostgresClock.rewrite(tokens);
+    // An object that outlives the test must not refer to the replacements.
+    boolean lasting = tokens.is(0, "create") && !tokens.at(1).matches("temp.*|local|global");
+    String unsupported = lasting ? "" : PostgresClock.rewrite(tokens);
     Sql.Seconds sleep = null;
     for (int index = 0; index < tokens.size(); index++) {
       if (tokens.calls(index, "pg_sleep") && sleep == null) {

@@ -46,7 +46,7 @@ record Sql(
 
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
   private static final List<String> WRITES =
-      List.of("insert", "update", "delete", "merge", "replace", "truncate", "call", "do");
+      List.of("insert", "update", "delete", "merge", "replace", "truncate", "call", "do", "notify");
   private static final List<String> QUERIES = List.of("select", "with", "values", "table", "lock");
   private static final List<String> DEFINITIONS =
       List.of("create", "alter", "drop", "rename", "refresh", "runscript");
@@ -74,8 +74,7 @@ record Sql(
     String reason = "";
     if (DEFINITIONS.contains(verb) && !leavesSchema(tokens, start)) {
       reason = "changes the schema, which is not reset between seeds. Run it before the simulation";
-    } else if (verb.equals("listen")) {
-      reason = "waits for notifications, which are not simulated. Configure the code to poll";
+
     } else if (verb.equals("xa") || (verb.equals("prepare") && isPrepare(tokens.at(start + 1)))) {
       reason = "is part of a two-phase commit, which is not simulated on a real database";
     }
@@ -111,6 +110,7 @@ record Sql(
   /** Whether the text itself shows that it may change data. */
   boolean writes() {
     return WRITES.contains(verb)
+        || mentions("pg_notify")
         || (verb.equals("with") && WRITES.stream().anyMatch(names::contains))
         || (verb.equals("select") && (mentions("final") || mentions("new")) && mentions("table"));
   }
@@ -142,7 +142,7 @@ record Sql(
     return sets
         || defines()
         || mentions("set_config")
-        || List.of("use", "prepare", "reset", "discard").contains(verb);
+        || List.of("use", "listen", "prepare", "reset", "discard").contains(verb);
   }
 
   /** Whether it may take or release a lock that belongs to the session. */

@@ -385,7 +385,7 @@ abstract class DatabaseContract {
         .run(run -> {
           DataSource database = run.jdbc(pool);
           for (String name : List.of("there", "back", "again")) {
-int from = name.equals("back") ? 2 : 1;
+            int from = name.equals("back") ? 2 : 1;
             Jdbc.Transaction work =
                 connection -> {
                   update(connection, DEPOSIT, -1, from);

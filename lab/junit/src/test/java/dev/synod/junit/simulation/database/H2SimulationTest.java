@@ -9,10 +9,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.junit.Coverage;
 import dev.synod.junit.Request;
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.run.RunThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +113,56 @@ class H2SimulationTest extends DatabaseContract {
     assertRejected(
         "EXTRA", database -> script(database, "create table if not exists extra (a int)"));
     script(pool, "drop table extra");
+  }
+
+  @Test
+  void aRealThreadGetsItsConnectionAfterTheSimulation() throws Exception {
+    DataSource database = SimulatedDataSource.of(pool);
+    CountDownLatch simulating = new CountDownLatch(1);
+    FutureTask<Integer> read =
+        new FutureTask<>(() -> {
+          simulating.await();
+          return number(database, BALANCE);
+        });
+    Thread real = Thread.ofPlatform().name("poller").start(read);
+    Coverage coverage =
+        withoutFaults(2)
+            .ignoring(getClass().getName())
+            .explore(run -> {
+              update(run.jdbc(database), DEPOSIT, 5, 1);
+              RunThreads.current().outside(() -> letRun(simulating, real));
+            });
+    assertThat(read.get()).isEqualTo(100);
+    assertThat(coverage.caveats()).singleElement().asString().contains("poller");
+  }
+
+  /** Returns once the thread waits for a connection, or has ended. */
+  private static boolean letRun(CountDownLatch start, Thread real) throws InterruptedException {
+    start.countDown();
+    while (!Arrays.toString(real.getStackTrace()).matches(".*Latch.await.*awaitFree.*")) {
+      if (real.join(Duration.ofMillis(1))) {
+        break;
+      }
+    }
+    return true;
+  }
+
+  @Test
+  void repeatableReadRejectsALostUpdate() {
+    Set<String> states = new HashSet<>();
+    try (HikariDataSource strict = Servers.pool(dialect.url(), 2)) {
+      strict.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
+      withoutFaults(10)
+          .explore(run -> {
+            DataSource database = run.jdbc(strict);
+            Request<?> alice = run.request("alice", () -> deposit(database, ""));
+            Request<?> bob = run.request("bob", () -> deposit(database, ""));
+            states.addAll(List.of(state(alice), state(bob)));
+            boolean both = alice.succeeded() && bob.succeeded();
+            assertThat(number(database, BALANCE)).isEqualTo(both ? 120 : 110);
+          });
+    }
+    assertThat(states).containsExactlyInAnyOrder("ok", "40001");
   }
 
   @Test

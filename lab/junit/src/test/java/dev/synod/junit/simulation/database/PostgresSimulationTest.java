@@ -19,7 +19,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
+import javax.sql.rowset.serial.SerialClob;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 
 class PostgresSimulationTest extends DatabaseContract {
 
@@ -188,8 +190,64 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Test
-  void rejectsNotificationsAndTheRealClock() {
-    assertRejected("notifications", database -> script(database, "listen news"));
+  void aListenerWakesUpWhenANotificationIsCommitted() {
+    withoutFaults(3)
+        .explore(run -> {
+          DataSource database = run.jdbc(pool);
+          Jdbc.Transaction notify =
+              connection -> {
+                update(connection, "notify news");
+                run.sleep(Duration.ofSeconds(70));
+              };
+          try (Connection connection = database.getConnection()) {
+            update(connection, "listen news");
+            run.request("sender", () -> transaction(database, notify));
+            PGConnection driver = connection.unwrap(PGConnection.class);
+            assertThat(driver.getNotifications(60_000)).isEmpty();
+            assertThat(driver.getNotifications(0)).hasSize(1);
+            assertThat(run.nanoTime() / 1_000_000_000).isEqualTo(70);
+          }
+        });
+  }
+
+  @Test
+  void theNextTestRepairsTheSchemaAfterOneThatLostItsConnections() throws SQLException {
+    String defaults = "select pg_get_expr(adbin, adrelid) from pg_attrdef order by 1";
+    List<String> before = column(pool, defaults);
+    String kill =
+        "select pg_terminate_backend(pid, 30000) from pg_locks where locktype = 'advisory'"
+            + " and database = (select oid from pg_database where datname = 'contract')";
+    assertRejected("could not reset the database", database -> column(database, kill));
+    assertThat(column(pool, defaults)).isNotEqualTo(before);
+    withoutFaults(1).explore(run -> number(run.jdbc(pool), BALANCE));
+    assertThat(column(pool, defaults)).isEqualTo(before);
+  }
+
+  @Test
+  void readsAndWritesLargeObjectsButSaysThatTheyAreNotReset() {
+    script(pool, "create table letter (body oid)");
+    Coverage coverage =
+        withoutFaults(2)
+            .explore(run ->
+                transaction(
+                    run.jdbc(pool),
+                    connection -> {
+                      var insert = connection.prepareStatement("insert into letter values (?)");
+                      insert.setClob(1, new SerialClob("Dear".toCharArray()));
+                      insert.executeUpdate();
+                      var row = connection.createStatement().executeQuery("table letter");
+                      row.next();
+                      assertThat(row.getClob(1).getSubString(1, 4)).isEqualTo("Dear");
+                    }));
+    script(pool, "drop table letter");
+    assertThat(coverage.caveats()).singleElement().asString().contains("large objects");
+  }
+
+  @Test
+  void rejectsCopyAndTheRealClock() {
+    assertRejected(
+        "PGConnection.getCopyAPI bypasses",
+        database -> database.getConnection().unwrap(PGConnection.class).getCopyAPI());
     assertRejected("'now'", database -> column(database, "select 'now'::timestamp"));
   }
 }

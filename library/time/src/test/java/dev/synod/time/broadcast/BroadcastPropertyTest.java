@@ -2,6 +2,7 @@ package dev.synod.time.broadcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Groups on a network that delays, repeats and reorders; in the end everything has arrived. */
+@Scaled
 class BroadcastPropertyTest {
   private static final int LIMIT = 3;
 

@@ -2,6 +2,7 @@ package dev.synod.time.dotted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.property.Property;
 import dev.synod.time.vector.Dot;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Sets of random runs of a replicated store, beside the truth: sets of writes. */
+@Scaled
 class DottedVersionVectorSetPropertyTest {
   private static final int SERVERS = 3;
 

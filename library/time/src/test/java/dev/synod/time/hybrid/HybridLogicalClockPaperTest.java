@@ -2,6 +2,7 @@ package dev.synod.time.hybrid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Execution;
 import dev.synod.time.property.Property;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * The promises of Kulkarni et al. 2014, sentence by sentence, on runs of nodes whose clocks are
  * apart, drift and jump.
  */
+@Scaled
 class HybridLogicalClockPaperTest {
 
   /** How far clocks are from the true time at most, so that two are within twice that. */

@@ -2,6 +2,7 @@ package dev.synod.time.intervaltree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.intervaltree.Stamps.Known;
 import dev.synod.time.intervaltree.Stamps.Run;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** The laws of fork, event and join, on stamps of random runs. */
+@Scaled
 class StampPropertyTest {
 
   private static void holds(Predicate<Run> law) {

@@ -3,6 +3,7 @@ package dev.synod.time.lamport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Execution;
 import dev.synod.time.property.Property;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The promises of Lamport 1978, sentence by sentence. */
+@Scaled
 class LamportPaperTest {
 
   private static List<LamportTimestamp> timestamps(Execution run) {

@@ -3,6 +3,7 @@ package dev.synod.time.synchronization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import dev.synod.time.synchronization.Marzullo.Agreement;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Marzullo's algorithm beside one that counts at every point. */
+@Scaled
 class MarzulloPropertyTest {
   private static final int POINTS = 40;
 

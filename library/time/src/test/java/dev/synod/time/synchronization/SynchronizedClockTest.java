@@ -3,6 +3,7 @@ package dev.synod.time.synchronization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.List;
 import java.util.SortedSet;
@@ -10,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class SynchronizedClockTest {
   private static final long EPOCH = 1_700_000_000_000_000_000L;
   private static final SortedSet<Long> PEERS = new TreeSet<>(List.of(1L, 2L, 3L, 4L, 5L));

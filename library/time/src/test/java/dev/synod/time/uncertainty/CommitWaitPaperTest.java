@@ -3,6 +3,7 @@ package dev.synod.time.uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The promises of Corbett et al. 2012, sentence by sentence, in virtual time. */
+@Scaled
 class CommitWaitPaperTest {
 
   /** A node whose clock is off by up to a bound that it knows, anew at each reading. */

@@ -2,6 +2,7 @@ package dev.synod.time.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.property.Execution;
 import dev.synod.time.property.Property;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Clocks are a partial order and a lattice; a law a test. */
+@Scaled
 class VectorClockPropertyTest {
 
   private static void holds(Predicate<Three> law) {

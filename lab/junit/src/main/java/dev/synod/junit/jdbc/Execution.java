@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An operation from its first attempt to its outcome. */
@@ -46,6 +47,9 @@ final class Execution {
 
   /** Whether its connection was lost while it waited. */
   boolean abandoned;
+
+  /** Records the outcome in the trace; null once that has happened. */
+  @Nullable Consumer<Execution> report;
 
   private Undo undo = Undo.NOTHING;
 
@@ -126,6 +130,14 @@ final class Execution {
                 failure)
             : failure;
     state = State.DONE;
+  }
+
+  void report() {
+    Consumer<Execution> once = report;
+    report = null;
+    if (once != null) {
+      once.accept(this);
+    }
   }
 
   String text() {

@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -109,6 +110,15 @@ final class H2Engine implements Engine {
   }
 
   private void statementStarts() {
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      throw threads
+          .scope()
+          .watch()
+          .uncontrolled(
+              "A simulated thread uses H2 directly. Get each connection from the result of"
+                  + " run.jdbc.");
+    }
     Object session = SESSIONS.get(Thread.currentThread());
     if (session != null) {
       Reflection.write(session, "commandStartOrEnd", now);

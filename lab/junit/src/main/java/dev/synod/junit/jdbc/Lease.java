@@ -2,6 +2,7 @@ package dev.synod.junit.jdbc;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Result;
 import java.sql.Connection;
@@ -111,12 +112,14 @@ final class Lease {
     }
     begin(commits);
     all.forEach(one -> note(one, writes, calls));
+    Runner me = threads.me();
     Execution done =
         run.waits.execute(
-            session, operation, holder -> record(text, commits, () -> new Result.Waiting(holder)));
+            session,
+            operation,
+            holder -> threads.record(() -> event(text.get(), commits, new Result.Waiting(holder))),
+            ended -> record(me, () -> event(text.get(), commits, outcome(ended, result))));
     Throwable failure = done.job().failure;
-    record(
-        text, commits, () -> failure == null ? result.apply(done.job().result) : failed(failure));
     if (!done.abandoned) {
       boolean aborts = failure instanceof SQLException && run.engine.abortsOnError();
       session.aborted = session.inTransaction && aborts;
@@ -156,8 +159,27 @@ final class Lease {
     }
   }
 
-  private void record(Supplier<String> text, boolean commits, Supplier<Result> result) {
-    threads.record(() -> new Event.Statement(number, text.get(), commits, isolation, result.get()));
+  private void record(Runner sender, Supplier<Event> event) {
+    if (sender.equals(threads.me())) {
+      threads.record(event);
+    } else {
+      threads.add(sender, event);
+    }
+  }
+
+  private Event event(String text, boolean commits, Result result) {
+    return new Event.Statement(number, text, commits, isolation, result);
+  }
+
+  private static Result outcome(Execution ended, Function<@Nullable Object, Result> result) {
+    Throwable failure = ended.job().failure;
+    return failure == null ? result.apply(ended.job().result) : failed(failure);
+  }
+
+  private Event endOfTransaction(boolean commits, @Nullable Throwable failure) {
+    return commits
+        ? new Event.Commit(number, failure == null ? null : failed(failure).text())
+        : new Event.Rollback(number);
   }
 
   private static Result.Failed failed(Throwable failure) {
@@ -178,17 +200,14 @@ final class Lease {
     if (fault == Fault.COMMIT_FAILURE) {
       throw fail(fault, () -> "loses its connection before COMMIT");
     }
-    boolean aborted = session.aborted;
+    boolean commits = commit && !session.aborted;
+    Runner me = threads.me();
     Execution done =
         run.waits.execute(
             session,
             Operation.of(session, call),
-            holder -> record(() -> "COMMIT", false, () -> new Result.Waiting(holder)));
-    Throwable failure = done.job().failure;
-    threads.record(() ->
-        commit && !aborted
-            ? new Event.Commit(number, failure == null ? null : failed(failure).text())
-            : new Event.Rollback(number));
+            holder -> threads.record(() -> event("COMMIT", false, new Result.Waiting(holder))),
+            ended -> record(me, () -> endOfTransaction(commits, ended.job().failure)));
     if (!done.abandoned) {
       session.inTransaction = false;
       session.aborted = false;
@@ -201,10 +220,13 @@ final class Lease {
   @Nullable Object savepoint(String text, Worker.Call call) throws SQLException {
     step("savepoint");
     begin(autoCommit);
-    Execution done = run.waits.execute(session, Operation.of(session, call), holder -> {});
-    Throwable failure = done.job().failure;
-    session.aborted &= failure != null;
-    threads.note(() -> failure == null ? text : text + " → " + failed(failure).text());
+    Execution done =
+        run.waits.execute(
+            session,
+            Operation.of(session, call),
+            holder -> {},
+            ended -> threads.note(() -> text + (ended.job().failure == null ? "" : " fails")));
+    session.aborted &= done.job().failure != null;
     return done.job().get();
   }
 

@@ -43,15 +43,19 @@ final class LockWaits {
    * Runs an operation in a simulated thread, and lets other threads run while it waits for a lock.
    *
    * @param onWait gets the name of the thread that holds the lock, or an empty string
+   * @param onDone records the outcome, in whichever thread has ended the wait
    */
-  Execution execute(Session session, Operation operation, Consumer<String> onWait) {
+  Execution execute(
+      Session session, Operation operation, Consumer<String> onWait, Consumer<Execution> onDone) {
     RunThreads threads = run.threads;
     long timeout = Math.min(operation.lockTimeoutNanos(), operation.queryTimeoutNanos());
     Execution execution = new Execution(session, operation, threads.deadline(timeout));
+    execution.report = onDone;
     pending.add(execution);
     run.control(() -> advance(execution));
     if (execution.state != State.DONE) {
       onWait.accept(holder(execution));
+      reportUnblocked();
     }
     while (execution.state != State.DONE) {
       threads.awaitUninterruptibly(
@@ -63,7 +67,18 @@ final class LockWaits {
       run.control(() -> advance(execution));
     }
     pending.remove(execution);
+    execution.report();
+    reportUnblocked();
     return execution;
+  }
+
+  /** Records the statements that have just taken effect, although their threads run later. */
+  void reportUnblocked() {
+    for (Execution execution : pending) {
+      if (execution.state == State.DONE && !execution.abandoned) {
+        execution.report();
+      }
+    }
   }
 
   private String holder(Execution execution) {

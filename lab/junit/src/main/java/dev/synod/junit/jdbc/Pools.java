@@ -35,6 +35,7 @@ final class Pools {
       } else {
         run.control(() -> run.disconnect(lease.session));
       }
+      run.waits.reportUnblocked();
       run.threads.wake(waiters);
     }
 

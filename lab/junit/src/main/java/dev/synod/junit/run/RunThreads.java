@@ -272,7 +272,8 @@ public final class RunThreads {
     }
   }
 
-  void add(Runner me, Supplier<? extends Event> event) {
+  /** Adds an event of any thread, such as the end of a statement that the caller has unblocked. */
+  public void add(Runner me, Supplier<? extends Event> event) {
     if (trace != null) {
       trace.add(new Trace.Line(now(), me.name, outside(event::get), me.place));
     }

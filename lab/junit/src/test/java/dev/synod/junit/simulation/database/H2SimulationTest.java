@@ -173,5 +173,8 @@ class H2SimulationTest extends DatabaseContract {
       assertThat(number(early, BALANCE)).isEqualTo(100);
       assertRejected("opened outside the simulation", database -> number(early, BALANCE));
     }
+    try (Connection direct = pool.getConnection()) {
+      assertRejected("uses H2 directly", database -> number(direct, BALANCE));
+    }
   }
 }

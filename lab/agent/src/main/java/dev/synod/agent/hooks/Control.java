@@ -15,6 +15,9 @@ public interface Control {
   /** Returns whether the thread is running simulated code, as opposed to real work. */
   boolean isActive();
 
+  /** Returns what the thread sees instead of the state that the whole JVM shares. */
+  Environment environment();
+
   /** Returns the virtual value of {@link System#nanoTime}. */
   long nanoTime();
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A thread that a simulation controls, and the registry of all such threads.
  *
- * <p>Every hook starts with a lookup, so the registry is a hash table by thread ID that readers use
- * without a lock. Its chains are immutable, and it does not exist while no simulation runs.
+ * <p>Every hook starts with a lookup, so the registry is a hash table that readers use without a
+ * lock. Its chains are immutable, and it does not exist while no simulation runs.
  */
 @SuppressWarnings("ReferenceEquality") // A subclass of Thread may override equals.
 public final class ControlledThread {
@@ -117,7 +117,7 @@ public final class ControlledThread {
   }
 
   private static int slot(Thread thread) {
-    return (int) thread.threadId() & (SLOTS - 1);
+    return System.identityHashCode(thread) & (SLOTS - 1);
   }
 
   /** Returns the simulation's side of the thread. */

@@ -79,7 +79,7 @@ public final class Natives {
     return (Thread) OWNER.getVolatile(lock);
   }
 
-  private static RuntimeException unchecked(Throwable failure) {
+  static RuntimeException unchecked(Throwable failure) {
     if (failure instanceof Error error) {
       throw error;
     }

@@ -1,12 +1,14 @@
 package dev.synod.agent.rewrite;
 
 import static dev.synod.agent.rewrite.Bodies.code;
+import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2_X1;
 import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.POP2;
 
+import dev.synod.agent.hooks.IdentityHooks;
 import dev.synod.agent.hooks.ParkHooks;
 import dev.synod.agent.hooks.SwitchHooks;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ final class CallSites {
   private static final Hook PARK = Hook.of(ParkHooks.class, "park");
   private static final Hook UNPARK = Hook.of(ParkHooks.class, "unpark");
   private static final Hook SPIN_QUIETLY = Hook.of(SwitchHooks.class, "spinQuietly");
+  private static final Hook BEFORE_HASH = Hook.of(IdentityHooks.class, "beforeHash");
 
   private final Map<String, List<Rule.Redirect>> byName = new HashMap<>();
 
@@ -38,11 +41,16 @@ final class CallSites {
 
   /** Returns whether calls of a method with this name may need rewriting. */
   boolean concerns(String name) {
-    return byName.containsKey(name) || name.equals("park") || name.equals("unpark");
+    return byName.containsKey(name)
+        || name.equals("park")
+        || name.equals("unpark")
+        || name.equals("hashCode");
   }
 
   boolean concerns(String owner, String name, String descriptor) {
-    return isUnsafe(owner) || hook(owner, name, descriptor) != null;
+    return isUnsafe(owner)
+        || mayHashIdentity(owner, name, descriptor)
+        || hook(owner, name, descriptor) != null;
   }
 
   void rewrite(MethodNode method, Origin origin) {
@@ -71,6 +79,9 @@ final class CallSites {
           call, code(new InsnNode(DUP2_X1), new InsnNode(POP2), new InsnNode(DUP_X2), PARK.call()));
     } else if (isUnsafe(call.owner) && call.name.equals("unpark")) {
       method.instructions.insertBefore(call, UNPARK.call());
+    } else if (mayHashIdentity(call.owner, call.name, call.desc)
+        && call.getOpcode() != INVOKESTATIC) {
+      method.instructions.insertBefore(call, code(new InsnNode(DUP), BEFORE_HASH.call()));
     }
   }
 
@@ -103,6 +114,10 @@ final class CallSites {
       }
     }
     return null;
+  }
+
+  private static boolean mayHashIdentity(String owner, String name, String descriptor) {
+    return name.equals("hashCode") && descriptor.equals("()I") && !owner.equals("java/lang/String");
   }
 
   private static boolean isUnsafe(String owner) {

@@ -2,6 +2,7 @@ package dev.synod.agent.rewrite;
 
 import dev.synod.agent.hooks.ClockHooks;
 import dev.synod.agent.hooks.ControlledThread;
+import dev.synod.agent.hooks.IdentityHooks;
 import dev.synod.agent.hooks.Installation;
 import dev.synod.agent.hooks.Natives;
 import dev.synod.agent.hooks.SwitchHooks;
@@ -45,6 +46,9 @@ public final class Transformer implements ClassFileTransformer {
   private static List<Rule> rules() {
     List<Rule> rules = new ArrayList<>();
     rules.addAll(ThreadRules.all());
+    rules.addAll(ExecutorRules.all());
+    rules.addAll(RandomRules.all());
+    rules.addAll(EscapeRules.all());
     return rules;
   }
 
@@ -54,6 +58,7 @@ public final class Transformer implements ClassFileTransformer {
     Transformer transformer = new Transformer(new Origins(options), rules());
     // Hooks must not load classes, since class loading calls hooks.
     Class.forName(Natives.class.getName(), true, null);
+    IdentityHooks.setHash(new Object(), 1);
     ControlledThread.of(Thread.currentThread());
     ClockHooks.nanoTime();
     transformer.warmUp();

@@ -1,6 +1,7 @@
 package dev.synod.junit.jvm;
 
 import dev.synod.agent.hooks.ControlledThread;
+import dev.synod.agent.hooks.IdentityHooks;
 import dev.synod.agent.hooks.Installation;
 import dev.synod.agent.hooks.Natives;
 import dev.synod.junit.run.RunThreads;
@@ -27,6 +28,7 @@ public final class ControlledRun implements ThreadControl {
   final Locks locks = new Locks(this);
   final RealThreads realThreads;
   final SwitchBudget budget;
+  final RunEnvironment environment;
   private final List<ThreadLink> links = new ArrayList<>();
   private final Map<String, Integer> names = new HashMap<>();
 
@@ -34,6 +36,8 @@ public final class ControlledRun implements ThreadControl {
     this.threads = threads;
     this.realThreads = new RealThreads(threads.scope());
     this.budget = new SwitchBudget(threads.scope());
+    this.environment = new RunEnvironment(threads);
+    threads.resources().joinWhile(new BackgroundWork(threads, links)::isPending);
   }
 
   /** Returns what creates the control of each run, or null if the JVM runs without the agent. */
@@ -45,6 +49,8 @@ public final class ControlledRun implements ThreadControl {
   public void add(Runner runner, Thread thread) {
     ThreadLink link = new ThreadLink(this, runner, thread);
     links.add(link);
+    // No hook sees the creation of the first thread.
+    IdentityHooks.setHash(thread, environment.identityHash(thread));
     ControlledThread.register(thread, link);
   }
 

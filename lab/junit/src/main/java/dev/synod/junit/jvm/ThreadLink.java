@@ -1,6 +1,7 @@
 package dev.synod.junit.jvm;
 
 import dev.synod.agent.hooks.Control;
+import dev.synod.agent.hooks.Environment;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Trace;
@@ -21,6 +22,8 @@ final class ThreadLink implements Control {
   final Runner runner;
   final Thread thread;
   final Waits waits;
+  final CurrentTask task;
+  private final Environment environment;
   private final RunThreads threads;
   private final Spins spins;
 
@@ -45,7 +48,9 @@ final class ThreadLink implements Control {
     this.runner = runner;
     this.thread = thread;
     this.threads = run.threads;
-    this.waits = new Waits(run, runner);
+    this.task = new CurrentTask(thread);
+    this.environment = new ThreadEnvironment(threads, run.environment, runner, task);
+    this.waits = new Waits(run, runner, task);
     this.spins = new Spins(threads, runner, waits);
   }
 
@@ -53,6 +58,11 @@ final class ThreadLink implements Control {
   public boolean isActive() {
     runner.beginIfAdopted();
     return runner.carrier().isExecuting() && !runner.isOutside();
+  }
+
+  @Override
+  public Environment environment() {
+    return environment;
   }
 
   @Override

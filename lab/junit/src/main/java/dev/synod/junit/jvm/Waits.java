@@ -25,6 +25,7 @@ final class Waits {
   private final ControlledRun run;
   private final RunThreads threads;
   private final Runner runner;
+  private final CurrentTask task;
   private final List<Runner> self = new ArrayList<>();
   private @Nullable Supplier<String> reason;
   private String library = "";
@@ -34,7 +35,8 @@ final class Waits {
 
   private Thread.State state = Thread.State.RUNNABLE;
 
-  Waits(ControlledRun run, Runner runner) {
+  Waits(ControlledRun run, Runner runner, CurrentTask task) {
+    this.task = task;
     this.run = run;
     this.threads = run.threads;
     this.runner = runner;
@@ -52,6 +54,9 @@ final class Waits {
     boolean shown = begin(nanos, what);
     try {
       boolean holds = runner.await(waiters, condition, threads.deadline(nanos), () -> description);
+      if (!holds) {
+        task.timeOut();
+      }
       if (shown && !holds && !description.startsWith("sleeps")) {
         threads.note(() -> "times out");
       }
@@ -79,6 +84,7 @@ final class Waits {
   private boolean begin(long nanos, Supplier<String> what) {
     requireAlive();
     state = nanos == FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+    task.beginWait(nanos);
     if (!threads.isTraced()) {
       description = "waits";
       return false;

@@ -25,6 +25,7 @@ public final class RunResources {
   private final List<LongConsumer> timers = new ArrayList<>();
   private @Nullable RequestDecorator decorator;
   private @Nullable Supplier<Node> requestNodes;
+  private boolean delaysJoin;
 
   /** Returns the object for a key, which is compared by identity, and creates it on first use. */
   public <T> T attached(Object key, Class<T> type, Supplier<T> create) {
@@ -50,7 +51,13 @@ public final class RunResources {
   }
 
   boolean isBusy() {
-    return pending.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    delaysJoin = pending.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    return delaysJoin;
+  }
+
+  /** Whether only such work kept {@code run.join} waiting when it last looked. */
+  boolean delaysJoin() {
+    return delaysJoin;
   }
 
   /** Sets the nodes in which {@code run.request} runs. The default is the caller's node. */

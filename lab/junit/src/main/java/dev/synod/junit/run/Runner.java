@@ -82,6 +82,16 @@ public final class Runner {
     return name;
   }
 
+  /** Returns a number that identifies the thread under any schedule. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns whether the code under test created the thread. */
+  public boolean isAdopted() {
+    return adopted;
+  }
+
   /** Returns who waits for the thread. */
   public Role role() {
     return role;
@@ -180,6 +190,10 @@ public final class Runner {
       throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
+    }
+    if (adopted && threads.resources().delaysJoin()) {
+      // This thread may be about to become idle.
+      threads.recheckJoin();
     }
     while (!condition.getAsBoolean() && threads.now() < until) {
       waiters.add(this);

@@ -109,6 +109,11 @@ public final class SimulatedThread {
     return executing;
   }
 
+  /** Returns whether the thread waits, and nothing has woken it yet. */
+  public boolean isWaiting() {
+    return state == State.WAITING;
+  }
+
   /** Returns whether the caller is the thread that this one's scheduler currently runs. */
   public boolean isCalledByItsRun() {
     SimulatedThread holder = process.scheduler().baton.holder();

@@ -1,0 +1,143 @@
+package dev.synod.agent.hooks;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/** Thread pools and timers, which can outlive a run, and virtual threads. */
+public final class ExecutorHooks {
+
+  /** The fields of a {@link ThreadPoolExecutor} that are not configuration. */
+  public static final List<String> POOL_STATE =
+      List.of(
+          "ctl",
+          "workQueue",
+          "mainLock",
+          "workers",
+          "termination",
+          "container",
+          "largestPoolSize",
+          "completedTaskCount");
+
+  /** The parallelism of the common pool with eight CPUs. A seed must not depend on the host. */
+  public static final int PARALLELISM = 7;
+
+  private ExecutorHooks() {}
+
+  /** Ends the constructor of a pool or timer. */
+  public static void created(Object executor) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return;
+    }
+    try {
+      me.suspend().environment().created(executor);
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Returns the object whose threads and tasks the calling thread uses. */
+  public static Object stateOf(Object executor) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return executor;
+    }
+    try {
+      return me.suspend().environment().stateOf(executor);
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** The same for a shutdown, which the common pool ignores. */
+  public static Object stateToShutDown(Object pool) {
+    return ForkJoinPool.commonPool().equals(pool) ? pool : stateOf(pool);
+  }
+
+  /** Follows each read of a field that holds the JDK's default executor. */
+  public static Object commonPool(Executor real) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return real;
+    }
+    try {
+      return me.suspend().environment().commonPool();
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Follows the test whether the common pool has enough threads to be the default executor. */
+  public static boolean usesCommonPool(boolean real) {
+    return real || ControlledThread.current() != null;
+  }
+
+  /** Follows the read of the number of parts into which a parallel stream is split. */
+  public static int streamParts(int real) {
+    return ControlledThread.current() == null ? real : 4 * PARALLELISM;
+  }
+
+  /**
+   * Follows the test for continuations. Without them, the JDK implements a virtual thread with a
+   * platform thread, which the simulation can control like any other.
+   */
+  public static boolean hasContinuations(boolean real) {
+    return real && ControlledThread.current() == null;
+  }
+
+  /** Precedes a task of a pool. */
+  public static void beginTask() {
+    works(true);
+  }
+
+  /** Follows a task of a pool. */
+  public static void endTask() {
+    works(false);
+  }
+
+  /** Precedes a task of a {@link ForkJoinPool}, which can run within another one. */
+  public static void beginForkJoinTask() {
+    nests(1);
+  }
+
+  /** Follows a task of a {@link ForkJoinPool}. */
+  public static void endForkJoinTask() {
+    nests(-1);
+  }
+
+  private static void nests(int change) {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      try {
+        me.suspend().environment().nests(change);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  private static void works(boolean works) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null) {
+      return;
+    }
+    try {
+      me.suspend().environment().works(works);
+    } finally {
+      me.resume();
+    }
+  }
+
+  /** Gives a pool the threads and tasks of another one, which must not be used afterward. */
+  public static void replaceState(ThreadPoolExecutor pool, ThreadPoolExecutor source)
+      throws ReflectiveOperationException {
+    for (String name : POOL_STATE) {
+      Field field = ThreadPoolExecutor.class.getDeclaredField(name);
+      field.setAccessible(true);
+      field.set(pool, field.get(source));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.synod.agent.rewrite;
+
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+
+import dev.synod.agent.hooks.ExecutorHooks;
+import java.util.ArrayList;
+import java.util.List;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/**
+ * The rules for thread pools, timers and virtual threads.
+ *
+ * <p>A pool that is older than the run may have real workers, and must not keep anything for the
+ * next run. So simulated threads use a twin. A {@code ThreadPoolExecutor} takes only its queue and
+ * workers from the twin, which preserves its identity, configuration and overriding methods. The
+ * state of a {@code ForkJoinPool} or {@code Timer} is not as easily separated, so each call is
+ * forwarded as a whole.
+ */
+final class ExecutorRules {
+
+  private static final String CONCURRENT = "java/util/concurrent/";
+  private static final String POOL = CONCURRENT + "ThreadPoolExecutor";
+  private static final String FORK_JOIN = CONCURRENT + "ForkJoinPool";
+  private static final String FUTURE = CONCURRENT + "CompletableFuture";
+  private static final String TIMER = "java/util/Timer";
+  private static final String EVERY_METHOD = "";
+  private static final List<String> SHUTDOWNS = List.of("shutdown", "shutdownNow", "close");
+
+  private static final Hook CREATED = hook("created");
+  private static final Hook STATE = hook("stateOf");
+  private static final Hook STATE_TO_SHUT_DOWN = hook("stateToShutDown");
+  private static final Hook COMMON_POOL = hook("commonPool");
+  private static final Hook USES_COMMON_POOL = hook("usesCommonPool");
+  private static final Hook STREAM_PARTS = hook("streamParts");
+  private static final Hook CONTINUATIONS = hook("hasContinuations");
+  private static final Hook BEGIN_TASK = hook("beginTask");
+  private static final Hook END_TASK = hook("endTask");
+
+  private ExecutorRules() {}
+
+  static List<Rule> all() {
+    List<Rule> rules = new ArrayList<>();
+    rules.add(new Rule.Edit(POOL, EVERY_METHOD, (owner, method) -> separateState(method)));
+    rules.add(Rule.surround(POOL, "runWorker(", BEGIN_TASK, END_TASK));
+    rules.add(Rule.surround(POOL, "getTask(", END_TASK, BEGIN_TASK));
+    rules.add(
+        Rule.surround(
+            CONCURRENT + "ForkJoinTask",
+            "doExec(",
+            hook("beginForkJoinTask"),
+            hook("endForkJoinTask")));
+    rules.add(new Rule.Edit(FORK_JOIN, EVERY_METHOD, (owner, method) -> forward(method)));
+    for (String type : List.of(CONCURRENT + "ForkJoinTask", FUTURE, FUTURE + "$DelayedExecutor")) {
+      rules.add(new Rule.Edit(type, EVERY_METHOD, (owner, method) -> replaceCommonPool(method)));
+    }
+    rules.add(
+        new Rule.Edit(
+            "java/util/stream/AbstractTask",
+            "getLeafTarget(",
+            (owner, method) -> Filters.afterRead(method, "LEAF_TARGET", STREAM_PARTS)));
+    rules.add(
+        new Rule.Edit(
+            TIMER,
+            "<init>(Ljava/lang/String;Z)",
+            (owner, method) -> Filters.onReturn(method, CREATED)));
+    for (String name : List.of("sched(", "cancel(", "purge(")) {
+      rules.add(
+          new Rule.Edit(TIMER, name, (owner, method) -> Filters.replaceThis(owner, method, STATE)));
+    }
+    rules.add(
+        new Rule.Edit(
+            "java/lang/ThreadBuilders",
+            "newVirtualThread(",
+            (owner, method) ->
+                method.instructions.insert(
+                    Bodies.calls(method, "isSupported").getFirst(), CONTINUATIONS.call())));
+    return rules;
+  }
+
+  private static Hook hook(String name) {
+    return Hook.of(ExecutorHooks.class, name);
+  }
+
+  private static void separateState(MethodNode method) {
+    if (method.name.equals("<init>")) {
+      orderWorkers(method);
+      Filters.onReturn(method, CREATED);
+      return;
+    }
+    for (AbstractInsnNode instruction : method.instructions.toArray()) {
+      if (instruction instanceof FieldInsnNode access
+          && access.owner.equals(POOL)
+          && ExecutorHooks.POOL_STATE.contains(access.name)) {
+        Filters.replaceHolder(method, access, STATE);
+      }
+    }
+  }
+
+  /** A shutdown interrupts the workers in the order of their set. */
+  private static void orderWorkers(MethodNode constructor) {
+    for (AbstractInsnNode instruction : constructor.instructions) {
+      if (instruction instanceof TypeInsnNode type && type.desc.equals("java/util/HashSet")) {
+        type.desc = "java/util/LinkedHashSet";
+      } else if (instruction instanceof MethodInsnNode call
+          && call.owner.equals("java/util/HashSet")) {
+        call.owner = "java/util/LinkedHashSet";
+      }
+    }
+  }
+
+  /** The common pool keeps its identity, because libraries store it in static fields. */
+  private static void forward(MethodNode method) {
+    if (method.name.equals("<init>")) {
+      Filters.onReturn(method, CREATED);
+    } else if ((method.access & (ACC_PUBLIC | ACC_STATIC)) == ACC_PUBLIC) {
+      Filters.replaceThis(
+          FORK_JOIN, method, SHUTDOWNS.contains(method.name) ? STATE_TO_SHUT_DOWN : STATE);
+    }
+    if (!method.name.equals("commonPool") && !method.name.equals("asyncCommonPool")) {
+      replaceCommonPool(method);
+    }
+  }
+
+  /** The methods that are left out return the executor, which the caller may keep. */
+  private static void replaceCommonPool(MethodNode method) {
+    Filters.afterRead(method, "common", COMMON_POOL);
+    Filters.afterRead(method, "USE_COMMON_POOL", USES_COMMON_POOL);
+    if (!method.name.equals("delayedExecutor") && !method.name.equals("defaultExecutor")) {
+      Filters.afterRead(method, "ASYNC_POOL", COMMON_POOL);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.simulator.random.Prng;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/** What the threads of one run share in place of the JVM's pools, generators and identities. */
+final class RunEnvironment {
+
+  /** Above the IDs of real threads, and low enough for code that casts an ID to an int. */
+  private static final long FIRST_THREAD_ID = 1_000_000_000;
+
+  private record Incarnation(Node node, int crashes) {}
+
+  private final RunThreads threads;
+  private final Prng identities;
+  private final long firstThreadId;
+  private final Set<Object> executors = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Object> seeded = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Incarnation, PoolTwins> twins = new HashMap<>();
+  private final Map<String, Prng> hashes = new HashMap<>();
+  private final IdentityHashMap<Thread, Long> threadIds = new IdentityHashMap<>();
+
+  RunEnvironment(RunThreads threads) {
+    this.threads = threads;
+    this.identities = threads.random("identities");
+    this.firstThreadId = FIRST_THREAD_ID + identities.between(0, FIRST_THREAD_ID);
+  }
+
+  /** Returns the twins of a process, which last until it crashes. */
+  PoolTwins twins(Node node) {
+    return twins.computeIfAbsent(
+        new Incarnation(node, node.crashes()), unused -> new PoolTwins(threads, executors));
+  }
+
+  void created(Object executor) {
+    if (executors.add(executor) && executor instanceof ThreadPoolExecutor pool) {
+      threads.resources().onEnd(() -> PoolTwins.renew(pool));
+    }
+  }
+
+  /** The generators whose seed the code has chosen in this run. */
+  Set<Object> seeded() {
+    return seeded;
+  }
+
+  /**
+   * Each class has its own sequence, so an object that is hashed only in a cold JVM does not shift
+   * the codes of other classes. Constants outlive the run, so their codes depend on their names.
+   */
+  int identityHash(Object object) {
+    long bits =
+        switch (object) {
+          case Class<?> type -> Prng.mix(stableName(type).hashCode());
+          case Enum<?> constant -> Prng.mix(constant.name().hashCode());
+          default ->
+              hashes.computeIfAbsent(stableName(object.getClass()), identities::split).nextLong();
+        };
+    return Math.max(1, (int) (bits >>> 33));
+  }
+
+  /** The names of lambdas and other generated classes contain addresses and counters. */
+  private static String stableName(Class<?> type) {
+    String name = type.getName();
+    int generated = name.indexOf("$$");
+    return generated < 0 ? name : name.substring(0, generated);
+  }
+
+  long threadId(Thread thread) {
+    long next = firstThreadId + threadIds.size();
+    return threadIds.computeIfAbsent(thread, unused -> next);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.synod.junit.jvm;
+
+import dev.synod.agent.hooks.Environment;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.simulator.random.Prng;
+import java.util.concurrent.ForkJoinPool;
+
+/**
+ * The environment of one thread. Its random numbers depend only on the seed and its ancestry, so
+ * they stay the same while a failure is shrunk.
+ */
+final class ThreadEnvironment implements Environment {
+
+  private final RunThreads threads;
+  private final RunEnvironment run;
+  private final PoolTwins twins;
+  private final Prng random;
+  private final Prng probes;
+  private final CurrentTask task;
+  private int probe;
+
+  ThreadEnvironment(RunThreads threads, RunEnvironment run, Runner runner, CurrentTask task) {
+    this.threads = threads;
+    this.run = run;
+    this.task = task;
+    this.twins = run.twins(runner.node());
+    this.random = threads.random("generators").split(runner.id());
+    this.probes = random.split("probes");
+  }
+
+  @Override
+  public void created(Object executor) {
+    run.created(executor);
+  }
+
+  @Override
+  public Object stateOf(Object executor) {
+    return twins.of(executor);
+  }
+
+  @Override
+  public ForkJoinPool commonPool() {
+    return (ForkJoinPool) twins.of(ForkJoinPool.commonPool());
+  }
+
+  @Override
+  public void works(boolean works) {
+    task.setPooled(works);
+  }
+
+  @Override
+  public void nests(int change) {
+    task.nest(change);
+  }
+
+  @Override
+  public void seeded(Object generator, boolean explicitly) {
+    if (explicitly) {
+      run.seeded().add(generator);
+    } else {
+      run.seeded().remove(generator);
+    }
+  }
+
+  @Override
+  public boolean isSeeded(Object generator) {
+    return run.seeded().contains(generator);
+  }
+
+  @Override
+  public long random() {
+    return random.nextLong();
+  }
+
+  @Override
+  public int probe(boolean advance) {
+    // The JDK takes zero to mean that the probe is not initialized.
+    for (boolean stale = advance; stale || probe == 0; stale = false) {
+      probe = (int) probes.nextLong();
+    }
+    return probe;
+  }
+
+  @Override
+  public int identityHash(Object object) {
+    return run.identityHash(object);
+  }
+
+  @Override
+  public long threadId(Thread thread) {
+    return run.threadId(thread);
+  }
+
+  @Override
+  public void escapes(Escape escape) {
+    RealIo.reject(escape, threads.scope());
+  }
+}

@@ -17,7 +17,9 @@ public final class ParkHooks {
   public static long park(long time, boolean absolute) {
     ControlledThread me = ControlledThread.current();
     if (me == null) {
-      MonitorHooks.blockReally(null);
+      if (time == 0) {
+        MonitorHooks.blockReally(null);
+      }
       return time;
     }
     try {

@@ -61,7 +61,7 @@ final class Origins {
 
   private static final List<String> GENERATED =
       names(
-          "$$ $Proxy $HibernateProxy $HibernateInstantiator $MockitoMock$ $ByteBuddy$ __Accessor_"
+          "$$ /$Proxy $HibernateProxy $HibernateInstantiator $MockitoMock$ $ByteBuddy$ __Accessor_"
               + " __Instantiator_");
 
   private final List<String> project = new ArrayList<>();
@@ -112,7 +112,7 @@ final class Origins {
     if (synod || isIn(name, library)) {
       return Origin.LIBRARY;
     }
-    if (location.startsWith("file:") && location.endsWith("/")) {
+    if (isBuildOutput(location)) {
       return Origin.PROJECT;
     }
     return startsWithAny(name, FRAMEWORKS) && !startsWithAny(name, LIBRARIES)
@@ -125,6 +125,15 @@ final class Origins {
     URL location = source == null ? null : source.getLocation();
     // A class loader that defines classes from memory may give them no location.
     return location == null ? "unknown" : location.toString();
+  }
+
+  /** A build passes a sibling module as a directory or as a jar, and a seed must not notice. */
+  private static boolean isBuildOutput(String location) {
+    String folder = location.substring(0, location.lastIndexOf('/') + 1);
+    return location.startsWith("file:")
+        && (location.endsWith("/")
+            || folder.endsWith("/target/")
+            || folder.endsWith("/build/libs/"));
   }
 
   private static boolean isGenerated(String name) {

@@ -120,7 +120,7 @@ public final class EscapeWatch implements AutoCloseable {
     found.compareAndSet(null, message);
   }
 
-  /** The same, for a problem at a place in the code. */
+  /** Ends the test with an error about a problem at a place in the code. */
   public void report(String problem, List<StackTraceElement> stack, String advice) {
     found.compareAndSet(
         null, problem + "\n" + frames(stack.stream().map(Object::toString).toList()) + advice);

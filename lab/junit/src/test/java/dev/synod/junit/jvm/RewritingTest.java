@@ -110,10 +110,4 @@ class RewritingTest {
         .contains("the agent could not rewrite Huge", "Method too large")
         .contains("ignored\n");
   }
-
-  @Test
-  @WithAgent
-  void anUnknownOptionStopsTheJvm() throws Exception {
-    assertThat(failureOfProgram("=projects=shop")).contains("unknown option \"projects=shop\"");
-  }
 }

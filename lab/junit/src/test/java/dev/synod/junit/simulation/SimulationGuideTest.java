@@ -2,6 +2,7 @@ package dev.synod.junit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.junit.jvm.WithAgent;
 import dev.synod.testing.GuideCode;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
@@ -29,10 +30,20 @@ class SimulationGuideTest {
 
   @Test
   void theTestsOfTheGuideEndAsItSays() throws Exception {
-    List<GuideCode> blocks = GuideCode.of("docs/guides/simulated-tests.md");
+    verify("docs/guides/simulated-tests.md", 3);
+  }
+
+  @Test
+  @WithAgent
+  void theTestsOfTheAgentGuideEndAsItSays() throws Exception {
+    verify("docs/guides/simulation-agent.md", 1);
+  }
+
+  private void verify(String guide, int fewestTests) throws Exception {
+    List<GuideCode> blocks = GuideCode.of(guide);
     compile(blocks);
     List<GuideCode> tests = blocks.stream().filter(each -> name(each).endsWith("Test")).toList();
-    assertThat(tests).hasSizeGreaterThan(2);
+    assertThat(tests).hasSizeGreaterThanOrEqualTo(fewestTests);
 
     URL[] classes = {folder.toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.spring.Launch;
 import dev.synod.junit.spring.remote.RemoteBeans;
 import feign.RequestLine;
 import java.io.IOException;
@@ -89,6 +90,13 @@ class RemoteBeansTest {
       case "future" -> bank.future(5).get();
       default -> bank.special(5);
     };
+  }
+
+  @Test
+  void instancesShareMocksAndFakesThatTheTestCanInspect() {
+    Launch.passes(RemoteCases.class, "chargesOncePerRequest");
+    assertThat(Launch.failure(RemoteCases.class, "mailsOnce"))
+        .hasMessageContainingAll("Bank.charge(5)", "Carrier.ship(\"receipt\")", "the response is lost");
   }
 
   @Test

@@ -1,0 +1,25 @@
+package com.example.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+
+@Entity
+class Customer {
+  @Id
+  @GeneratedValue(strategy = GenerationType.IDENTITY)
+  private Long id;
+
+  private String email;
+
+  protected Customer() {}
+
+  Customer(String email) {
+    this.email = email;
+  }
+
+  String email() {
+    return email;
+  }
+}

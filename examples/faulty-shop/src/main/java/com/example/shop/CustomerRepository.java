@@ -1,0 +1,8 @@
+package com.example.shop;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface CustomerRepository extends JpaRepository<Customer, Long> {
+
+  boolean existsByEmail(String email);
+}

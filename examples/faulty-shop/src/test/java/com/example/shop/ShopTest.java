@@ -1,0 +1,83 @@
+package com.example.shop;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.synod.junit.spring.Simulated;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Verifies that the scenarios find every fault, and accuse none of the repairs. */
+class ShopTest {
+
+  private static final Map<String, String> ANOMALIES =
+      Map.ofEntries(
+          entry("lostUpdate", "lost update"),
+          entry("checkThenAct", "check-then-act"),
+          entry("writeSkew", "write skew"),
+          entry("lockEndsBeforeCommit", ""),
+          entry("synchronizedOnTwoInstances", "check-then-act"),
+          entry("remoteEffectInTransaction", "remote effect in a transaction"),
+          entry("failureBetweenSteps", "failure between two steps"),
+          entry("unsafeRetry", "retry that is not idempotent"),
+          // After a crash, the trace does not show that the next step would have been a send.
+          entry("dualWrite", "dual write|failure between two steps"),
+          entry("consumerRepeatsEffect", "consumer repeats an effect"),
+          entry("cacheEvictedEarly", "stale cache entry"),
+          entry("jobOnEachReplica", "duplicate work"));
+
+  @Simulated(seeds = 12)
+  static class Briefly extends RepairedShop {}
+
+  @Test
+  void everyFaultIsFoundAndNamed() throws IOException {
+    Map<String, String> results = run(FaultyShop.class);
+    assertThat(results.keySet()).isEqualTo(ANOMALIES.keySet());
+    ANOMALIES.forEach((test, anomaly) ->
+        assertThat(results.get(test)).containsPattern("anomaly \\(✗\\): (" + anomaly + ")"));
+    String readme = Files.readString(Path.of("README.md"));
+    String shown = readme.replaceFirst("(?s).*?```text\n(.*?)```.*", "$1");
+    assertThat(results.get("unsafeRetry")).contains(shown);
+  }
+
+  @Test
+  void theRepairedShopPasses() {
+    assertThat(run(Briefly.class).values()).hasSize(12).containsOnly("passed");
+  }
+
+  @Test
+  @Tag("soak")
+  void theRepairedShopPassesAThousandSeeds() {
+    assertThat(run(RepairedShop.class).values()).hasSize(12).containsOnly("passed");
+  }
+
+  /** Returns the message of each test, by the name of its method. */
+  private static Map<String, String> run(Class<?> scenarios) {
+    Map<String, String> results = new TreeMap<>();
+    LauncherFactory.create()
+        .execute(
+            LauncherDiscoveryRequestBuilder.request().selectors(selectClass(scenarios)).build(),
+            new TestExecutionListener() {
+              @Override
+              public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getThrowable().isPresent()) {
+                  results.put(
+                      test.getDisplayName().replaceFirst("\\(.*", ""),
+                      result.getThrowable().map(Throwable::toString).orElse("passed"));
+                }
+              }
+            });
+    return results;
+  }
+}

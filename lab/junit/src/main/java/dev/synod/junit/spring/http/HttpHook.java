@@ -55,6 +55,7 @@ public final class HttpHook implements InstanceHook {
     RunThreads threads = ActiveRun.ofTest("attach");
     run.attach(threads);
     Objects.requireNonNull(searches.get(context)).attach(threads);
+    PassingClients.enable(threads, libraries);
     ConnectionGuard.enable(threads);
   }
 

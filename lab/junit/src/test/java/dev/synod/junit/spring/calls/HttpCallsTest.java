@@ -14,6 +14,7 @@ import feign.Feign;
 import feign.Headers;
 import feign.RequestLine;
 import feign.Retryer;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
 @SuppressWarnings("removal") // Applications still use RestTemplate.
+@Tag("agent-too")
 class HttpCallsTest {
 
   private static final String BANK = "http://127.0.0.1:1";
@@ -192,7 +195,7 @@ class HttpCallsTest {
 
   @Test
   void aClientThatWasNotFoundCannotConnect() {
-    assertThat(failureOf(() -> new RestTemplate().getForObject(BANK + "/charges/7", String.class)))
+    assertThat(failureOf(() -> URI.create(BANK + "/charges/7").toURL().openStream()))
         .contains("a client that is not simulated connects to http://127.0.0.1/charges/7");
   }
 

@@ -21,6 +21,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class JmsReceiver implements Listener {
 
+  // The broker sets these, so the application cannot tell. They are those of ActiveMQ Artemis.
+  private static final int MOST_DELIVERIES = 10;
+  private static final String DEAD_LETTERS = "DLQ";
+
   private final AbstractMessageListenerContainer container;
   private final Jms jms;
   private final String destination;
@@ -80,7 +84,13 @@ final class JmsReceiver implements Listener {
       if (container.getErrorHandler() != null) {
         container.getErrorHandler().handleError(failure);
       }
-      delivery.requeue();
+      if (delivery.attempt() < MOST_DELIVERIES) {
+        delivery.requeue();
+      } else if (delivery.discard()) {
+        Envelope dead = delivery.envelope();
+        delivery.broker().arrived(DEAD_LETTERS, dead.message());
+        delivery.broker().enqueue(new Envelope(DEAD_LETTERS, null, dead.message(), dead.content()));
+      }
       return;
     }
     if (delivery.acknowledge()) {

@@ -123,7 +123,7 @@ class QueueMessagesTest {
     void parcel(String parcel) {
       RECEIVED.add(parcel);
       jms.convertAndSend("labels", parcel);
-      if (parcel.equals("flaky") && RECEIVED.size() < 3) {
+      if (parcel.equals("poison") || (parcel.equals("flaky") && RECEIVED.size() < 3)) {
         throw new IllegalStateException(parcel);
       }
     }
@@ -250,6 +250,19 @@ class QueueMessagesTest {
           assertThat(messages.sent("labels"))
               .extracting(SentMessage::body)
               .containsExactly("flaky");
+        });
+  }
+
+  @Test
+  void aJmsMessageThatKeepsFailingIsDeadLettered() {
+    passes(
+        CALM,
+        run -> {
+          messages.send("parcels", "poison");
+          run.join();
+          assertThat(RECEIVED).hasSize(10);
+          assertThat(messages.sent("DLQ")).hasSize(1);
+          assertThat(messages.sent("labels")).isEmpty();
         });
   }
 

@@ -11,7 +11,8 @@ final class ClientRules {
   static List<Rule> all() {
     Hook used = Hook.of(ClientHooks.class, "used");
     return List.of(
-        Rule.intercept("org/springframework/http/client/support/HttpAccessor", "createRequest(", used),
+        Rule.intercept(
+            "org/springframework/http/client/support/HttpAccessor", "createRequest(", used),
         Rule.intercept("org/springframework/web/client/DefaultRestClient", "methodInternal(", used),
         Rule.intercept("feign/SynchronousMethodHandler", "invoke(", used));
   }

@@ -46,6 +46,7 @@ public final class Transformer implements ClassFileTransformer {
   private static List<Rule> rules() {
     List<Rule> rules = new ArrayList<>();
     rules.addAll(ThreadRules.all());
+    rules.addAll(ClientRules.all());
     rules.addAll(ExecutorRules.all());
     rules.addAll(RandomRules.all());
     rules.addAll(EscapeRules.all());

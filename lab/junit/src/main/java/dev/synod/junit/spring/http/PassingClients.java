@@ -45,6 +45,8 @@ final class PassingClients implements ClientSearch.Replacer {
   }
 
   private static PassingClients of(RunThreads threads) {
-    return threads.resources().attached(PassingClients.class, PassingClients.class, () -> new PassingClients(threads));
+    return threads
+        .resources()
+        .attached(PassingClients.class, PassingClients.class, () -> new PassingClients(threads));
   }
 }

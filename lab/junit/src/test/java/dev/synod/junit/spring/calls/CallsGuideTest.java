@@ -20,7 +20,13 @@ class CallsGuideTest {
     List<GuideCode> blocks = GuideCode.of("docs/guides/simulation-calls.md");
     Path service = Files.writeString(directory.resolve("Checkout.java"), blocks.get(0).code());
     Path test = Files.writeString(directory.resolve("CheckoutTest.java"), blocks.get(1).code());
-    String[] arguments = {"-proc:none", "-cp", System.getProperty("java.class.path"), service.toString(), test.toString()};
+    String[] arguments = {
+      "-proc:none",
+      "-cp",
+      System.getProperty("java.class.path"),
+      service.toString(),
+      test.toString()
+    };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
 
     Thread thread = Thread.currentThread();

@@ -26,7 +26,13 @@ class PassingClientsTest {
     List<Callable<String>> calls =
         List.of(
             () -> new RestTemplate().postForObject(BANK + "/charges", "5", String.class),
-            () -> RestClient.create(BANK).post().uri("/charges").body("5").retrieve().body(String.class),
+            () ->
+                RestClient.create(BANK)
+                    .post()
+                    .uri("/charges")
+                    .body("5")
+                    .retrieve()
+                    .body(String.class),
             () -> Feign.builder().target(HttpCallsTest.Feigned.class, BANK).charge("5"));
     try (Deployment shop = new Deployment(1, Empty.class)) {
       SimulatedHttp http = shop.bean(SimulatedHttp.class);

@@ -96,7 +96,8 @@ class RemoteBeansTest {
   void instancesShareMocksAndFakesThatTheTestCanInspect() {
     Launch.passes(RemoteCases.class, "chargesOncePerRequest");
     assertThat(Launch.failure(RemoteCases.class, "mailsOnce"))
-        .hasMessageContainingAll("Bank.charge(5)", "Carrier.ship(\"receipt\")", "the response is lost");
+        .hasMessageContainingAll(
+            "Bank.charge(5)", "Carrier.ship(\"receipt\")", "the response is lost");
   }
 
   @Test

@@ -16,8 +16,12 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 /** Tests of a user with mocks and a fake, which {@link RemoteBeansTest} runs. */
-@SpringBootTest(classes = {RemoteCases.Checkout.class, RemoteCases.FakeMail.class}, properties = "spring.main.banner-mode=off")
-@Simulated(seeds = 50, remote = {RemoteCases.Bank.class, RemoteCases.Carrier.class, RemoteCases.Mail.class})
+@SpringBootTest(
+    classes = {RemoteCases.Checkout.class, RemoteCases.FakeMail.class},
+    properties = "spring.main.banner-mode=off")
+@Simulated(
+    seeds = 50,
+    remote = {RemoteCases.Bank.class, RemoteCases.Carrier.class, RemoteCases.Mail.class})
 class RemoteCases {
 
   interface Bank {

@@ -1,0 +1,5 @@
+/** A shop with twelve typical faults, and their repairs. Nothing here depends on Synod. */
+@NullMarked
+package com.example.shop;
+
+import org.jspecify.annotations.NullMarked;

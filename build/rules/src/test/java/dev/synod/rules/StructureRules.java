@@ -157,6 +157,9 @@ final class StructureRules {
         .that()
         .resideInAPackage(root + "..")
         .and(resideOutsideOfPackages(packagesOf(root, TALKATIVE)))
+        // A passing simulation reports its coverage, and a test's output is where that is read.
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".junit.Simulation")
         .should(ACCESS_STANDARD_STREAMS)
         .orShould()
         .callMethod(System.class, "exit", int.class)

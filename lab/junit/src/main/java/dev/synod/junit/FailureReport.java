@@ -13,8 +13,9 @@ import java.util.Objects;
  *
  * @param name of the test, for files
  * @param directory where traces go
+ * @param annotated whether an annotation configures the test, so that it has no {@link Simulation}
  */
-record FailureReport(String name, Path directory) {
+record FailureReport(String name, Path directory, boolean annotated) {
 
   private static final int SHOWN_EVENTS = 30;
 
@@ -23,13 +24,13 @@ record FailureReport(String name, Path directory) {
     List<Trace.Line> lines =
         trace.lines().stream().takeWhile(line -> line.nanos() <= failure.untilNanos()).toList();
     return new AssertionError(
-        "seed %d failed: %s%s%sto replay: Simulation.replay(%d), or -D%s=%d"
+        "seed %d failed: %s%s%sto replay: %s-D%s=%d"
             .formatted(
                 seed,
                 failure.text().apply(title(seed)),
                 Explanation.of(lines).orElseGet(() -> lastEvents(lines)),
                 writeTrace(seed, trace),
-                seed,
+                annotated ? "" : "Simulation.replay(" + seed + "), or ",
                 Simulation.SEED_PROPERTY,
                 seed),
         failure.cause());

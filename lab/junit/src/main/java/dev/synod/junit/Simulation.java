@@ -174,7 +174,7 @@ public final class Simulation {
    */
   public void run(Test test) {
     StackFrame caller = caller();
-    Coverage coverage = explore(caller.getDeclaringClass(), caller.getMethodName(), test);
+    Coverage coverage = search(caller.getDeclaringClass(), caller.getMethodName(), test, false);
     print(caller.getDeclaringClass(), caller.getMethodName(), coverage);
   }
 
@@ -187,16 +187,21 @@ public final class Simulation {
   /** Runs the test as {@link #run} does, and returns its coverage instead of printing it. */
   public Coverage explore(Test test) {
     StackFrame caller = caller();
-    return explore(caller.getDeclaringClass(), caller.getMethodName(), test);
+    return search(caller.getDeclaringClass(), caller.getMethodName(), test, false);
   }
 
   /** Runs the test on behalf of a test method, for JUnit extensions. */
   @Internal
   public Coverage explore(Class<?> testClass, String method, Test test) {
+    return search(testClass, method, test, true);
+  }
+
+  private Coverage search(Class<?> testClass, String method, Test test, boolean annotated) {
     RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
     RunSettings settings = new RunSettings(limits, faults, faultLimit, ControlledRun.ifInstalled());
     OptionalLong only = replayed.isPresent() ? replayed : seedOfProperty();
-    FailureReport report = new FailureReport(name(testClass, method), FailurePage.usualFolder());
+    FailureReport report =
+        new FailureReport(name(testClass, method), FailurePage.usualFolder(), annotated);
     try (TestScope scope = new TestScope(settings, new OwnCode(testClass, ignored))) {
       SeedSearch search = new SeedSearch(test, scope, report);
       return only.isPresent() ? search.replay(only.getAsLong()) : search.tryUpTo(seeds);

@@ -12,6 +12,10 @@ enum Anomaly {
       "Let the database decide again when it writes: add a unique constraint, or repeat the"
           + " condition in the UPDATE and check the row count. Otherwise, lock a common row with"
           + " SELECT … FOR UPDATE before the check."),
+  EARLY_UNLOCK(
+      "lock released before the commit",
+      "Acquire the lock outside the transaction, and release it after the commit. A unique"
+          + " constraint or a conditional update may make the lock unnecessary."),
   WRITE_SKEW(
       "write skew",
       "Lock all rows that the decision depends on, or their parent row, with SELECT … FOR UPDATE."

@@ -62,12 +62,17 @@ final class ColumnTable {
     }
   }
 
-  /** Breaks after spaces and commas. A long text loses its middle, because results come last. */
+  /**
+   * Breaks before a result, or after a space or comma. A long text loses its middle, because
+   * results come last.
+   */
   private static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     String rest = text.replaceAll("\\p{Cntrl}", " ");
     while (rest.length() > width) {
       int end = Math.max(rest.lastIndexOf(' ', width), rest.lastIndexOf(',', width - 1) + 1);
+      int arrow = rest.lastIndexOf(" → ", width);
+      end = arrow > 0 && rest.length() - arrow < width ? arrow : end;
       end = end < width / 3 ? width : end;
       end -= Character.isLowSurrogate(rest.charAt(end)) ? 1 : 0;
       lines.add(rest.substring(0, end));

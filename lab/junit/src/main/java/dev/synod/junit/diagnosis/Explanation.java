@@ -50,7 +50,7 @@ public final class Explanation {
     if (concurrent.stream().map(Trace.Line::event).noneMatch(Explanation::isOfService)) {
       return Optional.empty();
     }
-    List<Trace.Line> busy = withoutIdlePolls(concurrent);
+    List<Trace.Line> busy = withoutIdlePolls(withProcessNames(concurrent));
     Explanation explanation =
         new Explanation(busy.subList(Math.max(0, busy.size() - MOST_EVENTS), busy.size()));
     return Optional.of(explanation.text(concurrent.size()));
@@ -65,6 +65,24 @@ public final class Explanation {
         || event instanceof Event.Call
         || event instanceof Event.Response
         || event instanceof Event.Delivery;
+  }
+
+  /** With several processes, it matters which one a thread is in: they share no Java lock. */
+  private static List<Trace.Line> withProcessNames(List<Trace.Line> lines) {
+    if (lines.stream().map(Trace.Line::process).filter(name -> !name.isEmpty()).distinct().count()
+        < 2) {
+      return lines;
+    }
+    return lines.stream()
+        .map(line ->
+            line.thread().contains(line.process())
+                ? line
+                : new Trace.Line(
+                    line.nanos(),
+                    line.thread() + " (" + line.process() + ")",
+                    line.event(),
+                    line.place()))
+        .toList();
   }
 
   /** Drops the transactions of background threads that found nothing to do. */

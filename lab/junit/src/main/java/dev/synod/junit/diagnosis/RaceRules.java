@@ -23,6 +23,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
     return deadlock()
         .or(() -> afterMissedWrite(this::staleCache))
         .or(this::pause)
+        .or(() -> afterMissedWrite(this::earlyUnlock))
         .or(() -> afterMissedWrite(this::duplicateWork))
         .or(() -> afterMissedWrite(this::skippedRow))
         .or(() -> afterMissedWrite(this::lostUpdate))
@@ -89,6 +90,40 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
                 put));
   }
 
+  /**
+   * Both threads begin with the same call, which acquires a lock, and the writer makes another one
+   * before the reader's and before its own commit.
+   */
+  private Optional<Diagnosis> earlyUnlock(Access read, Access write) {
+    int began =
+        accesses.stream()
+            .filter(each -> each.thread().equals(write.thread()) && each.end() == write.end())
+            .findFirst()
+            .orElse(write)
+            .at();
+    Optional<Integer> acquired =
+        call(write.thread(), 0, call -> call.target() == Event.Target.SERVICE)
+            .filter(at -> at < began);
+    if (acquired.isEmpty() || !(lines.get(acquired.get()).event() instanceof Event.Call lock)) {
+      return Optional.empty();
+    }
+    // The arguments of the two calls differ if they name the owner.
+    String operation = lock.what().split("[({]", 2)[0];
+    return call(write.thread(), began, call -> !call.what().startsWith(operation))
+        .filter(released ->
+            call(read.thread(), released, call -> call.what().startsWith(operation))
+                .filter(again -> again < read.at() && again < write.end())
+                .isPresent())
+        .flatMap(released ->
+            found(
+                Anomaly.EARLY_UNLOCK,
+                "%s let %s in before its own change to %s was committed."
+                    .formatted(write.thread(), read.thread(), write.shape().table()),
+                write.at(),
+                released,
+                read.at()));
+  }
+
   private Optional<Diagnosis> duplicateWork(Access read, Access write) {
     for (int at = read.at(); at < lines.size(); at++) {
       if (lines.get(at).thread().equals(read.thread())
@@ -96,7 +131,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
           && own.changed()
           && own.target().hasEffects()) {
         Optional<Integer> same = call(write.thread(), 0, call -> call.what().equals(own.what()));
-        if (same.isPresent() && !read.isEmpty()) {
+        if (same.isPresent() && !read.isEmpty() && write.shape().verb() != Verb.INSERT) {
           return found(
               Anomaly.DUPLICATE_WORK,
               "%s and %s found the same work, and both did it."

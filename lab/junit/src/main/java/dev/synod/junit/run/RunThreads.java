@@ -157,7 +157,7 @@ public final class RunThreads {
     return me;
   }
 
-  /** The same, within an operation of the test that other threads may now overlap. */
+  /** Enters within an operation of the test, which other threads may now overlap. */
   public Runner interleave() {
     Runner me = enter();
     interleaved = true;
@@ -275,7 +275,8 @@ public final class RunThreads {
   /** Adds an event of any thread, such as the end of a statement that the caller has unblocked. */
   public void add(Runner me, Supplier<? extends Event> event) {
     if (trace != null) {
-      trace.add(new Trace.Line(now(), me.name, outside(event::get), me.place));
+      String process = me.node.equals(testNode) ? "" : me.node.name();
+      trace.add(new Trace.Line(now(), me.name, process, outside(event::get), me.place));
     }
   }
 
@@ -289,7 +290,7 @@ public final class RunThreads {
     record(() -> new Event.Note(event.get()));
   }
 
-  /** The same, but only if another thread has had an event since the caller's last one. */
+  /** Adds a line only if another thread has had an event since the caller's last one. */
   public void noteIfOvertaken(Supplier<String> event) {
     if (trace != null && !trace.endsWith(me().name)) {
       note(event);
@@ -319,7 +320,7 @@ public final class RunThreads {
     return enter().await(waiters, condition, deadline, what);
   }
 
-  /** The same, except that an interrupt stays pending. */
+  /** Waits as {@link #await} does, except that an interrupt stays pending. */
   public void awaitUninterruptibly(
       List<Runner> waiters, BooleanSupplier condition, long deadline, Supplier<String> what) {
     enter().awaitUninterruptibly(waiters, condition, deadline, what);

@@ -217,7 +217,7 @@ public final class Runner {
     threads.scope().watch().runs(Thread.currentThread());
   }
 
-  /** The same, except that an interrupt stays pending. */
+  /** Waits as {@link #await} does, except that an interrupt stays pending. */
   public void awaitUninterruptibly(
       List<Runner> waiters, BooleanSupplier condition, long until, Supplier<String> what) {
     while (true) {

@@ -23,8 +23,19 @@ public final class Trace {
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  /** An event; the place is a file and a line, or empty. */
-  public record Line(long nanos, String thread, Event event, String place) {}
+  /**
+   * An event.
+   *
+   * @param process the name of the thread's process; empty for the test's own
+   * @param place a file and a line, a method of a generated proxy, or empty
+   */
+  public record Line(long nanos, String thread, String process, Event event, String place) {
+
+    /** Creates an event of a thread in the test's own process. */
+    public Line(long nanos, String thread, Event event, String place) {
+      this(nanos, thread, "", event, place);
+    }
+  }
 
   private final OwnCode own;
   private final List<Line> lines = new ArrayList<>();
@@ -43,12 +54,23 @@ public final class Trace {
           new ReachableCode.Member(
               frame.getDeclaringClass(), frame.getMethodName(), frame.getDescriptor()));
     }
-    // Generated proxies have no lines.
     return frames.stream()
-        .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0)
+        .map(Trace::placeOf)
+        .filter(each -> !each.isEmpty())
         .findFirst()
-        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
         .orElse("");
+  }
+
+  /** A generated proxy has no lines, but it is where an annotation commits or fills a cache. */
+  private static String placeOf(StackFrame frame) {
+    if (frame.getFileName() != null && frame.getLineNumber() > 0) {
+      return frame.getFileName() + ":" + frame.getLineNumber();
+    }
+    String type = frame.getClassName().replaceFirst(".*\\.", "");
+    int generated = type.indexOf("$$");
+    return generated > 0 && !frame.getMethodName().contains("$")
+        ? type.substring(0, generated).replace('$', '.') + "." + frame.getMethodName()
+        : "";
   }
 
   /** The methods of the test's own code that called the simulation, directly or not. */

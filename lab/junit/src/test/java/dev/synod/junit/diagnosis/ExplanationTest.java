@@ -162,6 +162,29 @@ class ExplanationTest {
   }
 
   @Test
+  void aLockThatEndsInsideTheTransactionIsNamed() {
+    for (String name : List.of("ann", "bob")) {
+      call(name, Target.SERVICE, "Locks.lock(7, " + name + ")");
+      read(name, "select count(*) from booking where seat = 7");
+      write(name, "insert into booking values (7)");
+      call(name, Target.SERVICE, "Locks.unlock(7)");
+    }
+    add("bob", new Event.Commit("bob".hashCode(), null));
+    add("ann", new Event.Commit("ann".hashCode(), null));
+
+    assertNames(Anomaly.EARLY_UNLOCK);
+  }
+
+  @Test
+  void threadsOfDifferentProcessesSaySo() {
+    for (String process : List.of("east", "west")) {
+      lines.add(new Trace.Line(0, "job", process, new Event.Response(true, "returns"), ""));
+    }
+
+    assertThat(explanation()).startsWith("  job (east) │ job (west) │");
+  }
+
+  @Test
   void aPollBetweenTwoCommitsSkipsARow() {
     write("ann", "insert into event values (1)");
     commit("bob", "insert into event values (2)");

@@ -24,6 +24,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
         .or(() -> afterMissedWrite(this::staleCache))
         .or(this::pause)
         .or(() -> afterMissedWrite(this::earlyUnlock))
+        .or(this::lockTakenOver)
         .or(() -> afterMissedWrite(this::duplicateWork))
         .or(() -> afterMissedWrite(this::skippedRow))
         .or(() -> afterMissedWrite(this::lostUpdate))
@@ -75,6 +76,31 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
                       at,
                       own.at()));
         });
+  }
+
+  /** Finds a pause during which another thread acquired a lock of Synod's that the first held. */
+  private Optional<Diagnosis> lockTakenOver() {
+    return line(0, line -> line.event() instanceof Event.Injected one && one.fault() == Fault.PAUSE)
+        .flatMap(at -> {
+          String paused = lines.get(at).thread();
+          return line(at, line -> !line.thread().equals(paused) && heldBefore(paused, at, line))
+              .flatMap(takeover ->
+                  found(
+                      Anomaly.EXPIRED_LEASE,
+                      "%s acquired the lock while %s was paused."
+                          .formatted(lines.get(takeover).thread(), paused),
+                      at,
+                      takeover));
+        });
+  }
+
+  private boolean heldBefore(String thread, int at, Trace.Line acquisition) {
+    return acquisition.event() instanceof Event.Call put
+        && put.target() == Event.Target.STORE
+        && put.changed()
+        && call(thread, 0, own -> own.changed() && own.what().equals(put.what()))
+            .filter(held -> held < at)
+            .isPresent();
   }
 
   private Optional<Diagnosis> staleCache(Access read, Access write) {

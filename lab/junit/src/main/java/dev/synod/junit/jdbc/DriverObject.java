@@ -34,6 +34,7 @@ final class DriverObject {
   /** The methods of drivers' own interfaces that neither run statements nor expose the socket. */
   private static final String HARMLESS =
       "createArrayOf|escape\\w+|get(BackendPID|ParameterStatus(es)?|PreferQueryMode)"
+          + "|[gs]etPrepareThreshold"
           + "|getTransactionState|haveMinimumServerVersion|getServer\\w+Version";
 
   private DriverObject() {}

@@ -4,26 +4,9 @@ import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.patterns.host.Host;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
-/** The handle to a simulated thread. */
-final class HostThread implements Host.Task {
-
-  private record Handles(Map<Runner, HostThread> byThread) {}
-
-  private final RunThreads threads;
-  private final Runner runner;
-  private final List<Runner> waiters = new ArrayList<>();
-  private boolean joinable;
-  private boolean ended;
-
-  private HostThread(RunThreads threads, Runner runner) {
-    this.threads = threads;
-    this.runner = runner;
-  }
+/** A handle to a simulated thread. */
+record HostThread(RunThreads threads, Runner runner) implements Host.Task {
 
   /** Starts a daemon thread, for which neither {@code run.join} nor the end of the run waits. */
   static HostThread start(RunThreads threads, Node node, String name, Runnable work) {
@@ -36,27 +19,9 @@ final class HostThread implements Host.Task {
             node,
             () -> {
               work.run();
-              of(threads, threads.me()).end();
               return true;
             });
-    HostThread thread = of(threads, runner);
-    thread.joinable = true;
-    thread.ended = runner.isKilled();
-    runner.onKilled(thread::end);
-    return thread;
-  }
-
-  static HostThread of(RunThreads threads, Runner runner) {
-    return threads
-        .resources()
-        .attached(Handles.class, Handles.class, () -> new Handles(new HashMap<>()))
-        .byThread()
-        .computeIfAbsent(runner, unknown -> new HostThread(threads, runner));
-  }
-
-  private void end() {
-    ended = true;
-    threads.wake(waiters);
+    return new HostThread(threads, runner);
   }
 
   @Override
@@ -66,13 +31,8 @@ final class HostThread implements Host.Task {
 
   @Override
   public boolean joinUntil(long deadline) throws InterruptedException {
-    if (!joinable) {
-      throw threads
-          .scope()
-          .watch()
-          .uncontrolled("a simulated host can join only the threads that it has started");
-    }
     long until = threads.deadline(deadline - threads.now());
-    return threads.await(waiters, () -> ended, until, () -> "waits for " + runner.name());
+    return threads.await(
+        threads.roster().waiters(), runner::hasEnded, until, () -> "waits for " + runner.name());
   }
 }

@@ -6,6 +6,7 @@ import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.host.Timer;
+import dev.synod.patterns.queue.MemoryTaskStore;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -93,7 +94,7 @@ public final class RunHost implements SimulationHook.ProcessHost {
 
   @Override
   public Task current() {
-    return HostThread.of(threads, threads.me());
+    return new HostThread(threads, threads.me());
   }
 
   @Override
@@ -116,6 +117,28 @@ public final class RunHost implements SimulationHook.ProcessHost {
   @Override
   public <T> T singleton(Class<T> type, Supplier<T> create) {
     return threads.withoutPreemption(() -> memory().singleton(type, create));
+  }
+
+  @Override
+  public void caveat(String sentence) {
+    threads.scope().caveat(sentence);
+  }
+
+  /**
+   * Virtual time advances with every statement, remote call or reading of the run's clock, so a
+   * store that lets none pass has used none of them. An in-memory task store asks only its host.
+   */
+  @Override
+  public <R> R callStore(Object store, Supplier<R> call) {
+    long before = threads.now();
+    R result = call.get();
+    if (threads.now() == before && !(store instanceof MemoryTaskStore)) {
+      throw uncontrolled(
+          store.getClass().getSimpleName()
+              + " is not simulated, so its leases would not expire in virtual time; use run.store"
+              + " or run.taskStore, or open it on a DataSource from run.jdbc");
+    }
+    return result;
   }
 
   @Override

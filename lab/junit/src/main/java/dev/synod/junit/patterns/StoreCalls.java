@@ -3,8 +3,11 @@ package dev.synod.junit.patterns;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
 import dev.synod.patterns.store.StoreException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,6 +20,7 @@ final class StoreCalls {
   record Shown(boolean changed, String result) {}
 
   private final RunThreads threads;
+  private final Map<Runner, String> lastCalls = new HashMap<>();
   private boolean closed;
 
   StoreCalls(RunThreads threads) {
@@ -54,7 +58,7 @@ final class StoreCalls {
     // A crash inside the server would leave its lock held for all other processes.
     R result = threads.withoutPreemption(server::get);
     Shown event = shown.apply(result);
-    if (event != null) {
+    if (event != null && !isRepetition(what, event)) {
       threads.record(() -> new Event.Call(Event.Target.STORE, what, event.changed, event.result));
     }
     if (fault == null) {
@@ -62,6 +66,12 @@ final class StoreCalls {
     }
     threads.record(() -> new Event.Injected(Fault.CALL_RESPONSE_LOSS, what + ": response lost"));
     return unknown.apply(timeout(what));
+  }
+
+  /** A thread that waits for a lock or a saga polls, and would fill the trace with equal rows. */
+  private boolean isRepetition(String what, Shown event) {
+    String call = what + " → " + event.result;
+    return call.equals(lastCalls.put(threads.me(), call)) && !event.changed;
   }
 
   private static String timeout(String what) {

@@ -27,6 +27,8 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +38,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Synod's patterns, created as their guides show, on the run's stores. */
+@Scaled
 @Tag("agent-too")
 class SynodPatternsTest {
 
   private static final Simulation FEW = Simulation.seeds(10);
-  private static final Simulation MANY = Simulation.seeds(Integer.getInteger("seeds", 100));
+  private static final Simulation MANY = Simulation.seeds(Cases.of(100, 3_000));
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final IdempotencyScope SCOPE = new IdempotencyScope("acme", "create-order");
 
@@ -112,7 +115,7 @@ class SynodPatternsTest {
   @Test
   void leaseThatEndsDuringTheWorkLosesAnUpdate() {
     assertFound(run -> Workloads.increment(run, run::store, false))
-        .contains("lost update", "pauses for", "put ");
+        .contains("lost update", "pauses for", "acquired the lock while");
   }
 
   @Test

@@ -9,10 +9,12 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.patterns.Fakes.Counter;
 import dev.synod.junit.patterns.Fakes.Stock;
+import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.task.TaskQueues;
@@ -27,7 +29,7 @@ import java.util.function.Supplier;
 final class Workloads {
 
   /** Longer than a lease and a recovery pass. */
-  private static final Duration RECOVERY = Duration.ofMinutes(2);
+  private static final Duration RECOVERY = Duration.ofSeconds(50);
 
   record Order(String item) {}
 
@@ -36,22 +38,33 @@ final class Workloads {
   /** Two processes increment a counter under a lock. */
   static void increment(SimulatedRun run, Supplier<CoordinationStore> stores, boolean fenced)
       throws Exception {
+    increment(run, stores, fenced, Duration.ZERO);
+  }
+
+  /** Two processes increment a counter, and the first pauses between its read and its write. */
+  static void increment(
+      SimulatedRun run, Supplier<CoordinationStore> stores, boolean fenced, Duration pause)
+      throws Exception {
     Stock stock = new Stock(fenced);
     Counter counter = run.remote(Counter.class, stock, RELIABLE);
     for (String name : List.of("a", "b")) {
       DistributedLock lock = DistributedLock.over(stores.get(), Purpose.GUARDED_CORRECTNESS);
-      run.process(name, self -> {})
-          .request(
-              "to " + name,
-              () ->
-                  lock.executeWithLock(
-                      "stock",
-                      Duration.ofSeconds(30),
-                      Duration.ofMinutes(5),
-                      held -> {
-                        counter.write(counter.read(held.token()) + 1, held.token());
-                        return true;
-                      }));
+      SimulatedProcess process = run.process(name, self -> {});
+      process.request(
+          "to " + name,
+          () ->
+              lock.executeWithLock(
+                  "stock",
+                  Duration.ofSeconds(30),
+                  Duration.ofMinutes(5),
+                  held -> {
+                    int before = counter.read(held.token());
+                    if (pause.isPositive() && name.equals("a")) {
+                      process.pause(pause);
+                    }
+                    counter.write(before + 1, held.token());
+                    return true;
+                  }));
     }
     run.join();
     assertEquals(stock.writes, stock.value, "lost update");
@@ -106,12 +119,17 @@ final class Workloads {
                 (it, key) -> services.undo("charge"));
     CoordinationStore store = stores.get();
     SimulatedProcess shop =
-        run.process("shop", self -> Sagas.over(store, saga).recoverEvery(Duration.ofSeconds(10)));
-    shop.request("checkout", () -> Sagas.over(store, saga).run("order-1", new Order("hat")));
+        run.process("shop", self -> sagas(store, saga).recoverEvery(Duration.ofSeconds(10)));
+    shop.request("checkout", () -> sagas(store, saga).run("order-1", new Order("hat")));
     run.settle(RECOVERY);
     assertTrue(
         ledger.effects.isEmpty() || ledger.effects.equals(List.of("reserve", "charge")),
         "all or nothing: " + ledger.effects);
+  }
+
+  /** The servers of tests run without fsync, which sagas reject by default. */
+  private static Sagas<Order> sagas(CoordinationStore store, Saga<Order> saga) {
+    return new Sagas<>(Leases.over(store), SagaOptions.DEFAULT.onAnyStore(), saga, List.of());
   }
 
   private static Order apply(Participant services, String step, Order order) {

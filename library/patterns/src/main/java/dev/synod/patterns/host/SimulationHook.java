@@ -26,6 +26,12 @@ public final class SimulationHook {
     /** Adds a warning to the trace. */
     void log(String message, @Nullable Throwable thrown);
 
+    /** Adds a sentence about something that was not checked to the result of a passing test. */
+    void caveat(String sentence);
+
+    /** Makes a call to a store, and ends the test with an error if the store is not simulated. */
+    <R> R callStore(Object store, Supplier<R> call);
+
     /** Ends the test with an error, and returns an exception for the caller to throw. */
     RuntimeException uncontrolled(String problem);
   }
@@ -43,6 +49,27 @@ public final class SimulationHook {
   public static @Nullable ProcessHost current() {
     Supplier<@Nullable ProcessHost> source = hosts;
     return source == null ? null : source.get();
+  }
+
+  /**
+   * Makes a call to a store. In a simulated thread, the store must be simulated too: leases on a
+   * real clock would never expire in virtual time, and the test would pass without testing them.
+   */
+  public static <R> R callStore(Object store, Supplier<R> call) {
+    ProcessHost simulated = current();
+    return simulated == null ? call.get() : simulated.callStore(store, call);
+  }
+
+  /**
+   * Returns whether a store must do without notifications, because the caller is simulated. The
+   * contracts of the stores allow any notification to be lost, so their clients also poll.
+   */
+  public static boolean dropsNotifications() {
+    ProcessHost simulated = current();
+    if (simulated != null) {
+      simulated.caveat("LISTEN and NOTIFY; Synod's stores polled instead");
+    }
+    return simulated != null;
   }
 
   /**

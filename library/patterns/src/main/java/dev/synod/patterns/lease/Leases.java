@@ -3,6 +3,7 @@ package dev.synod.patterns.lease;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.CoordinationStore;
@@ -307,7 +308,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
 
   /** Sends an operation once, and reports an unknown outcome to the observer. */
   Result attempt(Operation operation) {
-    Result result = store.apply(operation);
+    Result result = SimulationHook.callStore(store, () -> store.apply(operation));
     if (result instanceof Result.Unknown(String reason)) {
       observer.happened(new Event.StoreUncertain(operation.key(), reason));
     }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
@@ -257,7 +258,7 @@ public final class SharedRateLimit {
             Nonce.draw(host::randomLong),
             new Guard.Revision(found.map(Entry::revision).orElse(0L)),
             new Mutation.Put(state.toBytes(rate), Limits.EVERYWHERE.leastLease(), RETENTION));
-    return switch (store.apply(operation)) {
+    return switch (SimulationHook.callStore(store, () -> store.apply(operation))) {
       case Result.Applied(Entry entry) -> {
         last = entry;
         yield true;

@@ -4,6 +4,7 @@ import static dev.synod.patterns.host.Deadlines.earliest;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.Poll;
@@ -181,7 +182,7 @@ final class Dispatcher {
             position.from(sent));
     Poll.Response response;
     try {
-      response = runtime.store().poll(request);
+      response = SimulationHook.callStore(runtime.store(), () -> runtime.store().poll(request));
     } catch (RuntimeException | Error failure) {
       held.restore(report);
       throw failure;

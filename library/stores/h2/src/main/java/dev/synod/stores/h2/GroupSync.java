@@ -1,5 +1,6 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.host.SimulationHook;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,6 +82,13 @@ final class GroupSync {
 
   /** The thread with the lock forces the commits of all threads with earlier tickets. */
   private void forced(Step force) throws SQLException {
+    if (SimulationHook.current() != null) {
+      // A simulation switches threads at each statement, so none may hold a JDK lock across one.
+      long leftBefore = left.get();
+      force.run();
+      leftAndForced = leftBefore;
+      return;
+    }
     long ticket = tickets.incrementAndGet();
     beforeForce.run();
     lock.lock();

@@ -1,6 +1,7 @@
 package dev.synod.stores.postgres;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
@@ -112,14 +113,18 @@ public final class PostgresTasks implements TaskStore {
 
   /** Returns whether a transaction has changed a task, which is so unless its ID is 0. */
   private boolean announce(String queue, long transaction) {
-    if (notifies && transaction != 0) {
+    if (notifies() && transaction != 0) {
       notifier.announce(queue, transaction);
     }
     return transaction != 0;
   }
 
+  private boolean notifies() {
+    return notifies && !SimulationHook.dropsNotifications();
+  }
+
   private void announceNow(String queue) {
-    if (notifies) {
+    if (notifies()) {
       notifier.announce(queue, TaskNotifier.ENDED);
     }
   }
@@ -175,14 +180,14 @@ public final class PostgresTasks implements TaskStore {
     if (closed) {
       throw StoreException.closed();
     }
-    if (notifies && pooled && !toldOfPooler.getAndSet(true)) {
+    if (notifies() && pooled && !toldOfPooler.getAndSet(true)) {
       System.getLogger(PostgresTasks.class.getPackageName())
           .log(
               System.Logger.Level.INFO,
               "LISTEN is not used behind a connection pooler. Tasks that other processes add start"
                   + " within the queue's poll interval.");
     }
-    return notifies && !pooled ? listener.watch(queue, onWork) : Scope.NONE;
+    return notifies() && !pooled ? listener.watch(queue, onWork) : Scope.NONE;
   }
 
   /** Returns whether this store is receiving notifications now. If not, its workers only poll. */

@@ -1,5 +1,6 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.store.Subscriptions;
@@ -46,6 +47,9 @@ final class PostgresWatch implements Watch {
   @Override
   public Subscription watch(String prefix, Consumer<String> hints) {
     Limits.STANDARD.checkPrefix(prefix);
+    if (!closed && SimulationHook.dropsNotifications()) {
+      return () -> {};
+    }
     lock.lock();
     try {
       if (closed) {

@@ -85,7 +85,7 @@ class DatabaseStoresTest {
   @EnumSource
   void leaseThatEndsDuringAPauseLosesAnUpdateUnlessTheWriteIsFenced(Engine engine) {
     Simulation calm = Simulation.seeds(2).withFaults();
-    Duration pause = Duration.ofSeconds(40);
+    Duration pause = Duration.ofSeconds(4);
 
     calm.run(run -> Workloads.increment(run, () -> engine.store(run), true, pause));
     assertThatThrownBy(

@@ -41,7 +41,7 @@ final class Workloads {
     increment(run, stores, fenced, Duration.ZERO);
   }
 
-  /** Two processes increment a counter, and the first pauses between its read and its write. */
+  /** Two processes increment a counter, and the first pauses for two leases before it writes. */
   static void increment(
       SimulatedRun run, Supplier<CoordinationStore> stores, boolean fenced, Duration pause)
       throws Exception {
@@ -55,7 +55,7 @@ final class Workloads {
           () ->
               lock.executeWithLock(
                   "stock",
-                  Duration.ofSeconds(30),
+                  pause.isPositive() ? pause.dividedBy(2) : Duration.ofSeconds(30),
                   Duration.ofMinutes(5),
                   held -> {
                     int before = counter.read(held.token());

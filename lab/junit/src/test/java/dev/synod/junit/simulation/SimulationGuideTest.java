@@ -34,6 +34,11 @@ class SimulationGuideTest {
   }
 
   @Test
+  void theTestsOfTheProcessGuideEndAsItSays() throws Exception {
+    verify("docs/guides/simulation-processes.md", 3);
+  }
+
+  @Test
   @WithAgent
   void theTestsOfTheAgentGuideEndAsItSays() throws Exception {
     verify("docs/guides/simulation-agent.md", 1);

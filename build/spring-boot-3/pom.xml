@@ -79,6 +79,11 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-kafka</artifactId>
       <scope>test</scope>
     </dependency>

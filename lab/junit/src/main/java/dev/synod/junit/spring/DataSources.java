@@ -139,6 +139,8 @@ final class DataSources {
     }
     if (method.getName().equals("getConnection")) {
       onConnect.run();
+    } else if (method.getName().equals("isWrapperFor") && StarterBeans.isCaller()) {
+      return false;
     }
     try {
       return standard.invoke(wrapper, call.getArguments());

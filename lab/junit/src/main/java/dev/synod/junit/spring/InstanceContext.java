@@ -30,6 +30,7 @@ final class InstanceContext
   private final DataSources dataSources;
   private final Jobs jobs;
   private final Startup startup;
+  private final StarterBeans starter;
   private boolean connected;
 
   @SuppressWarnings("NullAway") // The data sources call back only after the construction.
@@ -40,6 +41,7 @@ final class InstanceContext
     this.number = earlier.size() + 1;
     this.beans = new Beans(application, context.getBeanFactory());
     this.jobs = new Jobs(context.getBeanFactory());
+    this.starter = new StarterBeans(context);
     this.startup = new Startup(application, context, beans);
     this.dataSources =
         new DataSources(earlier.isEmpty() ? null : earlier.getFirst().dataSources, this::connects);
@@ -50,6 +52,7 @@ final class InstanceContext
     factory.addBeanPostProcessor(this);
     context.addApplicationListener(this);
     jobs.install();
+    starter.install();
     RealClients.refuseServerRequests(application, factory);
     if (number > 1) {
       context.addBeanFactoryPostProcessor(
@@ -90,7 +93,8 @@ final class InstanceContext
       case DataSource source -> dataSources.control(name, source);
       case TaskScheduler scheduler -> jobs.control(scheduler);
       case CacheManager caches -> SimulatedCaches.control(name, caches);
-      default -> RealClients.guard(name, ApplicationClock.replace(application, bean));
+      default ->
+          RealClients.guard(name, starter.defer(name, ApplicationClock.replace(application, bean)));
     };
   }
 
@@ -144,6 +148,7 @@ final class InstanceContext
   }
 
   void requireSimulable(Settings settings) {
+    starter.requireSimulable();
     for (String name : context.getBeanNamesForType(DataSource.class, false, true)) {
       Object source = context.getBean(name);
       if (!dataSources.controls(source) && !Mocks.isMock(source)) {
@@ -183,6 +188,10 @@ final class InstanceContext
 
   Jobs jobs() {
     return jobs;
+  }
+
+  StarterBeans starter() {
+    return starter;
   }
 
   Startup startup() {

@@ -6,8 +6,10 @@ import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.spring.memory.Snapshot;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * again, what they do to mocks and fakes is undone, and the beans are reset at the restart.
  */
 final class InstanceRun {
+
+  private static final String MOCK_MVC = "org.springframework.test.web.";
 
   /** The instances of a run. */
   private record All(List<InstanceRun> list) {}
@@ -30,6 +34,7 @@ final class InstanceRun {
   private final List<Runner> waiters = new ArrayList<>();
   private @Nullable Snapshot externalAtCrash;
   private boolean starting;
+  private boolean timeHasPassed;
 
   private InstanceRun(
       RunThreads threads,
@@ -56,6 +61,7 @@ final class InstanceRun {
     node.onCrash(() -> run.externalAtCrash = threads.outside(memory::snapshotOfExternal));
     node.onRestart(run::restart);
     instance.jobs().begin(threads, run);
+    threads.resources().whileTimePasses(end -> run.timePasses());
     instance.application().hooks().forEach(hook -> hook.attach(node, instance.context()));
     return run;
   }
@@ -81,7 +87,22 @@ final class InstanceRun {
 
   /** Returns the work of a request that the calling thread starts. */
   <T extends @Nullable Object> Callable<T> request(Callable<T> work) {
-    return ThreadContext.capture().around(instance.context(), () -> serve(work));
+    return ThreadContext.capture().around(instance.context(), () -> respond(work));
+  }
+
+  /** After an injected fault, MockMvc gets an error response, which is no failure of the test. */
+  private <T extends @Nullable Object> T respond(Callable<T> work) throws Exception {
+    try {
+      return serve(work);
+    } catch (AssertionError unexpected) {
+      boolean ofResponse =
+          Arrays.stream(unexpected.getStackTrace())
+              .anyMatch(frame -> frame.getClassName().startsWith(MOCK_MVC));
+      if (ofResponse && threads.me().hasMetFault()) {
+        throw new IllegalStateException(unexpected.getMessage(), unexpected);
+      }
+      throw unexpected;
+    }
   }
 
   /** Does work in a thread of this instance, once the instance has started. */
@@ -107,6 +128,20 @@ final class InstanceRun {
     }
   }
 
+  private void timePasses() {
+    if (!timeHasPassed && !starting) {
+      startBackgroundWork();
+    }
+    timeHasPassed = true;
+  }
+
+  /** Like scheduled jobs, the starter's workers would drown a test that does not wait for them. */
+  private void startBackgroundWork() {
+    for (Runnable start : instance.starter().background()) {
+      threads.start(node.name(), Runner.Role.JOINED, node, () -> serve(Executors.callable(start)));
+    }
+  }
+
   private void restart() {
     starting = true;
     loseMemory();
@@ -129,6 +164,9 @@ final class InstanceRun {
       instance.startup().repeat(skipped);
       starting = false;
       threads.wake(waiters);
+      if (timeHasPassed) {
+        startBackgroundWork();
+      }
     } catch (Exception failure) {
       threads.atomically(threads::enter);
       if (!threads.me().hasMetFault()) {

@@ -32,6 +32,9 @@ public final class Snapshot {
   /** Libraries whose objects are plain data that decides how the application behaves. */
   private static final List<String> LIBRARIES =
       List.of(
+          "dev.synod.patterns.",
+          "dev.synod.spring.",
+          "dev.synod.stores.",
           "io.github.resilience4j.",
           "org.hibernate.id.",
           "org.mockito.internal.stubbing.InvocationContainerImpl",

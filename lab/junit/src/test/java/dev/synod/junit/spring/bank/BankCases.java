@@ -5,6 +5,7 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedProcess;
@@ -86,6 +87,7 @@ class BankCases {
   }
 
   private void assertBalance(List<Request<Void>> deposits) {
+    deposits.forEach(Request::succeeded);
     assertThat(bank.balance("ann"))
         .isBetween(
             (int) deposits.stream().filter(Request::succeeded).count(),
@@ -116,6 +118,24 @@ class BankCases {
     run.request("two", () -> http.perform(post("/deposits/1")));
     run.join();
     assertThat(bank.balance("ann")).isEqualTo(2);
+  }
+
+  @Test
+  @WithMockUser("ann")
+  void errorResponses(SimulatedRun run) throws Exception {
+    assertBalance(
+        List.of(
+            run.request(
+                "one",
+                () -> {
+                  http.perform(post("/deposits/1")).andExpect(status().isOk());
+                })));
+  }
+
+  @Test
+  @WithMockUser("nobody")
+  void unexpectedErrorResponse(SimulatedRun run) throws Exception {
+    errorResponses(run);
   }
 
   @Test

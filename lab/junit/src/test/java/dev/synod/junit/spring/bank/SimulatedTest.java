@@ -16,6 +16,7 @@ class SimulatedTest {
       strings = {
         "lockedUpdate",
         "lockedUpdateOnTwoInstances",
+        "errorResponses",
         "idsSurviveCrashes",
         "seedsAreIndependent",
         "crashLosesMemory",
@@ -33,6 +34,7 @@ class SimulatedTest {
   @CsvSource({
     "lostUpdate, Bank.java",
     "lostUpdateOverHttp, but was: 1",
+    "unexpectedErrorResponse, Status expected",
     "noRecovery, draft 0",
     "jobOnEachInstance, paid 2",
     "staleCache, cache balances.put",

@@ -64,6 +64,7 @@ final class SwitchPoints {
     }
     if (owner.startsWith("java/util/concurrent/")) {
       return !owner.endsWith("/TimeUnit")
+          && !owner.endsWith("/Callable")
           && !owner.endsWith("Random")
           && !owner.endsWith("Exception");
     }

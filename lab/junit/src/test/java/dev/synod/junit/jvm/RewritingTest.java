@@ -8,11 +8,17 @@ import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.springframework.util.ConcurrentLruCache;
+import org.springframework.util.ConcurrentReferenceHashMap;
 
 class RewritingTest {
 
@@ -109,5 +115,57 @@ class RewritingTest {
     assertThat(failureOfProgram("=framework=dev.synod.junit.jvm"))
         .contains("the agent could not rewrite Huge", "Method too large")
         .contains("ignored\n");
+  }
+
+  private static List<String> orders(Runnable call) {
+    List<String> orders = new ArrayList<>();
+    Simulation.seeds(20)
+        .explore(run -> {
+          StringBuffer order = new StringBuffer();
+          AtomicInteger next = new AtomicInteger();
+          for (String name : List.of("a", "b")) {
+            run.start(
+                name,
+                () -> {
+                  call.run();
+                  order.append(name).append(next.incrementAndGet()).append(run.nanoTime());
+                });
+          }
+          run.join();
+          orders.add(order.toString());
+        });
+    return orders;
+  }
+
+  @Test
+  @WithAgent
+  void aFrameworkDoesNotAffectTheScheduleButOtherCodeDoes() {
+    ConcurrentReferenceHashMap<String, String> cache = new ConcurrentReferenceHashMap<>();
+    ConcurrentLruCache<String, String> other = new ConcurrentLruCache<>(1, String::strip);
+    AtomicInteger counter = new AtomicInteger();
+    List<String> plain = orders(() -> {});
+
+    assertThat(orders(() -> cache.put("key", other.get("key")))).isEqualTo(plain);
+    assertThat(orders(() -> counter.incrementAndGet())).isNotEqualTo(plain);
+  }
+
+  @Test
+  @WithAgent
+  void aSpyOfMockitoKeepsTheSimulatedMonitor() {
+    Account account = Mockito.spy(new Account());
+    Simulation.seeds(1)
+        .explore(run -> {
+          run.start(
+              "holder",
+              () -> {
+                synchronized (account) {
+                  Thread.sleep(2_000);
+                }
+              });
+          Thread.sleep(1_000);
+          account.close();
+          assertThat(run.nanoTime()).isGreaterThan(SECONDS.toNanos(2));
+        });
+    Mockito.verify(account, Mockito.atLeastOnce()).close();
   }
 }

@@ -45,16 +45,25 @@ final class SwitchPoints {
           "java/util/TreeMap",
           "java/util/Iterator");
 
+  /** Libraries often subclass locks, atomics and queues. Only these names are worth a lookup. */
+  private static final Set<String> INHERITED =
+      Set.of(
+          ("lock lockInterruptibly tryLock hasWaiters acquire tryAcquire await countDown get set"
+               + " lazySet getAndSet compareAndSet incrementAndGet decrementAndGet getAndIncrement"
+               + " getAndDecrement addAndGet getAndAdd getState setState compareAndSetState put"
+               + " putIfAbsent remove offer poll take complete completeExceptionally cancel isDone")
+              .split(" ", -1));
+
   private static final Set<String> THREAD_METHODS =
       Set.of("start", "interrupt", "isAlive", "getState", "isInterrupted", "interrupted");
 
   private final ClassLoader loader;
-  private final Fields fields;
+  private final Declarations declarations;
   private final boolean project;
 
-  SwitchPoints(ClassLoader loader, Fields fields, Origin origin) {
+  SwitchPoints(ClassLoader loader, Declarations declarations, Origin origin) {
     this.loader = loader;
-    this.fields = fields;
+    this.declarations = declarations;
     this.project = origin == Origin.PROJECT;
   }
 
@@ -68,6 +77,11 @@ final class SwitchPoints {
           && !owner.endsWith("Random")
           && !owner.endsWith("Exception");
     }
+    if (!owner.startsWith("java/")
+        && INHERITED.contains(name)
+        && declarations.extendsConcurrentClass(loader, owner)) {
+      return true;
+    }
     if (owner.equals("java/lang/Thread")) {
       return THREAD_METHODS.contains(name);
     }
@@ -75,7 +89,7 @@ final class SwitchPoints {
   }
 
   boolean precedesField(String owner, String name) {
-    int access = fields.access(loader, owner, name);
+    int access = declarations.access(loader, owner, name);
     // Coverage tools add synthetic fields, which they initialize lazily.
     return (access & (ACC_FINAL | ACC_SYNTHETIC)) == 0 && (project || (access & ACC_VOLATILE) != 0);
   }

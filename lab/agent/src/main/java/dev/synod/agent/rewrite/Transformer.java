@@ -30,7 +30,8 @@ public final class Transformer implements ClassFileTransformer {
   private final Origins origins;
   private final CallSites calls = new CallSites();
   private final Map<String, List<Rule.Edit>> edits = new HashMap<>();
-  private final Map<ClassLoader, Fields> fields = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<ClassLoader, Declarations> declarations =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   Transformer(Origins origins, List<Rule> rules) {
     this.origins = origins;
@@ -81,7 +82,7 @@ public final class Transformer implements ClassFileTransformer {
       byte[] bytes = classFile(name);
       rewrite(loader, new ClassReader(bytes), Origin.PROJECT, true);
     }
-    new Fields().access(loader, "dev/synod/agent/Agent", "started");
+    new Declarations().access(loader, "dev/synod/agent/Agent", "started");
   }
 
   private List<Class<?>> unseen(Instrumentation jvm, Set<Class<?>> seen) {
@@ -139,7 +140,7 @@ public final class Transformer implements ClassFileTransformer {
       boolean keepsModifiers) {
     List<Rule.Edit> own = edits.getOrDefault(reader.getClassName(), List.of());
     if (loader != null && origin != null && origin.hasSwitchPoints()) {
-      Fields visible = fields.computeIfAbsent(loader, unused -> new Fields());
+      Declarations visible = declarations.computeIfAbsent(loader, unused -> new Declarations());
       visible.add(reader);
       try {
         SwitchPoints points = new SwitchPoints(loader, visible, origin);

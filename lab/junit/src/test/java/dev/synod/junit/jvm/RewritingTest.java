@@ -27,6 +27,10 @@ class RewritingTest {
     synchronized void close() {}
   }
 
+  private static final class Count extends AtomicInteger {
+    private static final long serialVersionUID = 1;
+  }
+
   /** Loads a class that has no room for a hook, and simulates with and without ignoring it. */
   static final class Program {
     public static void main(String[] arguments) {
@@ -147,6 +151,14 @@ class RewritingTest {
 
     assertThat(orders(() -> cache.put("key", other.get("key")))).isEqualTo(plain);
     assertThat(orders(() -> counter.incrementAndGet())).isNotEqualTo(plain);
+  }
+
+  @Test
+  @WithAgent
+  void aSubclassOfAConcurrentClassHasItsSwitchPoints() {
+    Count count = new Count();
+
+    assertThat(orders(() -> count.incrementAndGet())).isNotEqualTo(orders(() -> {}));
   }
 
   @Test

@@ -11,10 +11,10 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 
 /**
- * The modifiers of fields, as one class loader sees them. They are read from class files, so the
- * result does not depend on which classes have been loaded.
+ * The fields and superclasses of classes, as one class loader sees them. They are read from class
+ * files, so the result does not depend on which classes have been loaded.
  */
-final class Fields {
+final class Declarations {
 
   private record Declared(@Nullable String superName, Map<String, Integer> access) {}
 
@@ -31,11 +31,7 @@ final class Fields {
   int access(ClassLoader loader, String owner, String name) {
     String type = owner;
     while (type != null && !type.startsWith("java/")) {
-      Declared declared = classes.get(type);
-      if (declared == null) {
-        declared = read(loader, type);
-        classes.put(type, declared);
-      }
+      Declared declared = declared(loader, type);
       Integer access = declared.access.get(name);
       if (access != null) {
         return access;
@@ -43,6 +39,24 @@ final class Fields {
       type = declared.superName;
     }
     return Opcodes.ACC_FINAL;
+  }
+
+  /** Returns whether the nearest superclass in the JDK belongs to {@code java.util.concurrent}. */
+  boolean extendsConcurrentClass(ClassLoader loader, String owner) {
+    String type = owner;
+    while (type != null && !type.startsWith("java/")) {
+      type = declared(loader, type).superName;
+    }
+    return type != null && type.startsWith("java/util/concurrent/");
+  }
+
+  private Declared declared(ClassLoader loader, String type) {
+    Declared declared = classes.get(type);
+    if (declared == null) {
+      declared = read(loader, type);
+      classes.put(type, declared);
+    }
+    return declared;
   }
 
   private static Declared read(ClassLoader loader, String type) {

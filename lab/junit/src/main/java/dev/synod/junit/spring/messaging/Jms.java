@@ -63,7 +63,7 @@ final class Jms implements Messaging {
   }
 
   @Override
-  public List<Listener> takeOverContainers() {
+  public List<Listener> takeOverContainers(List<Listener> stopped) {
     List<Object> containers =
         new ArrayList<>(context.getBeansOfType(AbstractMessageListenerContainer.class).values());
     for (var registry : context.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
@@ -75,6 +75,8 @@ final class Jms implements Messaging {
       }
       if (container.isAutoStartup()) {
         receivers.add(new JmsReceiver(container, this));
+      } else {
+        stopped.add(new JmsReceiver(container, this));
       }
       container.setAutoStartup(false);
       container.setConnectionFactory(

@@ -69,7 +69,7 @@ final class Kafka implements Messaging {
   }
 
   @Override
-  public List<Listener> takeOverContainers() {
+  public List<Listener> takeOverContainers(List<Listener> stopped) {
     topics.readDeclarations();
     List<MessageListenerContainer> containers =
         new ArrayList<>(context.getBeansOfType(MessageListenerContainer.class).values());
@@ -82,9 +82,8 @@ final class Kafka implements Messaging {
         throw new IllegalStateException(any.getClass().getName() + " is not simulated");
       }
       var factory = (ConsumerFactory<?, ?>) Fields.get(container, "consumerFactory");
-      if (container.isAutoStartup()) {
-        listeners.add(new KafkaReceiver(container, Objects.requireNonNull(factory)));
-      }
+      Listener listener = new KafkaReceiver(container, Objects.requireNonNull(factory));
+      (container.isAutoStartup() ? listeners : stopped).add(listener);
       container.setAutoStartup(false);
       Fields.set(container, "consumerFactory", Facade.of(ConsumerFactory.class, call -> refuse()));
     }

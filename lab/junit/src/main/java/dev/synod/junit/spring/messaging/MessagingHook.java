@@ -62,6 +62,9 @@ public final class MessagingHook implements InstanceHook {
       run.attach(threads);
       instance.search.attach(threads);
       Broker.of(threads).subscribe(node, instance.listeners);
+      for (Listener listener : instance.stopped) {
+        threads.scope().caveat("the listener of " + listener + ", whose autoStartup is false");
+      }
     }
   }
 
@@ -75,6 +78,7 @@ public final class MessagingHook implements InstanceHook {
     private final List<Messaging> libraries;
     private final ClientSearch search;
     private final List<Listener> listeners = new ArrayList<>();
+    private final List<Listener> stopped = new ArrayList<>();
     private boolean done;
 
     Instance(ApplicationContext context, List<Messaging> libraries) {
@@ -102,7 +106,7 @@ public final class MessagingHook implements InstanceHook {
           }
         }
       }
-      libraries.forEach(library -> listeners.addAll(library.takeOverContainers()));
+      libraries.forEach(library -> listeners.addAll(library.takeOverContainers(stopped)));
       done = true;
     }
 

@@ -77,7 +77,7 @@ final class Rabbit implements Messaging {
   }
 
   @Override
-  public List<Listener> takeOverContainers() {
+  public List<Listener> takeOverContainers(List<Listener> stopped) {
     List<Object> containers =
         new ArrayList<>(context.getBeansOfType(AbstractMessageListenerContainer.class).values());
     for (var registry : context.getBeansOfType(RabbitListenerEndpointRegistry.class).values()) {
@@ -92,6 +92,8 @@ final class Rabbit implements Messaging {
       if (container.isAutoStartup()) {
         listeners.add(new RabbitReceiver(container, run, routes));
         queues.addAll(List.of(container.getQueueNames()));
+      } else {
+        stopped.add(new RabbitReceiver(container, run, routes));
       }
       container.setAutoStartup(false);
       ConnectionFactory original = container.getConnectionFactory();

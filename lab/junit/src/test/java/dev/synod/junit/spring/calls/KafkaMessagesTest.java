@@ -1,10 +1,12 @@
 package dev.synod.junit.spring.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -104,6 +107,9 @@ class KafkaMessagesTest {
       kafka.send("receipts", when).join();
       acknowledgment.acknowledge();
     }
+
+    @KafkaListener(topics = "archive", autoStartup = "false")
+    void archive(String entry) {}
 
     @KafkaListener(topics = "batches", batch = "true")
     void batch(List<String> batch) {}
@@ -212,6 +218,22 @@ class KafkaMessagesTest {
     assertThat(outcomes)
         .containsExactlyInAnyOrder(
             "[audit[k] v] succeeds", "[audit[k] v] fails later", "[] fails later", "[] throws");
+  }
+
+  @Test
+  void aListenerThatDoesNotStartIsNamedAndCannotBeStarted() {
+    SHOP.simulate(
+        CALM,
+        run -> {
+          kafka.send("archive", "a");
+          assertThat(RunThreads.current().scope().caveats())
+              .contains("the listener of topic archive, whose autoStartup is false");
+        });
+    try (Deployment other = new Deployment(1, Shop.class)) {
+      var containers = other.bean(KafkaListenerEndpointRegistry.class).getListenerContainers();
+      assertThatThrownBy(containers.iterator().next()::start)
+          .hasMessageContaining("by hand is not simulated");
+    }
   }
 
   @Test

@@ -267,6 +267,8 @@ final class Lease {
     if (!closed) {
       run.control(() -> {
         run.waits.abandon(session);
+        // The rollback may unblock a statement that reads the clock.
+        run.engine.beforeStatement(session, null, run.now());
         clean();
       });
       pool.takeBack(this, false);

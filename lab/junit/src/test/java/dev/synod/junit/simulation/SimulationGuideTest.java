@@ -39,6 +39,11 @@ class SimulationGuideTest {
   }
 
   @Test
+  void theTestOfTheDatabaseGuideEndsAsItSays() throws Exception {
+    verify("docs/guides/simulation-databases.md", 1);
+  }
+
+  @Test
   @WithAgent
   void theTestsOfTheAgentGuideEndAsItSays() throws Exception {
     verify("docs/guides/simulation-agent.md", 1);

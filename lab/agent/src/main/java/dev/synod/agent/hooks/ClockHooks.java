@@ -1,5 +1,6 @@
 package dev.synod.agent.hooks;
 
+import java.lang.reflect.Method;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -38,5 +39,21 @@ public final class ClockHooks {
     } finally {
       me.resume();
     }
+  }
+
+  /** Returns the method that reflection must call instead of this one. */
+  public static @Nullable Method reflected(@Nullable Method method) throws NoSuchMethodException {
+    return method != null && isClock(method.getDeclaringClass(), method.getName())
+        ? ClockHooks.class.getMethod(method.getName())
+        : method;
+  }
+
+  /** Returns the class in which a method handle must look for a static method. */
+  public static @Nullable Class<?> declaringClass(@Nullable Class<?> type, @Nullable String name) {
+    return isClock(type, name) ? ClockHooks.class : type;
+  }
+
+  private static boolean isClock(@Nullable Class<?> type, @Nullable String name) {
+    return type == System.class && ("nanoTime".equals(name) || "currentTimeMillis".equals(name));
   }
 }

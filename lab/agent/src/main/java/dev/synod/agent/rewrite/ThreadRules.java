@@ -4,6 +4,7 @@ import static dev.synod.agent.rewrite.Bodies.code;
 import static dev.synod.agent.rewrite.Rule.Redirect.ANY;
 import static dev.synod.agent.rewrite.Rule.intercept;
 import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ATHROW;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2;
@@ -21,6 +22,7 @@ import dev.synod.agent.hooks.SwitchHooks;
 import dev.synod.agent.hooks.ThreadHooks;
 import java.util.ArrayList;
 import java.util.List;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
@@ -34,6 +36,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class ThreadRules {
 
   private static final String THREAD = "java/lang/Thread";
+  private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
   private static final String LOCKS = "java/util/concurrent/locks/";
 
   private static final Hook START = thread("start");
@@ -60,7 +63,27 @@ final class ThreadRules {
             "java/lang/System",
             "currentTimeMillis()J",
             Hook.of(ClockHooks.class, "currentTimeMillis")),
-        intercept("java/time/Clock", "currentInstant(", Hook.of(ClockHooks.class, "instant")));
+        intercept("java/time/Clock", "currentInstant(", Hook.of(ClockHooks.class, "instant")),
+        replaceFirstArgument(
+            "jdk/internal/reflect/ReflectionFactory", "newMethodAccessor(", "reflected"),
+        replaceFirstArgument(LOOKUP, "unreflect(", "reflected"),
+        replaceFirstArgument(LOOKUP, "findStatic(", "declaringClass"));
+  }
+
+  /** Dynamic languages, such as Groovy, call the clocks by reflection or method handles. */
+  private static Rule replaceFirstArgument(String owner, String name, String clockHook) {
+    Hook hook = Hook.of(ClockHooks.class, clockHook);
+    return new Rule.Edit(
+        owner,
+        name,
+        (type, method) -> {
+          InsnList code = new InsnList();
+          for (int slot = 1; slot <= Type.getArgumentCount(hook.descriptor()); slot++) {
+            code.add(new VarInsnNode(ALOAD, slot));
+          }
+          code.add(code(hook.call(), new VarInsnNode(ASTORE, 1)));
+          method.instructions.insert(code);
+        });
   }
 
   private static List<Rule> monitors() {

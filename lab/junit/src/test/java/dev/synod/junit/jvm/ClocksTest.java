@@ -9,6 +9,11 @@ import static org.junit.jupiter.api.Named.named;
 
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +38,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.util.ReflectionUtils;
 
 /** A clock that the agent missed would pass silently, so each way to read the time has a case. */
 @WithAgent
@@ -44,13 +50,23 @@ class ClocksTest {
     void forAnHour() throws Exception;
   }
 
-  static Stream<Named<LongSupplier>> timesOfDay() {
+  static Stream<Named<LongSupplier>> timesOfDay() throws ReflectiveOperationException {
+    Method method = System.class.getMethod("currentTimeMillis");
+    MethodHandles.Lookup lookup = MethodHandles.publicLookup();
+    MethodHandle found =
+        lookup.findStatic(System.class, method.getName(), MethodType.methodType(long.class));
     Clock createdEarlier = Clock.systemUTC();
     Supplier<Instant> instant = Instant::now;
     Supplier<Date> date = Date::new;
     return Stream.of(
         named("System", () -> System.currentTimeMillis()),
         named("a reference to System", System::currentTimeMillis),
+        named("reflection", () -> (long) ReflectionUtils.invokeMethod(method, null)),
+        named(
+            "a method handle", MethodHandleProxies.asInterfaceInstance(LongSupplier.class, found)),
+        named(
+            "an unreflected method",
+            MethodHandleProxies.asInterfaceInstance(LongSupplier.class, lookup.unreflect(method))),
         named("Instant", () -> Instant.now().toEpochMilli()),
         named("a reference to Instant", () -> instant.get().toEpochMilli()),
         named("Clock.millis", createdEarlier::millis),

@@ -68,7 +68,8 @@ final class Beans {
           && !factory.containsSingleton(name)) {
         try {
           Class<?> type = factory.getType(name, false);
-          if (type != null && application.owns(type)) {
+          if (type != null
+              && (application.owns(type) || CacheManager.class.isAssignableFrom(type))) {
             factory.getBean(name);
           }
         } catch (BeansException unusable) {

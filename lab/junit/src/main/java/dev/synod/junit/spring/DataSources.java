@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -60,7 +61,7 @@ final class DataSources {
 
   /** Returns what the application uses in place of this data source. */
   DataSource control(String path, DataSource source) {
-    if (controls(source)) {
+    if (controlled.contains(source) || (AopUtils.isAopProxy(source) && controls(source))) {
       return source;
     }
     DataSource known = replacements.get(source);
@@ -75,10 +76,25 @@ final class DataSources {
     return result;
   }
 
-  /** Whether all connections of a data source come from wrappers. */
+  /** Whether a data source was prepared here, or has since been put around such a one. */
   boolean controls(Object source) {
+    return leadsToControlled(source, Collections.newSetFromMap(new IdentityHashMap<>()));
+  }
+
+  private boolean leadsToControlled(Object source, Set<Object> visited) {
+    if (controlled.contains(source)) {
+      return true;
+    }
+    if (!visited.add(source)) {
+      return false;
+    }
     Object behind = AopProxyUtils.getSingletonTarget(source);
-    return controlled.contains(source) || (behind != null && controls(behind));
+    return behind != null
+        ? leadsToControlled(behind, visited)
+        : Reflection.fields(source).stream()
+            .anyMatch(field ->
+                ReflectionUtils.getField(field, source) instanceof DataSource inner
+                    && leadsToControlled(inner, visited));
   }
 
   List<SimulatedDataSource> wrappers() {

@@ -134,17 +134,16 @@ final class SeedMemory {
 
   void restore() {
     SimulatedCaches.clear(external);
-    instances.forEach(this::forgetCaches);
+    internal.forEach(SimulatedCaches::clear);
     snapshots.forEach(Snapshot::restore);
+    // With the range of IDs that the set-up has left, a run would depend on the tests before it.
+    persistence.forEach(PersistenceMemory::clear);
   }
 
   /** Resets an instance to what a new process has in memory. */
   void lose(InstanceContext instance, List<String> skipped) {
     instance.startup().reset(instances.size() == 1, skipped);
-    forgetCaches(instance);
-  }
 
-  private void forgetCaches(InstanceContext instance) {
     persistence.get(instance.number() - 1).clear();
     SimulatedCaches.clear(internal.get(instance.number() - 1));
   }

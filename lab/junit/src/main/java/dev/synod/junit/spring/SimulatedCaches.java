@@ -72,7 +72,8 @@ final class SimulatedCaches {
     }
     return cache instanceof Advised
         ? cache
-        : proxies.computeIfAbsent(cache, real -> (Cache) Reflection.proxy(real, new Steps(real)));
+        : proxies.computeIfAbsent(
+            cache, real -> (Cache) Reflection.proxy(real, new Steps(real, new CacheTime(real))));
   }
 
   /** Returns the maps in which the cache managers among some beans keep their entries. */
@@ -103,7 +104,7 @@ final class SimulatedCaches {
   /** The keys of one cache whose values are being loaded in a run. */
   private record Loads(Map<Object, VirtualLock> locks) {}
 
-  private record Steps(Cache cache) implements MethodInterceptor {
+  private record Steps(Cache cache, CacheTime time) implements MethodInterceptor {
 
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
@@ -144,6 +145,7 @@ final class SimulatedCaches {
             }
           });
       loading.forEach(lock -> lock.awaitRelease(threads));
+      time.advance(threads);
       Object result = threads.outside(work);
       threads.record(() ->
           new Event.Call(

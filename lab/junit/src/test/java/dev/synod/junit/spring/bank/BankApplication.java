@@ -14,7 +14,9 @@ import org.mybatis.spring.SqlSessionTemplate;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.http.HttpStatus;
@@ -107,8 +109,16 @@ class BankApplication {
   }
 
   @Bean
+  @Primary
   CacheManager caches() {
     return new ConcurrentMapCacheManager();
+  }
+
+  @Bean
+  CacheManager expiring() {
+    CaffeineCacheManager caches = new CaffeineCacheManager();
+    caches.setCacheSpecification("expireAfterWrite=10s");
+    return new TransactionAwareCacheManagerProxy(caches);
   }
 
   @Bean

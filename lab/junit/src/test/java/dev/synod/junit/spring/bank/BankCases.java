@@ -30,6 +30,8 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.TaskScheduler;
@@ -266,6 +268,20 @@ class BankCases {
     run.request("writer", () -> bank.setBalance("ann", 5));
     run.join();
     assertThat(bank.cachedBalance("ann")).isEqualTo(5);
+  }
+
+  @Test
+  @Simulated(seeds = 2, faultLimit = 0)
+  void cacheEntriesExpire(SimulatedRun run, @Qualifier("expiring") CacheManager caches)
+      throws Exception {
+    Cache cache = caches.getCache("rates");
+    assertThat(cache.get("eur")).isNull();
+    cache.put("eur", 1);
+    run.settle(Duration.ofSeconds(9));
+    assertThat(cache.get("eur", Integer.class)).isOne();
+    run.settle(Duration.ofSeconds(2));
+    assertThat(cache.get("eur")).isNull();
+    cache.put("eur", 2);
   }
 
   @Test

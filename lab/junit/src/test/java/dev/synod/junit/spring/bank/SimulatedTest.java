@@ -24,6 +24,7 @@ class SimulatedTest {
         "recovery",
         "jobsFollowVirtualTime",
         "singleTasks",
+        "cacheEntriesExpire",
         "synchronousCache"
       })
   void correctCodePasses(String method) {

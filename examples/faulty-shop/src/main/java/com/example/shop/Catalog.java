@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import java.util.Objects;
 import org.apache.ibatis.annotations.Mapper;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.annotations.Update;
@@ -45,7 +46,7 @@ interface Catalog {
     @Transactional
     public void describe(String item, String description) {
       products.describe(item, description);
-      caches.getCache("descriptions").evict(item);
+      Objects.requireNonNull(caches.getCache("descriptions")).evict(item);
     }
   }
 

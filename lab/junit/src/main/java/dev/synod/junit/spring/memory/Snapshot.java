@@ -287,7 +287,7 @@ public final class Snapshot {
   }
 
   /** Reflection boxes a primitive anew each time, so such values are compared with equals. */
-  @SuppressWarnings("ReferenceEquality")
+  @SuppressWarnings("ReferenceEquality") // Other objects are restored by identity.
   private static boolean same(@Nullable Object one, @Nullable Object other) {
     return one == other || (one != null && isValue(one) && one.equals(other));
   }

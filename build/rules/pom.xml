@@ -126,6 +126,10 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-review</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-rehearsal</artifactId>
     </dependency>
     <dependency>

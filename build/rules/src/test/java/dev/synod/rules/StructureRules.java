@@ -64,6 +64,7 @@ final class StructureRules {
     uses.put("inspection", List.of("stores"));
     uses.put(
         "rehearsal", List.of("core", "design", "checker", "patterns", "deployment", "inspection"));
+    uses.put("review", List.of("core", "design", "deployment"));
     uses.put("report", List.of("core"));
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("agent", List.of());

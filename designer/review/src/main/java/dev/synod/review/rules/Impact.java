@@ -1,0 +1,65 @@
+package dev.synod.review.rules;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Loss;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * What a failure does to a data store.
+ *
+ * @param possible one outcome, or several if it depends on unknown facts
+ * @param evidence the facts from which the outcomes follow
+ */
+public record Impact(Failure failure, List<Outcome> possible, List<Fact<?>> evidence) {
+
+  private static final int MOST_COMBINATIONS = 20_000;
+
+  public static Impact of(DataStore store, Failure failure) {
+    return of(store, failure, 1);
+  }
+
+  /** Returns the impact of losing several nodes or zones at once. */
+  public static Impact of(DataStore store, Failure failure, int count) {
+    Assumptions facts = new Assumptions();
+    FailureRules rules = new FailureRules(store, failure, count, facts);
+    Set<Outcome> possible = new TreeSet<>(Outcome.PREFERENCE);
+    int combinations = 0;
+    do {
+      possible.add(rules.outcome());
+    } while (facts.next() && ++combinations < MOST_COMBINATIONS);
+    if (combinations == MOST_COMBINATIONS) {
+      // The combinations that were not tried could have any outcome.
+      possible.add(new Outcome(Loss.NONE, Downtime.FAILOVER.lasting(0)));
+      possible.add(new Outcome(Loss.ALL, Downtime.REBUILD));
+    }
+    return new Impact(failure, List.copyOf(possible), facts.evidence());
+  }
+
+  /** Returns the data loss, or nothing if it is unknown. */
+  public Optional<Loss> loss() {
+    return agreed(Outcome::loss);
+  }
+
+  /** Returns the downtime, or nothing if it is unknown. */
+  public Optional<Downtime> downtime() {
+    return agreed(Outcome::downtime);
+  }
+
+  public Outcome worst() {
+    return possible.stream().reduce(Outcome::worst).orElseThrow();
+  }
+
+  private <T> Optional<T> agreed(Function<Outcome, T> part) {
+    T first = part.apply(possible.getFirst());
+    return possible.stream().map(part).allMatch(first::equals)
+        ? Optional.of(first)
+        : Optional.empty();
+  }
+}

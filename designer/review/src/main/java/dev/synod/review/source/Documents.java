@@ -1,0 +1,154 @@
+package dev.synod.review.source;
+
+import dev.synod.deployment.topology.Location;
+import dev.synod.design.document.DocumentException;
+import dev.synod.design.document.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Parses YAML as deployment tools accept it: with several documents, anchors and merge keys, and
+ * with the last of two equal keys in effect. Errors never quote the file, which may hold secrets.
+ */
+public final class Documents {
+
+  private static final int MAXIMUM_DEPTH = 200;
+  private static final long MAXIMUM_VALUES = 5_000_000;
+  private static final Pattern NULL = Pattern.compile("~|null|Null|NULL|");
+
+  /** A value with an anchor, and the number of values that each alias of it stands for. */
+  private record Anchored(Node node, long values) {}
+
+  private final String file;
+  private final Iterator<Event> events;
+  private final Map<String, Anchored> anchors = new HashMap<>();
+  private long values;
+
+  private Documents(String file, Iterator<Event> events) {
+    this.file = file;
+    this.events = events;
+  }
+
+  /** Returns the documents of a file that are not empty. */
+  public static List<Node> parse(String file, String text) throws DocumentException {
+    LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+    // JSON may be indented with tabs, and concatenated files keep their byte-order marks.
+    String yaml =
+        (text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text)
+            .replace("\uFEFF", "");
+    try {
+      return new Documents(file, new Parse(settings).parseString(yaml).iterator()).all();
+    } catch (MarkedYamlEngineException invalid) {
+      throw new DocumentException(
+          position(file, invalid.getProblemMark().or(invalid::getContextMark)),
+          invalid.getProblem().contains("(TAB)")
+              ? "YAML does not allow tabs for indentation; use spaces"
+              : "invalid YAML; check the indentation, quotes and brackets");
+    } catch (YamlEngineException invalid) {
+      throw new DocumentException(
+          Position.of(file), "invalid YAML; the file has control characters");
+    }
+  }
+
+  private List<Node> all() throws DocumentException {
+    List<Node> documents = new ArrayList<>();
+    while (events.hasNext()) {
+      if (events.next().getEventId() == Event.ID.DocumentStart) {
+        Event first = events.next();
+        documents.add(node(first, location(first), 0));
+      }
+    }
+    return documents.stream().filter(Node::isPresent).toList();
+  }
+
+  private Node node(Event event, Location at, int depth) throws DocumentException {
+    if (depth > MAXIMUM_DEPTH || values > MAXIMUM_VALUES) {
+      throw invalid(event, "the file exceeds the limit of 200 levels or 5 million values");
+    }
+    if (event instanceof AliasEvent alias) {
+      Anchored target = anchors.get(alias.getAlias().getValue());
+      if (target == null) {
+        throw invalid(event, "the alias has no anchor; quote a value that starts with *");
+      }
+      values += target.values();
+      return target.node();
+    }
+    long before = values++;
+    Node node;
+    if (event instanceof ScalarEvent scalar) {
+      boolean absent = scalar.isPlain() && NULL.matcher(scalar.getValue()).matches();
+      node = absent ? new Node.Absent(at) : new Node.Scalar(at, scalar.getValue());
+    } else {
+      node =
+          event.getEventId() == Event.ID.SequenceStart ? sequence(at, depth) : mapping(at, depth);
+    }
+    ((NodeEvent) event)
+        .getAnchor()
+        .ifPresent(anchor -> anchors.put(anchor.getValue(), new Anchored(node, values - before)));
+    return node;
+  }
+
+  private Node sequence(Location at, int depth) throws DocumentException {
+    List<Node> items = new ArrayList<>();
+    for (Event item = events.next();
+        item.getEventId() != Event.ID.SequenceEnd;
+        item = events.next()) {
+      items.add(node(item, location(item), depth + 1));
+    }
+    return new Node.Sequence(at, List.copyOf(items));
+  }
+
+  private Node mapping(Location at, int depth) throws DocumentException {
+    Map<String, Node> entries = new LinkedHashMap<>();
+    for (Event event = events.next();
+        event.getEventId() != Event.ID.MappingEnd;
+        event = events.next()) {
+      Node key = node(event, location(event), depth + 1);
+      // A placeholder such as {{ name }} is valid YAML: a mapping whose key is a mapping.
+      if (key instanceof Node.Mapping) {
+        throw invalid(event, "a key must be a string");
+      }
+      if (key.text().indexOf('\u00a0') >= 0) {
+        throw invalid(event, "the line has a no-break space; replace it with a space");
+      }
+      Node value = node(events.next(), location(event), depth + 1);
+      if (key.text().equals("<<")) {
+        for (Node merged : value instanceof Node.Sequence ? value.items() : List.of(value)) {
+          merged.entries().forEach(entries::putIfAbsent);
+        }
+      } else {
+        entries.put(key.text(), value);
+      }
+    }
+    return new Node.Mapping(at, Collections.unmodifiableMap(entries));
+  }
+
+  private Location location(Event event) {
+    return new Location(file, position(file, event.getStartMark()).line(), "");
+  }
+
+  private DocumentException invalid(Event event, String message) {
+    return new DocumentException(position(file, event.getStartMark()), message);
+  }
+
+  private static Position position(String file, Optional<Mark> mark) {
+    return mark.map(at -> new Position(file, at.getLine() + 1, at.getColumn() + 1))
+        .orElse(Position.of(file));
+  }
+}

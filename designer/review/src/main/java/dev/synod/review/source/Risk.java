@@ -1,0 +1,32 @@
+package dev.synod.review.source;
+
+import dev.synod.deployment.topology.Location;
+
+/**
+ * A problem that does not follow from the topology, such as a client without a timeout.
+ *
+ * @param rule a stable name in lower case with hyphens, such as {@code no-socket-timeout}
+ * @param subject the ID of a data store, or the name of a client or resource
+ * @param problem full sentences without secrets
+ * @param source the documentation that the problem follows from; may be empty
+ */
+public record Risk(
+    String rule,
+    String subject,
+    Location location,
+    Urgency urgency,
+    String problem,
+    String remedy,
+    String source) {
+
+  /** The most urgent is ordered first. */
+  public enum Urgency {
+    /** It fails now, or cannot work as configured. */
+    FAILING,
+    /** It will fail without any further event. */
+    FAILING_SOON,
+    RISK,
+    /** It could not be checked. */
+    UNKNOWN
+  }
+}

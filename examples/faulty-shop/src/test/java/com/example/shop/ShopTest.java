@@ -26,7 +26,7 @@ class ShopTest {
           entry("lostUpdate", "lost update"),
           entry("checkThenAct", "check-then-act"),
           entry("writeSkew", "write skew"),
-          entry("lockEndsBeforeCommit", ""),
+          entry("lockEndsBeforeCommit", "lock released before the commit"),
           entry("synchronizedOnTwoInstances", "check-then-act"),
           entry("remoteEffectInTransaction", "remote effect in a transaction"),
           entry("failureBetweenSteps", "failure between two steps"),

@@ -10,7 +10,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -124,8 +123,7 @@ final class RemoteCalls implements InvocationHandler {
 
   /** An interrupt does not end it, as with a socket. */
   private void travel(long nanos, Call call) {
-    threads.awaitUninterruptibly(
-        new ArrayList<>(), () -> false, threads.deadline(nanos), () -> "calls " + call);
+    threads.me().delay(nanos, () -> "calls " + call);
   }
 
   private record Answer(@Nullable Object result, @Nullable Exception thrown) {}

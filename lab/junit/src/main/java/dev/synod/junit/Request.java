@@ -107,6 +107,10 @@ public final class Request<T extends @Nullable Object> {
     return Optional.ofNullable(failure);
   }
 
+  boolean hasEnded() {
+    return ended;
+  }
+
   private void await() {
     if (!ended) {
       threads.awaitUninterruptibly(

@@ -64,7 +64,12 @@ record SeedRun(
     RunThreads threads = new RunThreads(seed, decisions, scope, trace);
     RunHistories histories = new RunHistories(threads);
     SimulatedRun run = new SimulatedRun(threads, histories);
-    Outcome outcome = threads.run(SimulatedRun.withoutResult(() -> test.run(run)));
+    Outcome outcome =
+        threads.run(
+            SimulatedRun.withoutResult(() -> {
+              test.run(run);
+              run.noteUnfinishedRequests();
+            }));
     if (outcome instanceof Outcome.Blocked blocked) {
       scope.watch().blocked(blocked);
     }

@@ -2,13 +2,14 @@ package dev.synod.junit;
 
 import dev.synod.junit.escape.EscapeWatch;
 import dev.synod.junit.escape.ReachableCode;
-import dev.synod.junit.run.StepLog;
+import dev.synod.junit.run.RunSummary;
 import dev.synod.junit.run.TestScope;
 import dev.synod.junit.search.Decider;
 import dev.synod.junit.search.Decision;
 import dev.synod.junit.search.Enumeration;
 import dev.synod.junit.search.PlanShrinker;
 import dev.synod.junit.search.PlannedDecider;
+import dev.synod.junit.search.Probe;
 import dev.synod.junit.search.RandomDecider;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
@@ -21,12 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Runs a test with one seed after the other, and then in every order of its steps if there are few
  * enough. It shrinks and explains the first failure.
  *
- * <p>A negative seed stands for a run of the exhaustive search: -7 is the seventh order.
+ * <p>A negative seed stands for a run of the {@link OrderSearch}.
  */
 final class SeedSearch {
-
-  /** Lock waits exclude many of the orders that the step counts alone would allow. */
-  private static final int ESTIMATE_SLACK = 4;
 
   private static final int MOST_SHRINKING_RUNS = 300;
   private static final int FEWEST_SHRINKING_RUNS = 12;
@@ -47,14 +45,14 @@ final class SeedSearch {
     this.code = new ReachableCode(scope.own());
   }
 
-  /** Tries the seeds from 1 to this one, and at most as many orders. */
+  /** Tries the seeds from 1 to this one, and then all orders. */
   Coverage tryUpTo(int seeds) {
     // The trace of the first run shows which code there is; the loop repeats it for comparison.
     SeedRun first = run(1, random(1), new Trace(scope.own()));
     if (scope.needsWarmUp() && first.failure() == null) {
       first = run(1, random(1), null);
     }
-    double fewestOrders = Double.MAX_VALUE;
+    OrderSearch orders = new OrderSearch(this::passing, scope::caveat);
     for (long seed = 1; seed <= seeds; seed++) {
       long number = seed;
       SeedRun run = seed == 1 && first.failure() != null ? first : run(seed, random(seed), null);
@@ -66,34 +64,20 @@ final class SeedSearch {
         requireSame(seed, first, run);
       }
       tally.add(run);
-      StepLog steps = run.summary().steps();
-      if (run.summary().faults().isEmpty() && !steps.isEmpty() && !steps.isTimed()) {
-        fewestOrders = Math.min(fewestOrders, steps.orders());
-      }
+      orders.observe(run.summary());
     }
     tally.requireSubstance();
-    boolean few = fewestOrders <= (double) seeds * ESTIMATE_SLACK && fewestOrders > 1;
-    return tally.coverage(seeds, few ? enumerate(seeds) : OptionalInt.empty(), scope.caveats());
+    OptionalInt all = orders.tryAll(seeds);
+    return tally.coverage(seeds, all, scope.caveats());
   }
 
-  /** Returns the number of orders, if it is at most the limit and nothing else affects them. */
-  private OptionalInt enumerate(int limit) {
-    Enumeration orders = new Enumeration();
-    for (int count = 1; count <= limit; count++) {
-      SeedRun run = run(-count, orders, null);
-      if (run.failure() != null) {
-        throw explain(-count, run, () -> new PlannedDecider(run.plan()));
-      }
-      tally.add(run);
-      boolean more = orders.advance();
-      if (run.summary().steps().isTimed() || orders.hasDiverged()) {
-        break;
-      }
-      if (!more) {
-        return OptionalInt.of(count);
-      }
+  private RunSummary passing(long seed, Decider decider) {
+    SeedRun run = run(seed, decider, null);
+    if (run.failure() != null) {
+      throw explain(seed, run, () -> new PlannedDecider(run.plan()));
     }
-    return OptionalInt.empty();
+    tally.add(run);
+    return run.summary();
   }
 
   /** Runs one seed, and writes its trace into a file. */
@@ -117,15 +101,19 @@ final class SeedSearch {
     if (run(1, random(1), null).failure() == null && scope.needsWarmUp()) {
       run(1, random(1), null);
     }
+    if (seed < OrderSearch.LAST_ORDER) {
+      return () -> new Probe(seed);
+    }
     Enumeration orders = new Enumeration();
     for (long number = -1; ; number--) {
       List<Decision> plan = run(number, orders, null).plan();
       if (number == seed) {
         return () -> new PlannedDecider(plan);
       }
-      if (!orders.advance()) {
+      if (!orders.advance() && !orders.widen()) {
         throw new IllegalArgumentException(
-            "seed %d does not exist: the test has %d interleavings".formatted(seed, -number));
+            "seed %d does not exist: the last interleaving has the seed %d"
+                .formatted(seed, number));
       }
     }
   }

@@ -108,6 +108,17 @@ public final class SimulatedRun {
     };
   }
 
+  /** An assertion that does not wait for the requests sees none of their effects, and passes. */
+  void noteUnfinishedRequests() {
+    if (histories.recorders().isEmpty() && !requests.stream().allMatch(Request::hasEnded)) {
+      threads
+          .scope()
+          .caveat(
+              "the final state, because the test returned before its requests had ended; call"
+                  + " run.join() before the assertions");
+    }
+  }
+
   List<RequestOutcome> requests() {
     return requests.stream().map(Request::outcome).toList();
   }

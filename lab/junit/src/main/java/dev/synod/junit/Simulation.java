@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * });
  * }</pre>
  *
- * <p>Threads switch only when they call the {@link SimulatedRun} or one of its simulated objects.
- * Data races between two such calls are not detected.
+ * <p>Without the agent, threads switch only when they call the {@link SimulatedRun} or one of its
+ * simulated objects. Data races between two such calls are not detected.
  */
 public final class Simulation {
 
@@ -161,8 +161,8 @@ public final class Simulation {
   }
 
   /**
-   * Runs the test once for each seed, and prints its {@link Coverage} if it passes. If there are no
-   * more orders of its SQL statements and calls than seeds, it then also runs each of these. A run
+   * Runs the test once for each seed, and prints its {@link Coverage} if it passes. If its SQL
+   * statements and calls have at most five orders per seed, it then also runs each of these. A run
    * ends when all of its threads have finished. Traces are written to the directory described in
    * {@link HistoryRecorder#of}.
    *

@@ -22,11 +22,15 @@ final class Tally {
   private final Set<String> succeeded = new HashSet<>();
   private final Map<String, Exception> failures = new LinkedHashMap<>();
   private boolean interleaved;
+  private boolean stepped;
+  private boolean steppedConcurrently;
 
   void add(SeedRun run) {
     orders.add(run.summary().order());
     run.summary().faults().forEach((fault, count) -> faults.merge(fault, count, Integer::sum));
     interleaved |= run.summary().interleaved();
+    stepped |= !run.summary().steps().isEmpty();
+    steppedConcurrently |= run.summary().steps().threads() > 0;
     // Faults may leave a seed without a successful read, but one seed has to test each recorder.
     for (int at = 0; at < run.vacuities().size(); at++) {
       vacuities.merge(at, run.vacuities().get(at), (one, next) -> one.isEmpty() ? one : next);
@@ -48,6 +52,12 @@ final class Tally {
           "no request succeeded in any seed, so the invariant was not tested; "
               + describe(first.getKey(), first.getValue()),
           first.getValue());
+    }
+    if (stepped && !steppedConcurrently && !succeeded.isEmpty()) {
+      throw new IllegalStateException(
+          "no request executed a statement or a remote call in any seed, so the invariant was not"
+              + " tested. Check that the requests are not rejected, for example with HTTP status"
+              + " 400, 401 or 404.");
     }
     if (!interleaved) {
       throw new IllegalStateException(

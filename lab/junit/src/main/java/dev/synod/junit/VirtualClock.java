@@ -19,7 +19,7 @@ final class VirtualClock extends Clock {
   @Override
   public Instant instant() {
     threads.interleave();
-    return RunThreads.START.plusNanos(threads.now());
+    return threads.instant();
   }
 
   @Override

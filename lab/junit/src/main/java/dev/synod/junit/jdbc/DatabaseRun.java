@@ -95,7 +95,7 @@ final class DatabaseRun {
   }
 
   Instant now() {
-    return RunThreads.START.plusNanos(threads.now());
+    return threads.instant();
   }
 
   int nextConnectionNumber() {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class Databases implements AutoCloseable {
   private final List<Source> used = new ArrayList<>();
   private final Set<String> heldBack = new ConcurrentSkipListSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private @Nullable Thread shutdownHook;
   private volatile @Nullable Thread testThread;
 
   private Databases(TestScope scope) {
@@ -99,12 +101,17 @@ final class Databases implements AutoCloseable {
   private Database open(String url, Source source, Source.Opened opened) throws SQLException {
     Database database;
     try {
+      Hosts.requireDisposable(url, System.getProperty(Hosts.PROPERTY, ""));
       database = new Database(source, opened);
     } catch (SQLException | RuntimeException failure) {
       source.close(opened, true);
       throw failure;
     }
     try {
+      if (shutdownHook == null) {
+        shutdownHook = new Thread(this::stopAndReset, "synod-jdbc-reset");
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
+      }
       database.engine.open();
     } catch (SQLException | RuntimeException failure) {
       try {
@@ -117,6 +124,26 @@ final class Databases implements AutoCloseable {
     database.engine.caveats().forEach(scope::caveat);
     byUrl.put(url, database);
     return database;
+  }
+
+  /** Ctrl-C would otherwise leave a seed's rows behind or, on MySQL, a table that is half reset. */
+  private void stopAndReset() {
+    scope.watch().report("the JVM is shutting down");
+    try {
+      closed.await(Worker.limitNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void removeShutdownHook() {
+    try {
+      if (shutdownHook != null) {
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
+      }
+    } catch (IllegalStateException shuttingDown) {
+      // The hook is already running, and ends now.
+    }
   }
 
   private void endRun() {
@@ -161,6 +188,7 @@ final class Databases implements AutoCloseable {
     } finally {
       IN_USE.values().removeIf(this::equals);
       closed.countDown();
+      removeShutdownHook();
     }
   }
 

@@ -64,6 +64,9 @@ final class LockWaits {
           execution.deadline,
           () ->
               ("waits for a database lock in " + execution.text() + " " + held(execution)).strip());
+      if (execution.state == State.DUE) {
+        threads.awaitTurn();
+      }
       run.control(() -> advance(execution));
     }
     pending.remove(execution);

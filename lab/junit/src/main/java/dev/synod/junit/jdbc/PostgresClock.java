@@ -39,7 +39,7 @@ final class PostgresClock {
       """
       create schema synod_simulation;
       grant usage on schema synod_simulation to public;
-      create table synod_simulation.undo (place serial, statement text);
+      create table synod_simulation.undo (place serial, name text, statement text);
       create sequence synod_simulation.clock;
       grant select on synod_simulation.clock to public;
       create function synod_simulation.read(clock text, fallback timestamptz) returns timestamptz
@@ -188,7 +188,7 @@ final class PostgresClock {
           }
           // Statistics that change in the background would change plans, and so the row order.
           for (List<String> row : control.rows(NO_AUTOVACUUM)) {
-            change(row.get(0), row.get(1));
+            change("", row.get(0), row.get(1));
           }
         });
     routines.remove("");
@@ -230,13 +230,16 @@ final class PostgresClock {
     }
     if (tokens.isChanged()) {
       used = true;
-      change(prefix + tokens.rewritten(), prefix + definition);
+      change(name, prefix + tokens.rewritten(), prefix + definition);
     }
   }
 
-  private void change(String statement, String undo) throws SQLException {
+  private void change(String name, String statement, String undo) throws SQLException {
     run(statement);
-    control.rows("insert into synod_simulation.undo (statement) values (?) returning 1", undo);
+    control.rows(
+        "insert into synod_simulation.undo (name, statement) values (?, ?) returning 1",
+        name,
+        undo);
   }
 
   /** The driver would split a routine with a {@code BEGIN ATOMIC} body at its semicolons. */
@@ -253,8 +256,7 @@ final class PostgresClock {
         () -> {
           control.execute(
               "set local search_path = pg_catalog; set local check_function_bodies = off");
-          for (String undo :
-              control.column("select statement from synod_simulation.undo order by place")) {
+          for (String undo : pendingUndos()) {
             // A table may have been dropped since a test was killed.
             control.execute(
                 ("do $synod_do$ begin execute $synod$%s$synod$; exception when undefined_table or"
@@ -264,6 +266,19 @@ final class PostgresClock {
           }
           control.execute("drop schema synod_simulation cascade");
         });
+  }
+
+  /** A migration may have replaced a definition since a test was killed, and that one must stay. */
+  private List<String> pendingUndos() throws SQLException {
+    List<String> redirected =
+        control.rows(DEFINITIONS).stream()
+            .filter(row -> row.get(2).contains(SCHEMA))
+            .map(List::getFirst)
+            .toList();
+    return control.rows("select name, statement from synod_simulation.undo order by place").stream()
+        .filter(row -> row.get(0).isEmpty() || redirected.contains(row.get(0)))
+        .map(List::getLast)
+        .toList();
   }
 
   void adopt(Session session) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.run.RunThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class Session {
   boolean changedTimeouts;
 
   boolean inTransaction;
-  Instant transactionStart = Instant.EPOCH;
+  Instant transactionStart = RunThreads.START;
 
   /** Whether the transaction has failed and accepts only a rollback. */
   boolean aborted;

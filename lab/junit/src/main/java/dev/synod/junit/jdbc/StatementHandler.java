@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event.Result;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -168,10 +167,7 @@ final class StatementHandler implements InvocationHandler {
 
   /** Sleeps in place of the server. */
   private void sleep(long nanos, long timeoutNanos) throws SQLException {
-    RunThreads threads = lease.run.threads;
-    long deadline = threads.deadline(Math.min(nanos, timeoutNanos));
-    threads.awaitUninterruptibly(
-        new ArrayList<>(), () -> false, deadline, () -> "sleeps in the database");
+    lease.run.threads.me().delay(Math.min(nanos, timeoutNanos), () -> "sleeps in the database");
     if (nanos > timeoutNanos) {
       throw lease.local(() -> lease.run.engine.exception(Engine.Failure.QUERY_TIMEOUT));
     }

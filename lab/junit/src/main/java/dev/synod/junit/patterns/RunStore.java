@@ -39,10 +39,7 @@ public final class RunStore implements CoordinationStore, OrderedScan, SeveralKe
     server =
         threads
             .resources()
-            .attached(
-                KEY,
-                MemoryStore.class,
-                () -> new MemoryStore(() -> RunThreads.START.plusNanos(threads.now())));
+            .attached(KEY, MemoryStore.class, () -> new MemoryStore(() -> threads.instant()));
     calls = new StoreCalls(threads);
   }
 

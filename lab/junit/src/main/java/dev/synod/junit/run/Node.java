@@ -32,6 +32,9 @@ public final class Node {
   private boolean up = true;
   private int crashes;
 
+  /** How many operations of executors and background threads a fault has made fail. */
+  int workerFaults;
+
   /** Creates a running node. */
   public Node(RunThreads threads, String name, Crash crash) {
     this.threads = threads;

@@ -6,7 +6,6 @@ import dev.synod.junit.search.Decision.Kind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -71,7 +70,9 @@ public final class RunFaults {
       return null;
     }
     Fault fault = offered.get(index - 1);
-    me.faulted |= fault != Fault.PAUSE;
+    if (fault != Fault.PAUSE) {
+      me.meetFault();
+    }
     if (fault != Fault.CRASH) {
       count(fault);
     }
@@ -105,7 +106,7 @@ public final class RunFaults {
           Runner.Role.JOINED,
           threads.testNode(),
           () -> {
-            sleep(downtime.toNanos(), "is down");
+            threads.me().delay(downtime.toNanos(), () -> "is down");
             me.node.restart();
             return true;
           });
@@ -120,7 +121,7 @@ public final class RunFaults {
       if (exponent > 0) {
         long nanos = 1_000L << (exponent - 1);
         threads.note(() -> "is descheduled for " + Trace.time(nanos));
-        sleep(nanos, "is descheduled");
+        me.delay(nanos, () -> "is descheduled");
       }
     }
   }
@@ -144,7 +145,7 @@ public final class RunFaults {
         me.node.pause(slice);
         threads.enter();
       } else {
-        sleep(slice, "is paused");
+        me.delay(slice, () -> "is paused");
       }
       passed += slice;
     }
@@ -152,10 +153,5 @@ public final class RunFaults {
       Duration actual = Duration.ofNanos(passed);
       threads.note(() -> "resumes after " + Trace.duration(actual));
     }
-  }
-
-  private void sleep(long nanos, String what) {
-    threads.awaitUninterruptibly(
-        new ArrayList<>(), () -> false, threads.deadline(nanos), () -> what);
   }
 }

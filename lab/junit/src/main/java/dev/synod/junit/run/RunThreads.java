@@ -194,14 +194,20 @@ public final class RunThreads {
     Runner me = me();
     atomically(this::enter);
     faults.beforeStep(me);
+    awaitTurn();
+    steps.add(me, label);
+    scheduler.mark(label.hashCode());
+    return me;
+  }
+
+  /** Waits as before a step, but without faults. The exhaustive search orders these points too. */
+  public void awaitTurn() {
+    Runner me = me();
     me.atStep = true;
     interleave();
     me.atStep = false;
     me.steps++;
     interleaver.stepped(me);
-    steps.add(me, label, roster.hasRivalOf(me));
-    scheduler.mark(label.hashCode());
-    return me;
   }
 
   /** Runs an action during which no other thread runs, unless the action waits. */
@@ -300,6 +306,11 @@ public final class RunThreads {
   /** Returns the virtual nanoseconds since the run began. */
   public long now() {
     return scheduler.now();
+  }
+
+  /** Returns the virtual time of day. */
+  public Instant instant() {
+    return START.plusNanos(now());
   }
 
   /** Returns the instant after a timeout, which may be negative or very long. */

@@ -45,6 +45,7 @@ public final class Runner {
 
   final List<Runnable> whenKilled = new ArrayList<>();
   private final int[] decisions = new int[Decision.Kind.values().length];
+  private final int earlierWorkerFaults;
   @Nullable SimulatedThread thread;
   @Nullable Supplier<String> waiting;
   long deadline = RunThreads.NEVER;
@@ -56,7 +57,7 @@ public final class Runner {
   int unpreemptible;
   boolean atStep;
   boolean timedOut;
-  boolean faulted;
+  private boolean faulted;
   boolean killed;
   boolean ended;
 
@@ -75,6 +76,7 @@ public final class Runner {
     this.signal = process.signal();
     this.id = id;
     this.ordinal = ordinal;
+    this.earlierWorkerFaults = node.workerFaults;
   }
 
   /** Returns the name in the trace. */
@@ -107,14 +109,20 @@ public final class Runner {
     return killed || threads.isOver();
   }
 
-  /** Returns whether an injected fault has made one of its operations fail. */
+  /**
+   * Returns whether an injected fault has made one of its operations fail, or one of a worker
+   * thread in its process, whose result it may have waited for.
+   */
   public boolean hasMetFault() {
-    return faulted;
+    return faulted || node.workerFaults > earlierWorkerFaults;
   }
 
   /** Records that an injected fault has made one of its operations fail. */
   public void meetFault() {
     faulted = true;
+    if (role == Role.FOREGROUND || role == Role.BACKGROUND) {
+      node.workerFaults++;
+    }
   }
 
   /** Runs an action if the process crashes before the thread ends. The action must not wait. */
@@ -199,8 +207,9 @@ public final class Runner {
       waiters.add(this);
       waiting = what;
       deadline = until;
+      boolean rivals = until != RunThreads.NEVER && threads.roster().hasRivalOf(this);
       try {
-        timedOut |= !signal.awaitUntil(until);
+        timedOut |= !signal.awaitUntil(until) && (rivals || threads.roster().hasRivalOf(this));
         resume(waiters);
       } catch (InterruptedException interrupted) {
         // Not a finally block: a deadlock unwinds the threads before their waits are reported.
@@ -232,6 +241,13 @@ public final class Runner {
       deferredInterrupt = false;
       carrier().interruptWithoutYielding();
     }
+  }
+
+  /**
+   * Lets virtual time pass for the calling thread, which is this one. An interrupt stays pending.
+   */
+  public void delay(long nanos, Supplier<String> what) {
+    threads.awaitUninterruptibly(new ArrayList<>(), () -> false, threads.deadline(nanos), what);
   }
 
   /** The key of this thread's next decision of a kind. */

@@ -3,6 +3,7 @@ package dev.synod.junit.run;
 import dev.synod.junit.escape.EscapeWatch;
 import dev.synod.junit.escape.OwnCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class TestScope implements AutoCloseable {
   private final IdentityHashMap<Object, AutoCloseable> shared = new IdentityHashMap<>();
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final Set<String> caveats = new LinkedHashSet<>();
+  private final Set<String> checked = new HashSet<>();
 
   /** Opens the scope in the thread that runs the test. */
   public TestScope(RunSettings settings, OwnCode own) {
@@ -61,9 +63,14 @@ public final class TestScope implements AutoCloseable {
     caveats.add(sentence);
   }
 
+  /** Adds such a sentence, unless any run reports that it has checked this. */
+  public void caveatUnless(boolean isChecked, String sentence) {
+    (isChecked ? checked : caveats).add(sentence);
+  }
+
   /** Returns these sentences. */
   public List<String> caveats() {
-    return List.copyOf(caveats);
+    return caveats.stream().filter(each -> !checked.contains(each)).toList();
   }
 
   /** Returns whether a first run may differ from later ones, because it fills lazy caches. */

@@ -14,6 +14,18 @@ public final class Enumeration implements Decider {
   private final List<Branch> path = new ArrayList<>();
   private int depth;
   private boolean diverged;
+  private boolean wide;
+
+  /**
+   * Starts again after the last order, and also varies which waiting thread continues and which
+   * message comes next. That covers who gets a Java lock, but repeats many orders. Returns false if
+   * it has been done before.
+   */
+  public boolean widen() {
+    boolean first = !wide;
+    wide = true;
+    return first;
+  }
 
   /** Prepares the next run, and returns false if all orders have been tried. */
   public boolean advance() {
@@ -36,20 +48,22 @@ public final class Enumeration implements Decider {
 
   @Override
   public int select(Decision.Kind kind, long key, long[] options) {
-    if (kind != Decision.Kind.ORDER) {
-      return 0;
-    }
+    boolean varies = kind == Decision.Kind.ORDER || (wide && kind == Decision.Kind.SUCCESSOR);
+    return varies ? branch(key, options.length) : 0;
+  }
+
+  private int branch(long key, int options) {
     if (depth == path.size()) {
-      path.add(new Branch(key, options.length, 0));
+      path.add(new Branch(key, options, 0));
     }
     Branch branch = path.get(depth++);
-    diverged |= branch.key != key || branch.options != options.length;
-    return Math.min(branch.taken, options.length - 1);
+    diverged |= branch.key != key || branch.options != options;
+    return Math.min(branch.taken, options - 1);
   }
 
   @Override
   public int number(Decision.Kind kind, long key, int bound) {
-    return 0;
+    return wide && kind == Decision.Kind.NUMBER ? branch(key, bound) : 0;
   }
 
   @Override

@@ -49,7 +49,7 @@ final class ApplicationClock extends Clock {
   public Instant instant() {
     RunThreads threads = RunThreads.current();
     if (threads != null) {
-      return RunThreads.START.plusNanos(threads.now());
+      return threads.instant();
     }
     return application.isInSimulatedTest() ? RunThreads.START : Instant.now();
   }

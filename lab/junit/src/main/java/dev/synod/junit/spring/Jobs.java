@@ -118,7 +118,7 @@ final class Jobs {
       kept.add(new Kept(job, origin));
       return job;
     }
-    Instant now = RunThreads.START.plusNanos(threads.now());
+    Instant now = threads.instant();
     JobFuture job = new JobFuture(Job.of(method, arguments, now), pool);
     timers(threads).start(job);
     return job;

@@ -143,15 +143,18 @@ final class Timers {
   private void run(JobFuture job) {
     running.add(job.pool());
     job.runs();
-    threads.steps().effect(threads.me());
+    String broken = "the scheduled task " + job.job().name() + ", which threw each time";
+
     try {
       instance.serve(() -> {
         job.job().task().run();
         return true;
       });
+      threads.scope().caveatUnless(true, broken);
     } catch (Exception failure) {
       // A scheduler logs the exception, and runs the job again when it is next due.
       threads.atomically(threads::enter);
+      threads.scope().caveat(broken);
       threads.note(() -> "throws " + Trace.name(failure));
       job.progress().failure = job.job().repeats() ? null : failure;
     }
@@ -162,7 +165,7 @@ final class Timers {
   }
 
   private Instant now() {
-    return RunThreads.START.plusNanos(threads.now());
+    return threads.instant();
   }
 
   private long nanosOf(Instant instant) {

@@ -18,6 +18,10 @@ final class VirtualLock extends ReentrantLock {
   private final transient List<Runner> waiters = new ArrayList<>();
   private transient @Nullable Runner holder;
   private transient int holds;
+  private transient int stepsAtLock;
+
+  /** Whether the next holder may take steps, so that it matters which thread that is. */
+  private transient boolean ordersSteps = true;
 
   @Override
   public void lock() {
@@ -27,8 +31,17 @@ final class VirtualLock extends ReentrantLock {
       return;
     }
     awaitRelease(threads);
+    while (holder == null && ordersSteps) {
+      threads.awaitTurn();
+      if (holder == null) {
+        break;
+      }
+      awaitRelease(threads);
+    }
     holder = threads.me();
-    holds++;
+    if (holds++ == 0) {
+      stepsAtLock = holder.steps();
+    }
   }
 
   /** Waits until no other simulated thread holds the lock. */
@@ -46,6 +59,7 @@ final class VirtualLock extends ReentrantLock {
     if (threads == null) {
       super.unlock();
     } else if (threads.me().equals(holder) && --holds == 0) {
+      ordersSteps = threads.me().steps() > stepsAtLock;
       holder = null;
       threads.wake(waiters);
     }

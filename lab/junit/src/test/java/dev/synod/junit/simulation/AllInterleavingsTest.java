@@ -9,8 +9,10 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 class AllInterleavingsTest {
@@ -50,17 +52,47 @@ class AllInterleavingsTest {
   }
 
   @Test
-  void noSuchClaimIsMadeForMoreOrdersThanSeedsOrIfTimeDecides() {
-    assertThat(
-            Simulation.seeds(89)
-                .explore(run -> order(run, Duration.ZERO, 2, 2, 2))
-                .allInterleavings())
-        .isEmpty();
-    assertThat(
-            Simulation.seeds(30)
-                .explore(run -> order(run, Duration.ofSeconds(1), 2, 2))
-                .allInterleavings())
-        .isEmpty();
+  void theResultSaysWhyNotAllOrdersWereTried() {
+    assertIncomplete("more than about 85 runs", run -> order(run, Duration.ZERO, 2, 2, 2));
+    assertIncomplete("sleeps", run -> order(run, Duration.ofSeconds(1), 2, 2));
+    assertIncomplete(
+        "sleeps",
+        run -> {
+          run.request("quick", () -> step());
+          order(run, Duration.ofSeconds(1), 2);
+        });
+    assertIncomplete(
+        "random values", run -> order(run, Duration.ZERO, 1, run.random().nextInt(1, 4)));
+  }
+
+  @Test
+  void eachRequestGetsAJavaLockFirst() {
+    Coverage coverage =
+        Simulation.seeds(30)
+            .explore(run -> {
+              Lock lock = run.newLock("lock");
+              for (String name : List.of("a", "b")) {
+                run.request(
+                    name,
+                    () -> {
+                      lock.lock();
+                      step();
+                      lock.unlock();
+                    });
+              }
+              run.join();
+            });
+    assertThat(coverage.allInterleavings()).hasValue(2);
+  }
+
+  private static void step() {
+    Objects.requireNonNull(RunThreads.current()).step("write");
+  }
+
+  private static void assertIncomplete(String reason, Simulation.Test test) {
+    Coverage coverage = Simulation.seeds(17).explore(test);
+    assertThat(coverage.allInterleavings()).isEmpty();
+    assertThat(coverage.toString()).contains("not checked: all interleavings", reason);
   }
 
   @Test
@@ -75,7 +107,8 @@ class AllInterleavingsTest {
     assertThat(catchThrowable(() -> Simulation.replay(seed).run(test)).getMessage())
         .startsWith("seed " + seed + " failed")
         .contains("babababa");
-    assertThat(catchThrowable(() -> Simulation.replay(-71).run(test)))
-        .hasMessage("seed -71 does not exist: the test has 70 interleavings");
+    assertThat(
+            catchThrowable(() -> Simulation.replay(-71).run(run -> order(run, Duration.ZERO, 1))))
+        .hasMessageStartingWith("seed -71 does not exist");
   }
 }

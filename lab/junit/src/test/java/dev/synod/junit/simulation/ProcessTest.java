@@ -161,6 +161,7 @@ class ProcessTest {
         WITHOUT_FAULTS.explore(run -> {
           run.request("ann", () -> reject(run));
           run.request("bob", () -> 1);
+          run.join();
         });
     assertThat(coverage.caveats())
         .singleElement()

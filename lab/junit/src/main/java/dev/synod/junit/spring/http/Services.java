@@ -31,6 +31,8 @@ final class Services {
 
   void add(HttpStub stub) {
     stubs.add(stub);
+    String unused = "calls of " + stub + ", because none reached the stub in any seed";
+    threads.resources().onEnd(() -> threads.scope().caveatUnless(!stub.calls().isEmpty(), unused));
   }
 
   /** See {@link Exchange#send}. */

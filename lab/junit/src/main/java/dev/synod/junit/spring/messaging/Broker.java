@@ -112,10 +112,15 @@ final class Broker {
   }
 
   List<SentMessage> sent(String destination) {
-    return arrivals.stream()
-        .filter(arrival -> arrival.destination.equals(destination))
-        .map(Arrival::message)
-        .toList();
+    List<SentMessage> sent =
+        arrivals.stream()
+            .filter(arrival -> arrival.destination.equals(destination))
+            .map(Arrival::message)
+            .toList();
+    threads
+        .scope()
+        .caveatUnless(!sent.isEmpty(), "messages to " + destination + ", because no seed sent one");
+    return sent;
   }
 
   /** Adds a message to the backlog of each group that reads it. Returns whether there is one. */
@@ -141,21 +146,22 @@ final class Broker {
 
   /** Runs an action of the broker after a delay. {@code run.join} waits for it. */
   void later(String source, long nanos, Runnable action) {
+    if (threads.deadline(nanos) >= threads.scope().settings().limits().nanos()) {
+      threads
+          .scope()
+          .caveat("a message of " + source + " that is delayed beyond the time limit of a run");
+      return;
+    }
     threads.start(
         "broker",
         Runner.Role.JOINED,
         threads.testNode(),
         () -> {
-          sleep(threads, nanos, "holds a message of " + source);
+          threads.me().delay(nanos, () -> "holds a message of " + source);
           action.run();
           dispatch();
           return true;
         });
-  }
-
-  static void sleep(RunThreads threads, long nanos, String what) {
-    threads.awaitUninterruptibly(
-        new ArrayList<>(), () -> false, threads.deadline(nanos), () -> what);
   }
 
   /** Starts a thread for each deliverable message that has a free consumer. */

@@ -22,6 +22,7 @@ final class Delivery {
   private boolean losesAcknowledgment;
   private boolean settled;
   private boolean returned;
+  private boolean threw;
 
   Delivery(Broker broker, Node node, Backlog.Entry entry) {
     this.broker = broker;
@@ -48,6 +49,11 @@ final class Delivery {
     }
     broker.dispatch();
     listener.receive(this);
+    if (!threads.me().isKilled()) {
+      threads
+          .scope()
+          .caveatUnless(!threw, "the listener of " + listener + ", which threw for every message");
+    }
     returned = true;
   }
 
@@ -82,6 +88,7 @@ final class Delivery {
     if (cause instanceof AssertionError assertion) {
       throw assertion;
     }
+    threw = true;
     Throwable shown = cause;
     threads.note(() -> "throws " + Trace.name(shown));
   }
@@ -155,6 +162,7 @@ final class Delivery {
 
   private void announce() {
     entry.deliveries++;
+    threw = false;
     threads.record(() -> new Event.Delivery(entry.envelope.message().toString()));
   }
 

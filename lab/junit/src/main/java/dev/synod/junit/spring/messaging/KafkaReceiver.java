@@ -118,7 +118,7 @@ final class KafkaReceiver implements Listener {
   }
 
   private static void backOff(long nanos) {
-    Broker.sleep(ActiveRun.ofTest("a Kafka backoff"), nanos, "backs off");
+    ActiveRun.ofTest("a Kafka backoff").me().delay(nanos, () -> "backs off");
   }
 
   @Override

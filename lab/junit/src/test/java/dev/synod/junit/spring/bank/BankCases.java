@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -367,4 +368,28 @@ class BankCases {
   @Test
   @Simulated(skipOnRestart = "nothing")
   void unknownBean(SimulatedRun run) {}
+
+  @Test
+  @Simulated(seeds = 60)
+  void threeLockedUpdates(SimulatedRun run) {
+    assertBalance(
+        Stream.of("one", "two", "three")
+            .map(name -> run.request(name, () -> bank.depositLocked("ann", 1)))
+            .toList());
+  }
+
+  @Test
+  void generatedIds(SimulatedRun run) throws Exception {
+    run.request("bob", () -> bank.open("bob"));
+    run.request("cem", () -> bank.open("cem"));
+    run.join();
+    assertThat(bank.owners()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @Simulated(seeds = 2)
+  void brokenJob(SimulatedRun run) throws Exception {
+    scheduler.schedule(() -> bank.balance("nobody"), clock.instant());
+    run.settle(Duration.ofMillis(10));
+  }
 }

@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class SimulatedTest {
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "lockedUpdate",
-        "lockedUpdateOnTwoInstances",
         "errorResponses",
         "idsSurviveCrashes",
         "seedsAreIndependent",
@@ -77,5 +78,33 @@ class SimulatedTest {
   void asynchronousMethodsRunInTheInstanceAndEndWithIt() {
     Launch.passes(BankCases.class, "asynchronous");
     faultsAreFound("asynchronousWorkIsLost", "crashes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lockedUpdate",
+        "lockedUpdateOnTwoInstances",
+        "threeLockedUpdates",
+        "generatedIds"
+      })
+  @ExtendWith(OutputCaptureExtension.class)
+  void shortRequestsRunInAllInterleavings(String method, CapturedOutput output) {
+    Launch.passes(BankCases.class, method);
+    assertThat(output.getOut()).containsPattern("including all \\d+ without faults");
+  }
+
+  @Test
+  @WithAgent
+  @ExtendWith(OutputCaptureExtension.class)
+  void allInterleavingsAreTriedWithTheAgentToo(CapturedOutput output) {
+    shortRequestsRunInAllInterleavings("generatedIds", output);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aJobThatAlwaysThrowsIsNotChecked(CapturedOutput output) {
+    Launch.passes(BankCases.class, "brokenJob");
+    assertThat(output.getOut()).containsOnlyOnce("which threw each time");
   }
 }

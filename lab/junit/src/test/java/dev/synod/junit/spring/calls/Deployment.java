@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.synod.junit.Coverage;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
@@ -56,10 +57,10 @@ final class Deployment implements AutoCloseable {
     return processes.get(index);
   }
 
-  void simulate(Simulation simulation, Scenario scenario) {
-    simulation
+  Coverage simulate(Simulation simulation, Scenario scenario) {
+    return simulation
         .ignoring("dev.synod.junit.spring.calls.Deployment")
-        .run(run -> {
+        .explore(run -> {
           RunThreads threads = Objects.requireNonNull(RunThreads.current());
           processes.clear();
           for (var context : contexts) {

@@ -6,6 +6,7 @@ import com.rabbitmq.client.Channel;
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.spring.http.SimulatedHttp;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
 import jakarta.jms.ConnectionFactory;
@@ -277,5 +278,30 @@ class QueueMessagesTest {
           outcomes.add(sent + " " + messages.sent("audit").size());
         });
     assertThat(outcomes).containsExactly("false 0", "false 1", "true 1");
+  }
+
+  @Test
+  void aPassNamesWhatNeverHappened() {
+    Deployment.Scenario scenario =
+        run -> {
+          SHOP.bean(SimulatedHttp.class).stub("POST /unused");
+          shop.rabbit.convertAndSend(
+              "shop",
+              "order",
+              "tomorrow",
+              message -> {
+                message.getMessageProperties().setHeader("x-delay", 86_400_000);
+                return message;
+              });
+          messages.send("orders", "fatal");
+          messages.send("parcels", "fine");
+          run.join();
+          assertThat(messages.sent("labels")).hasSize(1);
+          assertThat(messages.sent("lables")).isEmpty();
+        };
+    assertThat(SHOP.simulate(CALM, scenario).toString())
+        .contains(
+            "POST /unused", "delayed beyond", "queue orders, which threw", "messages to lables")
+        .doesNotContain("labels", "parcels");
   }
 }

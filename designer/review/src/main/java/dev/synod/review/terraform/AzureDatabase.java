@@ -1,0 +1,96 @@
+package dev.synod.review.terraform;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Loss;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Flexible servers of Azure Database for PostgreSQL and MySQL, and their read replicas. */
+record AzureDatabase(Plan plan) {
+
+  private static final String POSTGRESQL = "azurerm_postgresql_flexible_server";
+
+  Stream<DataStore> stores() {
+    return Replicas.primaries(plan, POSTGRESQL, "azurerm_mysql_flexible_server").map(this::store);
+  }
+
+  private DataStore store(Resource server) {
+    boolean postgresql = server.type().equals(POSTGRESQL);
+    String guide =
+        Azure.GUIDE + (postgresql ? "postgresql" : "mysql") + "/flexible-server/concepts-";
+    ManagedStore store =
+        new ManagedStore(
+            server,
+            postgresql ? "PostgreSQL" : "MySQL",
+            "Azure Database",
+            Fact.of(Storage.ZONE, "the disk is in one zone"));
+    CommitSettings commits = new CommitSettings();
+    for (Plan.Link link :
+        plan.referrers(
+            server, server.type() + "_configuration", postgresql ? "server_id" : "server_name")) {
+      commits.parameter(
+          link.resource().get("name").text(), link.resource().get("value"), link.exists());
+    }
+    commits.withStreamingStandby(store);
+    Azure.locks(plan, store, server);
+    Fact<String> mode =
+        server.get("high_availability.mode").oneOf("Disabled", "SameZone", "ZoneRedundant");
+    Fact<Boolean> redundant = mode.map("ZoneRedundant"::equals);
+    store.nodes(
+        mode.map(each -> each.equals("Disabled") ? 1 : 2),
+        redundant.map(on -> on ? 2 : 1),
+        "Set high_availability.mode = \"ZoneRedundant\""
+            + (server.get("sku_name").text().startsWith("B_")
+                ? ", with a sku_name that is not burstable"
+                : "")
+            + (Facts.is(Azure.hasZones(server), false)
+                ? ", in a region with availability zones."
+                : "."));
+    store.builder().failover(ManagedStore.failover(120, guide + "high-availability"));
+    backups(
+        store, server, postgresql ? Azure.hasZones(server) : redundant, guide + "backup-restore");
+    Recovery replica = Recovery.promotion(postgresql ? 300 : 120, 15, guide + "read-replicas");
+    Replicas.of(plan, server, server.type())
+        .forEach(link -> store.builder().addFallback(replica.ofReplica(server, link, "zone")));
+    store.suggest(
+        "Add a server with create_mode = \"Replica\" in another region.",
+        replica.after(Recovery.REMOTE_REPLICA));
+    return store.build();
+  }
+
+  private static void backups(
+      ManagedStore store, Resource server, Fact<Boolean> zoneRedundant, String source) {
+    String kind =
+        !zoneRedundant.isKnown()
+            ? "may be in one zone"
+            : Facts.is(zoneRedundant, true) ? "are zone-redundant" : "are in one zone";
+    store
+        .builder()
+        .addFallback(
+            new Fallback(
+                new Fact<>(
+                        zoneRedundant.possible(),
+                        "the automatic backups " + kind + " because " + zoneRedundant.evidence(),
+                        source)
+                    .map(on ->
+                        on ? Recovery.LOCAL_BACKUP : Set.of(Failure.NODE, Failure.DATA_DELETION)),
+                Fact.documented(
+                    Loss.typically(300),
+                    "transaction logs are backed up about every 5 minutes",
+                    source),
+                Fact.of(Downtime.RESTORE)));
+    store.backup(
+        server.get("geo_redundant_backup_enabled").flag(false),
+        Recovery.restore(
+            Loss.typically(3600), "geo-redundant backups lag by up to an hour", source),
+        Recovery.REMOTE_BACKUP,
+        "Migrate to a server with geo_redundant_backup_enabled = true; changing it replaces the"
+            + " server.");
+    store.lacks("Azure does not guarantee that a deleted server can be restored", source);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.synod.review.terraform;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Loss;
+import java.util.stream.Stream;
+
+/** Cloud SQL instances and their read replicas. */
+record CloudSql(Plan plan) {
+
+  private static final String TYPE = "google_sql_database_instance";
+  private static final String GUIDE = "https://cloud.google.com/sql/docs/postgres/";
+  private static final String BACKUPS = GUIDE + "backup-recovery/backups";
+  private static final Recovery DAILY =
+      Recovery.restore(Loss.atMost(Recovery.DAY_SECONDS), "backups are taken daily", BACKUPS);
+  private static final Recovery POINT_IN_TIME =
+      Recovery.restore(
+          Loss.typically(300),
+          "point-in-time recovery typically lags by up to 5 minutes",
+          GUIDE + "backup-recovery/pitr");
+  private static final Recovery REPLICA =
+      Recovery.promotion(5, 15, GUIDE + "replication/cross-region-replicas");
+
+  Stream<DataStore> stores() {
+    return Replicas.primaries(plan, TYPE).map(this::store);
+  }
+
+  private DataStore store(Resource instance) {
+    String engine = ManagedStore.sqlEngine(instance.get("database_version"));
+    ManagedStore store =
+        new ManagedStore(
+            instance, engine, "Cloud SQL", Fact.of(Storage.ZONE, "the disk is in one zone"));
+    Value settings = instance.get("settings");
+    new CommitSettings()
+        .blocks(settings.get("database_flags"), Fact.of(true))
+        .onSharedStorage(store);
+    store.protection(
+        Facts.or(
+            settings.get("deletion_protection_enabled").flag(false),
+            instance.get("deletion_protection").flag(true)),
+        "Set settings.deletion_protection_enabled = true.");
+    backups(
+        store,
+        settings,
+        engine.equals("MySQL") ? "binary_log_enabled" : "point_in_time_recovery_enabled");
+    store.standby(
+        settings.isOmitted()
+            ? Fact.unknown(Facts.EITHER, "a clone inherits its settings")
+            : settings.get("availability_type").oneOf("ZONAL", "REGIONAL").map("REGIONAL"::equals),
+        "Set settings.availability_type = \"REGIONAL\".");
+    store.builder().failover(ManagedStore.failover(60, GUIDE + "high-availability"));
+    Replicas.of(plan, instance, TYPE)
+        .forEach(link ->
+            store
+                .builder()
+                .addFallback(
+                    REPLICA.ofReplica(instance, link, "settings.location_preference.zone")));
+    store.suggest(
+        "Add a " + TYPE + " with master_instance_name in another region.",
+        REPLICA.after(Recovery.REMOTE_REPLICA));
+    return store.build();
+  }
+
+  private static void backups(ManagedStore store, Value settings, String logArgument) {
+    Value backup = settings.get("backup_configuration");
+    boolean chosenByService =
+        backup.isOmitted()
+            && (settings.isOmitted()
+                || settings.get("edition").text().equals("ENTERPRISE_PLUS")
+                || settings.get("tier").text().startsWith("db-perf-optimized"));
+    Fact<Boolean> enabled =
+        chosenByService ? backup.unknown(Facts.EITHER) : backup.get("enabled").flag(false);
+    Fact<Boolean> logs =
+        chosenByService ? enabled : Facts.and(enabled, backup.get(logArgument).flag(false));
+    Value location = backup.get("location");
+    Fact<Boolean> differs = Facts.differ(location.text(), settings.owner().region());
+    Fact<Boolean> remote;
+    if (location.isOmitted()) {
+      remote = Fact.documented(true, "backups are stored in a multi-region by default", BACKUPS);
+    } else if (Facts.is(differs, true) || (location.isSet() && !location.text().contains("-"))) {
+      remote = Fact.of(true, "backups are stored outside the instance's region");
+    } else {
+      remote =
+          Facts.because(
+              differs,
+              "backups "
+                  + (differs.isKnown() ? "are" : "may be")
+                  + " stored in the instance's region");
+    }
+    String set =
+        "In settings.backup_configuration, set "
+            + (Facts.is(enabled, true) ? "" : "enabled = true and ");
+    store
+        .builder()
+        .addFallback(POINT_IN_TIME.when(logs, Recovery.LOCAL_BACKUP))
+        .addFallback(DAILY.when(enabled, Recovery.LOCAL_BACKUP))
+        .addFallback(
+            DAILY.when(
+                Facts.and(enabled, settings.get("retain_backups_on_delete").flag(false)),
+                Recovery.DELETION));
+    store.suggest(
+        set + logArgument + " = true.",
+        changed ->
+            changed
+                .addFallback(POINT_IN_TIME.after(Recovery.LOCAL_BACKUP))
+                .addFallback(DAILY.when(remote, Recovery.REMOTE_BACKUP)));
+    store.backup(
+        Facts.and(enabled, remote),
+        DAILY,
+        Recovery.REMOTE_BACKUP,
+        set + "location to a multi-region or another region.");
+    store.backup(
+        settings.get("final_backup_config.enabled").flag(false),
+        Recovery.FINAL_SNAPSHOT,
+        Recovery.DELETION,
+        "Set settings.final_backup_config.enabled = true.");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.synod.review.terraform;
+
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.deployment.topology.NodeGroup;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The database parameters that acknowledge a commit before it is durable. */
+final class CommitSettings {
+
+  private Fact<Boolean> flushed = Fact.of(true);
+  private Fact<Boolean> replicated = Fact.of(true);
+  private final Set<String> corrections = new TreeSet<>();
+
+  /** Reads the RDS parameter groups that an argument names. */
+  CommitSettings groups(Plan plan, Value argument, String type) {
+    List<Plan.Link> groups = plan.targets(argument, type);
+    groups.forEach(group -> blocks(group.resource().get("parameter"), group.exists()));
+    if (groups.isEmpty()
+        && argument.isSet()
+        && !argument.text().startsWith("default")
+        && Facts.is(flushed, true)) {
+      flushed =
+          Fact.of(
+              true,
+              "the parameter group is not in this file, and is assumed to keep commits"
+                  + " synchronous");
+    }
+    return this;
+  }
+
+  CommitSettings blocks(Value parameters, Fact<Boolean> applies) {
+    if (parameters.isUnknown()) {
+      flushed = Facts.and(flushed, parameters.unknown(Facts.EITHER));
+    }
+    parameters
+        .items()
+        .forEach(each -> parameter(each.get("name").text(), each.get("value"), applies));
+    return this;
+  }
+
+  void parameter(String name, Value value, Fact<Boolean> applies) {
+    Value named = value.embedded(name, value.planned().value());
+    Fact<String> setting;
+    if (name.equals("synchronous_commit")) {
+      setting =
+          named.oneOf(
+              "on", "1", "true", "remote_apply", "remote_write", "local", "off", "0", "false");
+    } else if (name.equals("innodb_flush_log_at_trx_commit")) {
+      setting = named.oneOf("1", "0", "2");
+    } else {
+      return;
+    }
+    corrections.add(name + (name.equals("synchronous_commit") ? " to on" : " to 1"));
+    flushed =
+        Facts.and(
+            flushed,
+            Facts.or(
+                setting.map(each -> !List.of("off", "0", "false", "2").contains(each)),
+                Facts.not(applies)));
+    if (setting.possible().contains("local")) {
+      replicated = Facts.or(setting.map(each -> !each.equals("local")), Facts.not(applies));
+    }
+  }
+
+  Fact<Loss> unflushed() {
+    return flushed.map(on -> on ? Loss.NONE : Loss.RECENT);
+  }
+
+  /** Applies the settings to a service that replicates its storage. */
+  void onSharedStorage(ManagedStore store) {
+    apply(store, flushed, NodeGroup.EACH);
+  }
+
+  /** Applies the settings to a service whose engine waits for one standby. */
+  void withStreamingStandby(ManagedStore store) {
+    apply(store, Facts.and(flushed, replicated), 2);
+  }
+
+  private void apply(ManagedStore store, Fact<Boolean> synchronous, int acknowledgments) {
+    store
+        .builder()
+        .unflushed(unflushed())
+        .acknowledgments(synchronous.map(on -> on ? acknowledgments : 1));
+    if (!Facts.is(synchronous, true) && !corrections.isEmpty()) {
+      store.suggest(
+          "Set the parameter " + String.join(" and ", corrections) + ".",
+          changed ->
+              changed.unflushed(Fact.of(Loss.NONE)).acknowledgments(Fact.of(acknowledgments)));
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package dev.synod.review.terraform;
+
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Loss;
+import java.util.Set;
+
+/** The data loss and downtime of one way to recover, such as a restore or a promotion. */
+record Recovery(Fact<Loss> loss, Fact<Downtime> downtime) {
+
+  static final int DAY_SECONDS = 86_400;
+
+  static final Set<Failure> LOCAL_BACKUP =
+      Set.of(Failure.NODE, Failure.ZONE, Failure.DATA_DELETION);
+  static final Set<Failure> RETAINED_BACKUP =
+      Set.of(Failure.NODE, Failure.ZONE, Failure.DATA_DELETION, Failure.STORE_DELETION);
+  static final Set<Failure> REMOTE_BACKUP =
+      Set.of(Failure.NODE, Failure.ZONE, Failure.REGION, Failure.DATA_DELETION);
+  static final Set<Failure> REMOTE_REPLICA = Set.of(Failure.NODE, Failure.ZONE, Failure.REGION);
+  static final Set<Failure> DELETION = Set.of(Failure.STORE_DELETION);
+
+  static final Recovery FINAL_SNAPSHOT = restore(Loss.NONE, "", "");
+
+  static Recovery restore(Loss loss, String evidence, String source) {
+    return new Recovery(Fact.documented(loss, evidence, source), Fact.of(Downtime.RESTORE));
+  }
+
+  /** Returns the promotion of an asynchronous replica, with the estimates that designs use. */
+  static Recovery promotion(int lagSeconds, int minutes, String source) {
+    return new Recovery(
+        Fact.documented(
+            Loss.typically(lagSeconds),
+            "replication is asynchronous, with no bound on the lag",
+            source),
+        Fact.of(
+            Downtime.MANUAL.lasting(minutes * 60),
+            "Synod estimates " + minutes + " minutes for an operator to fail over"));
+  }
+
+  static Recovery promotion(String source) {
+    return new Recovery(
+        Fact.documented(Loss.RECENT, "replication is asynchronous", source),
+        Fact.of(Downtime.MANUAL));
+  }
+
+  Fallback after(Set<Failure> failures) {
+    return new Fallback(Fact.of(failures), loss, downtime);
+  }
+
+  Fallback when(Fact<Boolean> enabled, Set<Failure> failures) {
+    return new Fallback(enabled.map(on -> on ? failures : Set.of()), loss, downtime);
+  }
+
+  /** Returns the recovery from a linked resource, which helps only if it is in another region. */
+  Fallback inOtherRegion(Resource primary, Plan.Link link, Set<Failure> failures) {
+    Fact<Boolean> remote = primary.isRemote(link.resource());
+    String where =
+        !remote.isKnown()
+            ? " may be in the same region"
+            : Facts.is(remote, true) ? " is in another region" : " is in the same region";
+    return when(
+        Facts.and(Facts.because(remote, link.resource().address() + where), link.exists()),
+        failures);
+  }
+
+  /** Returns the promotion of a replica, which may also be in another zone of the same region. */
+  Fallback ofReplica(Resource primary, Plan.Link link, String zoneArgument) {
+    Resource replica = link.resource();
+    if (!Facts.is(primary.isRemote(replica), false)) {
+      return inOtherRegion(primary, link, REMOTE_REPLICA);
+    }
+    // Without both zones, nothing guarantees that they differ.
+    Value first = primary.get(zoneArgument);
+    Value second = replica.get(zoneArgument);
+    Fact<Boolean> apart =
+        first.isOmitted() || second.isOmitted()
+            ? Fact.of(false)
+            : Facts.differ(first.text(), second.text());
+    String where =
+        Facts.is(apart, true)
+            ? " is in another zone of the same region"
+            : " is in the same region, and is not known to be in another zone";
+    return when(
+        Facts.and(Facts.because(apart, replica.address() + where), link.exists()),
+        Set.of(Failure.NODE, Failure.ZONE));
+  }
+}

@@ -73,21 +73,7 @@ record CloudSql(Plan plan) {
         chosenByService ? backup.unknown(Facts.EITHER) : backup.get("enabled").flag(false);
     Fact<Boolean> logs =
         chosenByService ? enabled : Facts.and(enabled, backup.get(logArgument).flag(false));
-    Value location = backup.get("location");
-    Fact<Boolean> differs = Facts.differ(location.text(), settings.owner().region());
-    Fact<Boolean> remote;
-    if (location.isOmitted()) {
-      remote = Fact.documented(true, "backups are stored in a multi-region by default", BACKUPS);
-    } else if (Facts.is(differs, true) || (location.isSet() && !location.text().contains("-"))) {
-      remote = Fact.of(true, "backups are stored outside the instance's region");
-    } else {
-      remote =
-          Facts.because(
-              differs,
-              "backups "
-                  + (differs.isKnown() ? "are" : "may be")
-                  + " stored in the instance's region");
-    }
+    Fact<Boolean> remote = isRemote(backup.get("location"));
     String set =
         "In settings.backup_configuration, set "
             + (Facts.is(enabled, true) ? "" : "enabled = true and ");
@@ -115,5 +101,20 @@ record CloudSql(Plan plan) {
         Recovery.FINAL_SNAPSHOT,
         Recovery.DELETION,
         "Set settings.final_backup_config.enabled = true.");
+  }
+
+  private static Fact<Boolean> isRemote(Value location) {
+    if (location.isOmitted()) {
+      return Fact.documented(true, "backups are stored in a multi-region by default", BACKUPS);
+    }
+    Fact<Boolean> differs = Facts.differ(location.text(), location.owner().region());
+    boolean multiRegion = location.isSet() && !location.text().contains("-");
+    return multiRegion || Facts.is(differs, true)
+        ? Fact.of(true, "backups are stored outside the instance's region")
+        : Facts.because(
+            differs,
+            "backups "
+                + (differs.isKnown() ? "are" : "may be")
+                + " stored in the instance's region");
   }
 }

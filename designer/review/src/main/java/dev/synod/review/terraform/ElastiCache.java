@@ -56,14 +56,7 @@ record ElastiCache(Plan plan) {
             "Amazon ElastiCache",
             GUIDE + "AutoFailover.html");
     if (memcached && cache.type().equals(CLUSTER)) {
-      store.standby(
-          Fact.of(false, "Memcached nodes do not replicate"),
-          "Use an aws_elasticache_serverless_cache.");
-      store.backup(
-          Fact.of(false, "a Memcached cluster has no snapshots"),
-          SNAPSHOT,
-          Recovery.LOCAL_BACKUP,
-          "Use an aws_elasticache_serverless_cache with snapshot_retention_limit = 7.");
+      memcached(store);
     } else {
       store.backup(
           cache.get("snapshot_retention_limit").positive(),
@@ -210,5 +203,16 @@ record ElastiCache(Plan plan) {
         preferred.isUnknown() || preferred.items().stream().anyMatch(Value::isUnknown);
     return (pending ? Facts.or(multiAz, preferred.unknown(Facts.EITHER)) : multiAz)
         .map(on -> on ? 2 : 1);
+  }
+
+  private static void memcached(ManagedStore store) {
+    store.standby(
+        Fact.of(false, "Memcached nodes do not replicate"),
+        "Use an aws_elasticache_serverless_cache.");
+    store.backup(
+        Fact.of(false, "a Memcached cluster has no snapshots"),
+        SNAPSHOT,
+        Recovery.LOCAL_BACKUP,
+        "Use an aws_elasticache_serverless_cache with snapshot_retention_limit = 7.");
   }
 }

@@ -128,6 +128,7 @@ final class RdsClusters {
     }
     if (aurora) {
       aurora(store, cluster, commits);
+      otherRegions(store, cluster);
     } else {
       store.threeZones(
           "a Multi-AZ DB cluster has three instances in three zones",
@@ -188,6 +189,9 @@ final class RdsClusters {
           zones(instances),
           "Add an aws_rds_cluster_instance in another availability zone.");
     }
+  }
+
+  private void otherRegions(ManagedStore store, Resource cluster) {
     for (Plan.Link link : secondariesOf.getOrDefault(cluster, List.of())) {
       boolean running =
           Replicas.of(plan, link.resource(), INSTANCE).stream().anyMatch(Plan.Link::certain);

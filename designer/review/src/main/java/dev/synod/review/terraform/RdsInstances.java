@@ -56,6 +56,12 @@ record RdsInstances(Plan plan, AwsBackup awsBackup) {
     backups(store, instance, backups);
     store.standby(instance.get("multi_az").flag(false), "Set multi_az = true.");
     store.builder().failover(FAILOVER);
+    otherRegions(store, instance, backups);
+    awsBackup.addTo(store, instance);
+    return store.build();
+  }
+
+  private void otherRegions(ManagedStore store, Resource instance, Fact<Boolean> backups) {
     for (Plan.Link link : plan.referrers(instance, REPLICATION, "source_db_instance_arn")) {
       // AWS accepts only another region as the destination.
       Fact<Boolean> remote =
@@ -75,7 +81,6 @@ record RdsInstances(Plan plan, AwsBackup awsBackup) {
                   .builder()
                   .addFallback(READ_REPLICA.ofReplica(instance, link, "availability_zone")));
     }
-    awsBackup.addTo(store, instance);
     String add = Facts.is(backups, true) ? "Add" : "Set backup_retention_period = 7, and add";
     store.suggest(
         add + " an " + REPLICATION + " in another region.",
@@ -83,7 +88,6 @@ record RdsInstances(Plan plan, AwsBackup awsBackup) {
     store.suggest(
         add + " an aws_db_instance with replicate_source_db in another region.",
         READ_REPLICA.after(Recovery.REMOTE_REPLICA));
-    return store.build();
   }
 
   /** Adds the safeguards that instances and clusters have in common. */

@@ -25,8 +25,8 @@ final class ResourceTypes {
           aws_backup_plan aws_backup_selection aws_backup_vault aws_dynamodb_table_replica
           aws_dynamodb_global_table aws_elasticache_global_replication_group aws_msk_configuration
           aws_msk_replicator azurerm_management_lock azurerm_resource_group
-          azurerm_postgresql_flexible_server_configuration azurerm_mysql_flexible_server_configuration
-          azurerm_redis_linked_server azurerm_managed_redis_geo_replication
+          azurerm_postgresql_flexible_server_configuration azurerm_redis_linked_server
+          azurerm_mysql_flexible_server_configuration azurerm_managed_redis_geo_replication
           """);
 
   /** Databases within a server, which matter only if a plan deletes them. */

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
@@ -27,6 +28,9 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * with the last of two equal keys in effect. Errors never quote the file, which may hold secrets.
  */
 public final class Documents {
+
+  /** The entry of a mapping that lists its keys with Compose's tags !reset and !override. */
+  public static final String REPLACED_KEYS = "!override";
 
   private static final int MAXIMUM_DEPTH = 200;
   private static final long MAXIMUM_VALUES = 5_000_000;
@@ -116,6 +120,7 @@ public final class Documents {
 
   private Node mapping(Location at, int depth) throws DocumentException {
     Map<String, Node> entries = new LinkedHashMap<>();
+    List<Node> replaced = new ArrayList<>();
     for (Event event = events.next();
         event.getEventId() != Event.ID.MappingEnd;
         event = events.next()) {
@@ -127,7 +132,12 @@ public final class Documents {
       if (key.text().indexOf('\u00a0') >= 0) {
         throw invalid(event, "the line has a no-break space; replace it with a space");
       }
-      Node value = node(events.next(), location(event), depth + 1);
+      Event start = events.next();
+      Node value = node(start, location(event), depth + 1);
+      if (tag(start).filter(tag -> tag.matches("!reset|!override")).isPresent()) {
+        replaced.add(key);
+        entries.put(REPLACED_KEYS, new Node.Sequence(at, Collections.unmodifiableList(replaced)));
+      }
       if (key.text().equals("<<")) {
         for (Node merged : value instanceof Node.Sequence ? value.items() : List.of(value)) {
           merged.entries().forEach(entries::putIfAbsent);
@@ -137,6 +147,14 @@ public final class Documents {
       }
     }
     return new Node.Mapping(at, Collections.unmodifiableMap(entries));
+  }
+
+  private static Optional<String> tag(Event event) {
+    return switch (event) {
+      case ScalarEvent scalar -> scalar.getTag();
+      case CollectionStartEvent collection -> collection.getTag();
+      default -> Optional.empty();
+    };
   }
 
   private Location location(Event event) {

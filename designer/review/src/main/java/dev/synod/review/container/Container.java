@@ -1,0 +1,165 @@
+package dev.synod.review.container;
+
+import dev.synod.review.source.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A container, as a pod or a Compose service defines it.
+ *
+ * @param command the entry point followed by its arguments
+ * @param environmentComplete false if variables are also imported from a source that was not read
+ * @param mounts the volumes, by their normalized paths
+ * @param files the text of mounted files, by path; absent for a file or directory that was not read
+ */
+public record Container(
+    Node image,
+    List<Node> command,
+    Map<String, Node> environment,
+    boolean environmentComplete,
+    Map<String, Volume> mounts,
+    Map<String, Node> files) {
+
+  private static final Pattern WORD =
+      Pattern.compile("(?:\"[^\"\\n]*+\"|'[^'\\n]*+'|\\$\\(\\w++\\)|[^\\s\"'();])++|[;\\n]");
+  private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{\\w+}|\\(\\w+\\)|\\w+)");
+  private static final Pattern CLIENT =
+      Pattern.compile(
+          "psql|pg_(dump|dumpall|restore|isready)|(mysql|mariadb-?)(dump|admin)?|mongo(s"
+              + "|sh|dump|import|restore)?"
+              + "|(redis|valkey)-cli|kafka-(topics|console-.*|configs)(\\.sh)?|cqlsh"
+              + "|etcdctl|sleep|tail|init|sql");
+
+  /** Returns the first variable whose name matches a regular expression and that is not empty. */
+  public Node variable(String names) {
+    Pattern pattern = Pattern.compile(names);
+    return environment.entrySet().stream()
+        .filter(entry ->
+            pattern.matcher(entry.getKey()).matches() && !entry.getValue().text().isEmpty())
+        .map(entry -> expand(entry.getValue()))
+        .findFirst()
+        .orElse(new Node.Absent(image.location()));
+  }
+
+  /** Returns whether it runs the server of a known engine, as opposed to one of its clients. */
+  public boolean isServer() {
+    return Image.of(image.text())
+        .filter(known ->
+            startsServer(known.engine())
+                || (known.isBitnami() && volumeAt(known.dataDirectory()).isPresent())
+                || words().stream()
+                    .noneMatch(word ->
+                        CLIENT.matcher(SlashPaths.name(word.text())).matches() && isProgram(word)))
+        .isPresent();
+  }
+
+  private boolean isProgram(Node word) {
+    return !command.getFirst().text().startsWith("-")
+        && (!word.text().contains("/") || word.text().contains("bin/"));
+  }
+
+  private boolean startsServer(Engine engine) {
+    String previous = ";";
+    for (Node word : words()) {
+      if (engine.isServer(word.text())
+          && previous.matches("[;\\n]|&&?|exec|-\\w*c\\w?|--|then|else|.*cockroach")) {
+        return true;
+      }
+      previous = word.text();
+    }
+    return false;
+  }
+
+  /** Returns whether an image that is not known seems to be a data store. */
+  public boolean suggestsStore(String name) {
+    return Image.of(image.text()).isEmpty()
+        && (Image.suggestsStore(image.text()) || Image.suggestsStore(name));
+  }
+
+  /** Returns whether a name, such as that of a chart, suggests a data store. */
+  public static boolean isStoreName(String name) {
+    return Image.suggestsStore(name)
+        || Image.of(name).isPresent()
+        || Image.of("bitnami/" + name).isPresent();
+  }
+
+  /** Returns the words of the command and of the mounted scripts that it names. */
+  List<Node> words() {
+    List<Node> words = new ArrayList<>();
+    for (Node argument : command) {
+      for (Node word : argument.text().isEmpty() ? List.of(argument) : split(argument)) {
+        boolean script = !words.isEmpty() && words.getLast().text().matches("-\\w*c");
+        words.addAll(script ? split(word) : List.of(word));
+      }
+    }
+    for (Node word : List.copyOf(words)) {
+      Node script = files.get(word.text());
+      if (script != null && word.text().endsWith(".sh")) {
+        words.addAll(split(new Node.Scalar(word.location(), "\n" + script.text())));
+      }
+    }
+    return words;
+  }
+
+  /** Returns whether it is started by a script that is neither the image's nor among the files. */
+  boolean runsUnreadScript() {
+    return words().stream()
+        .limit(3)
+        .map(Node::text)
+        .filter(word -> word.endsWith(".sh"))
+        .filter(word ->
+            !word.matches(
+                "(.*/)?(docker-entrypoint|kafka-server-start)\\.sh|/run\\.sh"
+                    + "|/opt/bitnami/scripts/[a-z]+/\\w+\\.sh"))
+        .anyMatch(word -> !Optional.ofNullable(files.get(word)).map(Node::isPresent).orElse(false));
+  }
+
+  /** Returns the image, command and variables as one text to search. It may contain secrets. */
+  String searchText() {
+    return Stream.concat(
+            Stream.concat(Stream.of(image), words().stream()).map(Node::text),
+            environment.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue().text()))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the innermost mount that contains a directory. */
+  Optional<Map.Entry<String, Volume>> volumeAt(String directory) {
+    return mounts.entrySet().stream()
+        .filter(mount -> SlashPaths.contains(mount.getKey(), directory))
+        .max(Comparator.comparingInt(mount -> mount.getKey().length()));
+  }
+
+  List<Node> split(Node line) {
+    String text =
+        expand(line).text().replaceAll("(?m)^[ \\t]*#.*", "").replaceAll("\\\\\\r?\\n", " ");
+    return WORD.matcher(text)
+        .results()
+        .<Node>map(word -> new Node.Scalar(line.location(), unquote(word.group())))
+        .toList();
+  }
+
+  private static String unquote(String word) {
+    return word.matches("\"[^\"]*\"|'[^']*'")
+        ? word.substring(1, word.length() - 1)
+        : word.replaceAll("[\"']", "");
+  }
+
+  private Node expand(Node value) {
+    return new Node.Scalar(
+        value.location(),
+        VARIABLE
+            .matcher(value.text())
+            .replaceAll(reference -> {
+              Node defined = environment.get(reference.group().replaceAll("\\W", ""));
+              return Matcher.quoteReplacement(defined == null ? reference.group() : defined.text());
+            }));
+  }
+}

@@ -1,0 +1,154 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Risk;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Groups the servers of known engines into clusters, and describes each as a data store. */
+public final class ContainerStores {
+
+  private ContainerStores() {}
+
+  /** Describes workloads for which {@link Container#isServer} holds. */
+  public static Inventory of(List<Workload> workloads) {
+    Map<String, List<Server>> scopes =
+        workloads.stream()
+            .map(Server::of)
+            .collect(
+                Collectors.groupingBy(
+                    server -> server.workload().scope(), LinkedHashMap::new, Collectors.toList()));
+    return Inventory.of(
+        scopes.values().stream()
+            .flatMap(scope -> clusters(scope).stream().map(cluster -> describe(cluster, scope)))
+            .toList());
+  }
+
+  private static List<List<Server>> clusters(List<Server> scope) {
+    List<List<Server>> clusters = new ArrayList<>();
+    scope.forEach(server -> clusters.add(new ArrayList<>(List.of(server))));
+    for (int i = 0; i < scope.size(); i++) {
+      Server server = scope.get(i);
+      String peers = server.isSentinel() ? monitored(server) : server.peers();
+      String key = server.clusterKey();
+      for (int j = 0; j < scope.size() && !(peers + key).isEmpty(); j++) {
+        Server other = scope.get(j);
+        if (other.engine() == server.engine()
+            && (other.isNamedIn(peers) || (!key.isEmpty() && key.equals(other.clusterKey())))) {
+          join(clusters, other, server);
+        }
+      }
+    }
+    return clusters;
+  }
+
+  /** A Sentinel belongs to the server in its own pod, and to the one that it names. */
+  private static String monitored(Server sentinel) {
+    return sentinel.workload().names().getFirst()
+        + " "
+        + Pattern.compile("(?:sentinel monitor \\S+ |(?:MASTER|PRIMARY)\\w*=|nodes=)(\\S+)")
+            .matcher(sentinel.searchText())
+            .results()
+            .map(host -> host.group(1))
+            .collect(Collectors.joining(" "));
+  }
+
+  private static void join(List<List<Server>> clusters, Server primary, Server member) {
+    List<Server> target =
+        clusters.stream().filter(each -> each.contains(primary)).findFirst().orElseThrow();
+    if (!target.contains(member)) {
+      List<Server> joining =
+          clusters.stream().filter(each -> each.contains(member)).findFirst().orElseThrow();
+      clusters.remove(joining);
+      target.addAll(joining);
+    }
+  }
+
+  private static Inventory describe(List<Server> cluster, List<Server> scope) {
+    // The primary names the cluster, or else the first ID, whatever the order of the files.
+    List<Server> servers =
+        cluster.stream()
+            .filter(server -> !server.isCoordinator())
+            .sorted(
+                Comparator.comparing((Server server) -> !server.peers().isEmpty())
+                    .thenComparing(server -> server.workload().id()))
+            .toList();
+    if (servers.isEmpty()) {
+      Workload alone = cluster.getFirst().workload();
+      return new Inventory(
+          List.of(),
+          List.of(),
+          List.of(
+              new Skipped(
+                  alone.location(),
+                  alone.id() + " coordinates servers that could not be identified")));
+    }
+    Server first = servers.getFirst();
+    Workload workload = first.workload();
+    DataDirectory data =
+        servers.stream()
+            .map(DataDirectory::of)
+            .min(Comparator.comparing(each -> each.volume().worst()))
+            .orElseThrow();
+    Flushing flushing = Flushing.of(first);
+    DataStore.Builder store =
+        DataStore.builder(
+                workload.id(),
+                first.engine().title(),
+                first.isOnKubernetes() ? "Kubernetes" : "Docker Compose",
+                workload.location(),
+                data.volume().storage())
+            .restart(workload.restart());
+    List<String> names =
+        cluster.stream().flatMap(server -> server.workload().names().stream()).distinct().toList();
+    names.forEach(store::addName);
+    flushing.applyTo(store);
+    addFallbacks(store, first, data, names);
+    List<Risk> risks = new ArrayList<>();
+    servers.forEach(server -> risks.addAll(ServerRisks.of(server)));
+    new Replication(servers, coordinators(first, cluster, scope), store, risks).describe();
+    Remedies.addTo(store, first, data);
+    return new Inventory(List.of(store.build()), risks, List.of());
+  }
+
+  private static void addFallbacks(
+      DataStore.Builder store, Server first, DataDirectory data, List<String> names) {
+    Workload workload = first.workload();
+    List<Fallback> backups = new ArrayList<>();
+    workload.jobs().forEach(job -> job.of(first.engine(), names).ifPresent(backups::add));
+    if (!data.volume().isEphemeral()
+        && !(first.engine() == Engine.REDIS
+            && Flushing.of(first).loss().possible().equals(List.of(Loss.ALL)))) {
+      store.addFallback(data.volume().fallback());
+      backups.addAll(workload.backups());
+    }
+    if (first.settings().explicit("archive_command").isPresent()) {
+      backups.add(
+          BackupJob.uncertain(
+              "the destination of archive_command and the base backups are not in these files",
+              Fact.of(Loss.RECENT)));
+    }
+    (backups.isEmpty() ? List.of(BackupJob.missing("these files define no backup")) : backups)
+        .forEach(store::addFallback);
+  }
+
+  private static List<Server> coordinators(Server first, List<Server> cluster, List<Server> scope) {
+    return Stream.concat(
+            cluster.stream().filter(Server::isCoordinator),
+            scope.stream()
+                .filter(server ->
+                    server.engine() == Engine.ZOOKEEPER && server.isNamedIn(first.clusterKey())))
+        .toList();
+  }
+}

@@ -1,0 +1,219 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.source.Node;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What a server loses in a power failure, and the change that makes it flush each write. */
+public record Flushing(Fact<Loss> loss, Location location, String remedy) {
+
+  private static final String POSTGRESQL =
+      "https://www.postgresql.org/docs/current/runtime-config-wal.html";
+  private static final String REDIS =
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/";
+
+  public static Flushing postgresql(Node fsync, Node synchronousCommit) {
+    String remedy = "Set fsync and synchronous_commit to on.";
+    if (Values.isFalse(fsync)) {
+      return known(
+          fsync,
+          Loss.ALL,
+          "fsync is off, so a power failure can corrupt the database",
+          POSTGRESQL,
+          remedy);
+    }
+    if (Values.isUnknown(fsync)) {
+      return unknown(fsync, "fsync", Loss.ALL, remedy);
+    }
+    return unless(
+        synchronousCommit,
+        "synchronous_commit",
+        Values.isFalse(synchronousCommit),
+        Loss.typically(0.6),
+        POSTGRESQL,
+        "Set synchronous_commit to on.");
+  }
+
+  static Flushing of(Server server) {
+    Settings settings = server.settings();
+    Node image = server.container().image();
+    return switch (server.engine()) {
+      case POSTGRESQL ->
+          postgresql(
+              settings.get("fsync"),
+              Values.firstPresent(
+                  settings.explicit("synchronous_commit_mode"),
+                  settings.get("synchronous_commit")));
+      case MYSQL, MARIADB -> {
+        String key = "innodb_flush_log_at_trx_commit";
+        yield unless(
+            settings.get(key),
+            key,
+            settings.get(key).text().matches("[02]"),
+            Loss.typically(1),
+            "https://dev.mysql.com/doc/refman/8.4/en/innodb-parameters.html",
+            "Set " + key + " to 1.");
+      }
+      case REDIS -> redis(server);
+      case MONGODB ->
+          known(
+              image,
+              Loss.typically(0.1),
+              "MongoDB flushes its journal every 100 ms, unless a write concern waits for it",
+              "https://www.mongodb.com/docs/manual/core/journaling/",
+              "Add journal=true to the connection strings of the clients.");
+      case CASSANDRA -> cassandra(settings);
+      case KAFKA -> new Flushing(KafkaPartition.UNFLUSHED, image.location(), "");
+      case ETCD -> {
+        Node unsafe = settings.explicit("unsafe-no-fsync");
+        yield unless(
+            unsafe,
+            "unsafe-no-fsync",
+            unsafe.isPresent() && !Values.isFalse(unsafe),
+            Loss.RECENT,
+            "",
+            "Remove unsafe-no-fsync.");
+      }
+      case ZOOKEEPER -> {
+        Node sync = settings.get("forceSync");
+        yield unless(
+            sync, "forceSync", Values.isFalse(sync), Loss.RECENT, "", "Set forceSync to yes.");
+      }
+      case COCKROACHDB -> known(image, Loss.NONE, "", "", "");
+    };
+  }
+
+  private static Flushing cassandra(Settings settings) {
+
+    Node sync = settings.get("commitlog_sync");
+    return unless(
+        sync,
+        "commitlog_sync",
+        !sync.text().matches("batch|group"),
+        Loss.typically(10),
+        "https://cassandra.apache.org/doc/latest/cassandra/architecture/storage-engine.html",
+        "Set commitlog_sync to batch.");
+  }
+
+  public void applyTo(DataStore.Builder store) {
+    store.unflushed(loss);
+    if (!remedy.isEmpty() && !loss.possible().equals(List.of(Loss.NONE))) {
+      store.addChange(
+          new Change(location, remedy, changed -> changed.unflushed(Fact.of(Loss.NONE))));
+    }
+  }
+
+  private static Flushing redis(Server server) {
+    Settings settings = server.settings();
+    String remedy = "Start Redis with --appendonly yes --appendfsync always.";
+    boolean bitnamiDefaults =
+        server.image().isBitnami()
+            && !settings.hasRead("redis.conf")
+            && !settings.hasRead("valkey.conf")
+            && server.container().words().stream()
+                .noneMatch(word -> word.text().endsWith("-server"));
+    Node appendOnly = settings.get("appendonly");
+    if (bitnamiDefaults && !appendOnly.isPresent()) {
+      appendOnly =
+          Values.firstPresent(
+              settings.get("aof_enabled"), new Node.Scalar(appendOnly.location(), "yes"));
+    }
+    if (Values.isUnknown(appendOnly)) {
+      return unknown(appendOnly, "appendonly", Loss.ALL, remedy);
+    }
+    if (!Values.isTrue(appendOnly)) {
+      return snapshots(settings, bitnamiDefaults, remedy);
+    }
+    Node sync = settings.get("appendfsync");
+    return switch (sync.text().toLowerCase(Locale.ROOT)) {
+      case "always" -> known(sync, Loss.NONE, "appendfsync is always", "", "");
+      case "", "everysec" ->
+          known(
+              appendOnly,
+              Loss.typically(1),
+              "the append-only file is flushed every second",
+              REDIS,
+              remedy);
+      case "no" -> known(sync, Loss.typically(30), "appendfsync is no", REDIS, remedy);
+      default -> unknown(sync, "appendfsync", Loss.typically(30), remedy);
+    };
+  }
+
+  private static Flushing snapshots(Settings settings, boolean bitnamiDefaults, String remedy) {
+    Node save = settings.get("save");
+    if (!save.isPresent() && !bitnamiDefaults) {
+      return known(
+          save,
+          Loss.atMost(3600),
+          "appendonly is off, and a snapshot is taken within an hour by default",
+          REDIS,
+          remedy);
+    }
+    if (save.isPresent() && save.text().isEmpty()) {
+      return known(
+          save,
+          Loss.ALL,
+          "appendonly and snapshots are off, so the data is only in memory",
+          REDIS,
+          remedy);
+    }
+    String rules =
+        settings.all("save").reversed().stream()
+            .map(Node::text)
+            .takeWhile(rule -> !rule.isEmpty())
+            .collect(Collectors.joining(" "));
+    List<Loss> losses =
+        Pattern.compile("(\\d{1,9})\\s+(\\d+)")
+            .matcher(rules)
+            .results()
+            .map(rule ->
+                new Loss(
+                    rule.group(2).matches("[01]") ? Loss.Kind.AT_MOST : Loss.Kind.TYPICAL,
+                    Integer.parseInt(rule.group(1))))
+            .sorted()
+            .toList();
+    if (losses.isEmpty()) {
+      return new Flushing(
+          Fact.unknown(
+              List.of(Loss.RECENT, Loss.ALL),
+              "appendonly is off, and the snapshot interval is not in these files"),
+          save.location(),
+          remedy);
+    }
+    // Only a rule that a single change triggers bounds the loss.
+    Loss loss =
+        losses.stream()
+            .filter(each -> each.kind() == Loss.Kind.AT_MOST)
+            .findFirst()
+            .orElse(losses.getLast());
+    return known(save, loss, "appendonly is off, so only the last snapshot remains", REDIS, remedy);
+  }
+
+  private static Flushing unless(
+      Node value, String name, boolean deferred, Loss loss, String source, String remedy) {
+    if (Values.isUnknown(value)) {
+      return unknown(value, name, loss, remedy);
+    }
+    return deferred
+        ? known(value, loss, name + " acknowledges writes before they are flushed", source, remedy)
+        : known(value, Loss.NONE, "", "", "");
+  }
+
+  private static Flushing known(Node at, Loss loss, String evidence, String source, String remedy) {
+    return new Flushing(Fact.documented(loss, evidence, source), at.location(), remedy);
+  }
+
+  private static Flushing unknown(Node at, String name, Loss worst, String remedy) {
+    return new Flushing(
+        Fact.unknown(List.of(Loss.NONE, worst), name + " may be set outside these files"),
+        at.location(),
+        remedy);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The replication of a topic's partitions.
+ *
+ * @param rackAware whether replicas are assigned to brokers in different zones
+ * @param factorKey the name of the setting from which the replication factor comes
+ */
+public record KafkaPartition(
+    Fact<Integer> brokers,
+    Spread spread,
+    boolean rackAware,
+    String factorKey,
+    Node factor,
+    Node minimumInSync) {
+
+  private static final String SOURCE = "https://kafka.apache.org/documentation/#brokerconfigs";
+
+  static final Fact<Loss> UNFLUSHED =
+      Fact.documented(
+          Loss.RECENT,
+          "Kafka acknowledges records before they are flushed",
+          "https://kafka.apache.org/documentation/#appvsosflush");
+
+  public void applyTo(DataStore.Builder store) {
+    Fact<Integer> inSync = inSync();
+    Fact<Integer> required =
+        new Fact<>(
+            inSync.possible(),
+            inSync.evidence() + ", and producers are assumed to use acks=all",
+            inSync.source());
+    store
+        .replicas(Values.most(brokers) == 1 ? brokers : replicas())
+        .quorum(required)
+        .acknowledgments(required)
+        .hosts(placed(spread.hosts(), false, "host"))
+        .zones(placed(spread.zones(), rackAware, "zone"))
+        .unflushed(UNFLUSHED)
+        .failover(Fact.of(Downtime.FAILOVER));
+    UnaryOperator<DataStore.Builder> twoInSync =
+        changed -> changed.quorum(Fact.of(2)).acknowledgments(Fact.of(2));
+    if (Values.least(replicas()) < 3 || Values.least(brokers) < 3) {
+      store.addChange(
+          new Change(
+              factor.location(),
+              (Values.least(brokers) < 3 ? "Run 3 brokers, set " : "Set ")
+                  + factorKey
+                  + " to 3 and min.insync.replicas to 2, and reassign the existing partitions.",
+              changed -> twoInSync.apply(changed.replicas(Fact.of(3)))));
+    } else if (!inSync.possible().equals(List.of(2))) {
+      store.addChange(
+          new Change(minimumInSync.location(), "Set min.insync.replicas to 2.", twoInSync));
+    }
+  }
+
+  public List<Risk> risks(String subject, Node uncleanElection) {
+    List<Risk> risks = new ArrayList<>();
+    if (Values.least(replicas()) > Values.most(brokers)) {
+      risks.add(tooFewBrokers(subject, factorKey, factor.location()));
+    }
+    if (Values.least(inSync()) > Values.most(replicas())) {
+      risks.add(
+          new Risk(
+              "min-insync-exceeds-replicas",
+              subject,
+              minimumInSync.location(),
+              Urgency.RISK,
+              "min.insync.replicas exceeds the replication factor. Depending on its version, Kafka"
+                  + " rejects every write with acks=all, or waits for fewer replicas than"
+                  + " configured.",
+              "Use a replication factor of 3 with min.insync.replicas 2.",
+              SOURCE));
+    }
+    if (Values.isTrue(uncleanElection)) {
+      risks.add(
+          new Risk(
+              "unclean-leader-election",
+              subject,
+              uncleanElection.location(),
+              Urgency.RISK,
+              "A replica that lacks acknowledged records can become the leader.",
+              "Set unclean.leader.election.enable to false.",
+              SOURCE));
+    }
+    return risks;
+  }
+
+  /** Checks the replication factor of the topic that holds the offsets of consumer groups. */
+  public List<Risk> offsetRisks(String subject, Node offsetsFactor) {
+    String key = "offsets.topic.replication.factor";
+    int copies = offsetsFactor.isPresent() ? Values.number(offsetsFactor).orElse(0) : 3;
+    if (copies > Values.most(brokers)) {
+      return List.of(
+          tooFewBrokers(
+              subject,
+              offsetsFactor.isPresent() ? key : key + " (3 by default)",
+              offsetsFactor.location()));
+    }
+    return copies == 1 && Values.least(brokers) > 1
+        ? List.of(
+            new Risk(
+                "unreplicated-offsets",
+                subject,
+                offsetsFactor.location(),
+                Urgency.RISK,
+                "Consumer offsets have one replica, so consumer groups stop when a broker fails.",
+                "Raise " + key + ", and reassign __consumer_offsets.",
+                SOURCE))
+        : List.of();
+  }
+
+  private static Risk tooFewBrokers(String subject, String key, Location location) {
+    return new Risk(
+        "replicas-exceed-brokers",
+        subject,
+        location,
+        Urgency.FAILING,
+        key + " exceeds the number of brokers, so the topic cannot be created.",
+        "Add brokers, or lower the replication factor.",
+        SOURCE);
+  }
+
+  private Fact<Integer> replicas() {
+    return Values.count(factor, factorKey, SOURCE).map(copies -> Math.min(copies, 100));
+  }
+
+  private Fact<Integer> inSync() {
+    return Values.count(minimumInSync, "min.insync.replicas", SOURCE);
+  }
+
+  /** Spreading the brokers spreads a partition only if it cannot choose two that are together. */
+  private Fact<Integer> placed(Fact<Integer> domains, boolean aware, String domain) {
+    int count = Values.most(brokers);
+    if (aware || Values.least(replicas()) >= count || Values.most(domains) == 1) {
+      return domains;
+    }
+    return Values.most(domains) >= Values.least(brokers)
+        ? domains.map(each -> each >= count ? each : 1)
+        : Fact.documented(
+            1,
+            "without rack awareness, several replicas of a partition can be in one " + domain,
+            SOURCE);
+  }
+}

@@ -1,0 +1,260 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.deployment.topology.NodeGroup;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Determines whether and how the servers of one cluster replicate. */
+final class Replication {
+
+  private static final String SENTINEL =
+      "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/";
+  private static final Pattern MONITOR =
+      Pattern.compile("(?:sentinel monitor \\S+ \\S+ \\S+ |SENTINEL_QUORUM=)(\\d{1,3})");
+  private static final Pattern SCRIPTED =
+      Pattern.compile(
+          "(?i)pg_basebackup|primary_conninfo|patroni|repmgr|galera|wsrep"
+              + "|group.replication|xtrabackup|change"
+              + " (master|replication)|replicaof|slaveof|cluster-enabled"
+              + " yes|(redis|valkey)-cluster:");
+
+  private final List<Server> servers;
+  private final List<Server> coordinators;
+  private final Server first;
+  private final Fact<Integer> count;
+  private final DataStore.Builder store;
+  private final List<Risk> risks;
+
+  Replication(
+      List<Server> servers, List<Server> coordinators, DataStore.Builder store, List<Risk> risks) {
+    this.servers = servers;
+    this.coordinators = coordinators;
+    this.store = store;
+    this.risks = risks;
+    first = servers.getFirst();
+    count = Server.count(servers, first.engine() == Engine.KAFKA ? "brokers" : "instances");
+  }
+
+  void describe() {
+    Spread spread = Server.spread(servers);
+    store.replicas(count).hosts(spread.hosts()).zones(spread.zones());
+    if (first.engine() == Engine.KAFKA) {
+      kafka(spread);
+    } else if (Values.most(count) > 1) {
+      switch (first.engine()) {
+        case REDIS -> redis();
+        case MONGODB -> mongodb();
+        case POSTGRESQL, MYSQL, MARIADB -> sql();
+        case CASSANDRA ->
+            unknown(
+                "the replication factor is set per keyspace, and the consistency level by clients");
+        default -> consensus();
+      }
+    }
+  }
+
+  private void sql() {
+    Settings settings = first.settings();
+    if (servers.size() == 1 || !settings.explicit("replication_mode").isPresent()) {
+      scriptedOrIndependent();
+      return;
+    }
+    store.failover(
+        Fact.documented(
+            Downtime.MANUAL, "nothing promotes a replica automatically", first.image().source()));
+    Node synchronous = settings.explicit("num_synchronous_replicas");
+    if (!synchronous.isPresent()
+        || Values.isFalse(synchronous)
+        || settings.explicit("synchronous_commit_mode").text().matches("off|local")) {
+      store.acknowledgments(
+          Fact.documented(1, "replication is asynchronous", first.image().source()));
+    } else {
+      Fact<Integer> copies =
+          Values.count(synchronous, "the number of synchronous replicas", "")
+              .map(number -> number + 1);
+      store
+          .acknowledgments(
+              synchronous.text().matches("\\d+")
+                  ? copies
+                  : Fact.unknown(List.of(1, 2, 3), copies.evidence()))
+          .quorum(copies);
+    }
+  }
+
+  private void redis() {
+    Fact<Integer> asynchronous = Fact.documented(1, "Redis replicates asynchronously", SENTINEL);
+    if (first.searchText().matches("(?s).*(cluster-enabled yes|(redis|valkey)-cluster:).*")) {
+      unknown("the shards and replicas of a Redis Cluster are assigned at run time");
+      store.zones(Fact.unknown(List.of(1, 2), "a shard's replicas can be in one zone"));
+    } else if (servers.size() == 1 && !first.searchText().matches("(?is).*(replicaof|slaveof).*")) {
+      scriptedOrIndependent();
+    } else if (coordinators.isEmpty()) {
+      store.failover(Fact.documented(Downtime.MANUAL, "no Sentinel promotes a replica", SENTINEL));
+    } else {
+      sentinels();
+    }
+    store.acknowledgments(asynchronous);
+  }
+
+  private void sentinels() {
+    Server sentinel = coordinators.getFirst();
+    Fact<Integer> size = Server.count(coordinators, "Sentinels");
+    Matcher monitor = MONITOR.matcher(sentinel.searchText());
+    Fact<Integer> quorum =
+        Fact.unknown(
+            List.of(NodeGroup.MAJORITY, NodeGroup.EACH),
+            "the Sentinel quorum is not in these files");
+    boolean configured = monitor.find();
+    store.failover(Fact.documented(Downtime.FAILOVER, "Sentinel promotes a replica", SENTINEL));
+    if (configured || sentinel.image().isBitnami()) {
+      int votes = configured ? Integer.parseInt(monitor.group(1)) : 2;
+      quorum =
+          Fact.of(
+              Math.max(votes, Values.most(size) / 2 + 1),
+              "a failover needs a majority of the Sentinels, and at least " + votes);
+      if (votes > Values.most(size)) {
+        risks.add(
+            new Risk(
+                "sentinel-quorum-unreachable",
+                first.workload().id(),
+                sentinel.workload().location(),
+                Urgency.FAILING,
+                "The quorum exceeds the number of Sentinels, so no failover can start.",
+                "Run 3 Sentinels with a quorum of 2.",
+                SENTINEL));
+      }
+    }
+    Spread spread = Server.spread(coordinators);
+    store.coordinators(new NodeGroup(size, quorum, spread.hosts(), spread.zones()));
+  }
+
+  private void mongodb() {
+    String source = "https://www.mongodb.com/docs/manual/reference/write-concern/";
+    if (!first
+        .settings()
+        .explicit("replSet", "replSetName", "replica_set_mode", "replica_set_name")
+        .isPresent()) {
+      scriptedOrIndependent();
+      return;
+    }
+    store.failover(
+        Fact.of(
+            Downtime.FAILOVER, "the replica set is assumed to be initiated with all instances"));
+    boolean old = first.container().image().text().matches(".*:[2-4](\\..*|-.*)?");
+    if (old || !coordinators.isEmpty()) {
+      store.acknowledgments(
+          Fact.documented(
+              1,
+              "the default write concern is w: 1 " + (old ? "before version 5" : "with an arbiter"),
+              source));
+    } else {
+      store
+          .acknowledgments(
+              Fact.documented(
+                  NodeGroup.MAJORITY,
+                  "clients are assumed to use the default write concern, majority",
+                  source))
+          .unflushed(Fact.of(Loss.NONE));
+    }
+    if (coordinators.isEmpty()) {
+      store.quorum(Fact.of(NodeGroup.MAJORITY));
+    } else {
+      List<Server> voters = Stream.concat(servers.stream(), coordinators.stream()).toList();
+      store.coordinators(Server.spread(voters).majorityOf(Server.count(voters, "voting members")));
+    }
+  }
+
+  private void consensus() {
+    if (first.peers().isEmpty()
+        || (first.engine() == Engine.COCKROACHDB && Values.most(count) != 3)) {
+      unknown("the files do not show which instances hold the replicas");
+      return;
+    }
+    Fact<Integer> majority =
+        Fact.of(NodeGroup.MAJORITY, "a majority of the instances acknowledges each write");
+    store.quorum(majority).acknowledgments(majority).failover(Fact.of(Downtime.FAILOVER));
+  }
+
+  private void kafka(Spread spread) {
+    Settings settings = first.settings();
+    Function<String, Node> setting =
+        key ->
+            first.container().environmentComplete()
+                ? settings.get(key)
+                : Values.firstPresent(
+                    settings.get(key), Values.unknown(first.workload().location()));
+    String factor = "default.replication.factor";
+    KafkaPartition partition =
+        new KafkaPartition(
+            count,
+            spread,
+            false,
+            factor,
+            setting.apply(factor),
+            setting.apply("min.insync.replicas"));
+    partition.applyTo(store);
+    risks.addAll(
+        partition.risks(first.workload().id(), settings.get("unclean.leader.election.enable")));
+    Node offsets = setting.apply("offsets.topic.replication.factor");
+    // Other images ship a server.properties that overrides Kafka's default.
+    if (offsets.isPresent() || first.container().image().text().contains("confluentinc/")) {
+      risks.addAll(partition.offsetRisks(first.workload().id(), offsets));
+    }
+    List<Server> voters =
+        Stream.concat(
+                coordinators.stream(),
+                servers.stream()
+                    .filter(each ->
+                        each.settings().explicit("process.roles").text().contains("controller")))
+            .toList();
+    String reason = "the controllers or ZooKeeper servers are not in these files";
+    store.coordinators(
+        voters.isEmpty()
+            ? Spread.unknown(reason).majorityOf(Fact.unknown(List.of(1, 3), reason))
+            : Server.spread(voters)
+                .majorityOf(Server.count(voters, "controllers or ZooKeeper servers")));
+  }
+
+  private void scriptedOrIndependent() {
+    boolean unread =
+        !first.settings().isComplete()
+            || first.workload().companions().stream().anyMatch(Container::runsUnreadScript);
+    if (servers.size() > 1
+        || unread
+        || !first.peers().isEmpty()
+        || SCRIPTED.matcher(first.searchText()).find()) {
+      unknown("replication is set up by scripts or tools that Synod does not evaluate");
+      return;
+    }
+    store.replicas(Fact.of(1, "the instances do not replicate, so each write is on one of them"));
+    if (Values.least(count) > 1) {
+      risks.add(
+          first.risk(
+              "replicas-without-replication",
+              first.workload().location(),
+              Urgency.FAILING,
+              "The "
+                  + Values.least(count)
+                  + " instances are independent servers, because nothing configures replication."
+                  + " Clients see different data on each.",
+              "Run one instance, or use an operator that sets up replication."));
+    }
+  }
+
+  private void unknown(String reason) {
+    store
+        .replicas(Fact.unknown(Stream.of(1, 2, Values.most(count)).distinct().toList(), reason))
+        .acknowledgments(Fact.unknown(List.of(1, NodeGroup.MAJORITY), reason))
+        .failover(Fact.unknown(List.of(Downtime.FAILOVER, Downtime.MANUAL), reason));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Location;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A workload that runs a known engine, with the settings that are in effect. */
+record Server(Workload workload, Image image, Settings settings) {
+
+  static Server of(Workload workload) {
+    Image image = Image.of(workload.container().image().text()).orElseThrow();
+    return new Server(workload, image, new Settings(workload.container(), image));
+  }
+
+  static Fact<Integer> count(List<Server> servers, String what) {
+    return Values.sum(servers.stream().map(each -> each.workload.replicas()).toList(), what);
+  }
+
+  static Spread spread(List<Server> servers) {
+    return Spread.ofSeparate(servers.stream().map(each -> each.workload.spread()).toList());
+  }
+
+  Engine engine() {
+    return image.engine();
+  }
+
+  Container container() {
+    return workload.container();
+  }
+
+  boolean isOnKubernetes() {
+    return workload.platform() == Workload.Platform.KUBERNETES;
+  }
+
+  boolean isSentinel() {
+    return engine() == Engine.REDIS
+        && (container().image().text().contains("-sentinel")
+            || container().words().stream()
+                .anyMatch(word -> word.text().matches("--sentinel|(.*/)?(redis|valkey)-sentinel")));
+  }
+
+  /** Returns whether it votes, but stores no application data. */
+  boolean isCoordinator() {
+    return isSentinel()
+        || settings.explicit("process.roles").text().equals("controller")
+        || settings.explicit("replica_set_mode").text().equals("arbiter");
+  }
+
+  /** Returns the addresses of its primary or its peers, in the engine's syntax. */
+  String peers() {
+    if (engine() == Engine.POSTGRESQL && searchText().contains("pg_basebackup")) {
+      return Pattern.compile("(?:-h |--host[= ])(\\S+)")
+          .matcher(searchText())
+          .results()
+          .map(host -> host.group(1))
+          .collect(Collectors.joining(" "));
+    }
+    return Values.firstPresent(
+            settings.explicit(
+                "replicaof",
+                "slaveof",
+                "master_host",
+                "primary_host",
+                "initial_primary_host",
+                "controller.quorum.voters",
+                "controller.quorum.bootstrap.servers",
+                "seeds",
+                "join",
+                "initial-cluster",
+                "servers",
+                "nodes",
+                "galera_cluster_address",
+                "wsrep_cluster_address"),
+            container().variable("REPMGR_PARTNER_NODES"))
+        .text();
+  }
+
+  /** Returns a value that the members of one cluster have in common, or an empty string. */
+  String clusterKey() {
+    return settings.explicit("replSet", "replSetName", "zookeeper.connect").text();
+  }
+
+  /** Returns whether a text has the host name of the workload or of one of its pods. */
+  boolean isNamedIn(String text) {
+    return HostNames.occur(workload.names(), text);
+  }
+
+  /** Returns all that configures it, without comments. It may contain secrets. */
+  String searchText() {
+    return Stream.concat(Stream.of(container()), workload.companions().stream())
+        .flatMap(each ->
+            Stream.concat(
+                Stream.of(each.searchText()), each.files().values().stream().map(Node::text)))
+        .collect(Collectors.joining("\n"))
+        .replaceAll("(?m)^[ \\t]*#.*", "");
+  }
+
+  Risk risk(String rule, Location location, Urgency urgency, String problem, String remedy) {
+    return new Risk(rule, workload.id(), location, urgency, problem, remedy, image.source());
+  }
+}

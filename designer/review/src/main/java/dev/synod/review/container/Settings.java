@@ -1,0 +1,180 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Location;
+import dev.synod.review.source.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a server, from its configuration files, variables and arguments, in that order.
+ */
+final class Settings {
+
+  private static final Pattern LINE =
+      Pattern.compile("\\s*([A-Za-z][\\w.-]*)\\s*[=:]?\\s*([^#]*).*");
+  private static final Pattern FILE = Pattern.compile(".*\\.(conf|cnf|cfg|properties|ya?ml)");
+
+  private final Container container;
+  private final Map<String, List<Node>> values = new HashMap<>();
+  private final Set<String> filesRead = new HashSet<>();
+  private boolean complete;
+
+  Settings(Container container, Image image) {
+    this.container = container;
+    complete = !container.runsUnreadScript();
+    List<Node> words = new ArrayList<>(container.words());
+    words.addAll(container.split(container.variable("\\w+_EXTRA_FLAGS|REDIS_ARGS")));
+    container.files().keySet().stream()
+        .filter(path -> isReadImplicitly(path, image))
+        .sorted()
+        .forEach(this::readFile);
+    List<String> named =
+        words.stream()
+            .map(word -> word.text().replaceFirst(".*=", ""))
+            .filter(FILE.asMatchPredicate())
+            .toList();
+    named.stream().filter(container.files()::containsKey).forEach(this::readFile);
+    // Start scripts commonly copy a mounted file to a writable directory.
+    complete &= named.stream().allMatch(path -> hasRead(SlashPaths.name(path)));
+    readVariables(image);
+    readArguments(words, image.engine());
+  }
+
+  /** Returns the value in effect, which is unknown if a file that was not read may set it. */
+  Node get(String key) {
+    Node value = explicit(key);
+    return value.isPresent() || complete ? value : Values.unknown(value.location());
+  }
+
+  /** Returns the value of the first of the keys that is set in what was read. */
+  Node explicit(String... keys) {
+    return Stream.of(keys)
+        .map(this::all)
+        .filter(all -> !all.isEmpty())
+        .map(List::getLast)
+        .findFirst()
+        .orElse(new Node.Absent(container.image().location()));
+  }
+
+  List<Node> all(String key) {
+    return values.getOrDefault(normalize(key), List.of());
+  }
+
+  boolean isComplete() {
+    return complete;
+  }
+
+  boolean hasRead(String fileName) {
+    return filesRead.stream().map(SlashPaths::name).anyMatch(fileName::equals);
+  }
+
+  private boolean isReadImplicitly(String path, Image image) {
+    if (!FILE.matcher(path).matches() && file(path).isPresent()) {
+      return false;
+    }
+    if (image.isBitnami()) {
+      return switch (image.engine()) {
+        case REDIS ->
+            path.matches("/opt/bitnami/.*etc(/(redis|valkey|overrides|sentinel)\\.conf)?");
+        case KAFKA -> path.endsWith("/server.properties") || path.equals("/configmaps");
+        default -> path.matches("(/opt)?/bitnami/\\w+/conf(/.*)?");
+      };
+    }
+    return switch (image.engine()) {
+      case MYSQL, MARIADB -> path.matches("/etc/(my\\.cnf.*|mysql(/my\\.cnf|/.*conf\\.d.*)?)");
+      case POSTGRESQL -> path.matches("/var/lib/postgresql/.*/postgresql(\\.auto)?\\.conf");
+      case KAFKA -> path.startsWith("/mnt/shared/config") || path.endsWith("/server.properties");
+      case CASSANDRA -> path.matches("/etc/cassandra(/cassandra\\.yaml)?");
+      case REDIS -> path.equals("/redis-stack.conf");
+      case ZOOKEEPER -> path.equals("/conf/zoo.cfg");
+      case MONGODB, COCKROACHDB, ETCD -> false;
+    };
+  }
+
+  private Node file(String path) {
+    return container.files().getOrDefault(path, new Node.Absent(container.image().location()));
+  }
+
+  private void readFile(String path) {
+    if (!filesRead.add(path)) {
+      return;
+    }
+    Node file = file(path);
+    complete &= file.isPresent();
+    Location start = file.location();
+    List<String> lines = file.text().lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher line = LINE.matcher(lines.get(i));
+      if (line.matches()) {
+        String value = line.group(2).replaceAll("[\"']", "").strip();
+        if (line.group(1).equals("include")) {
+          readFile(SlashPaths.resolve(SlashPaths.parent(path), value));
+        }
+        // A file inside a manifest is cited by its key, because its lines may be escaped.
+        put(
+            line.group(1),
+            start.line() == 0 ? new Location(start.file(), i + 1, "") : start,
+            value);
+      }
+    }
+  }
+
+  private void readVariables(Image image) {
+    String prefix =
+        switch (image.engine()) {
+          case KAFKA -> image.isBitnami() ? "KAFKA_CFG_|KAFKA_(?=ZOOKEEPER_CONNECT)" : "KAFKA_";
+          case ETCD -> "ETCD_";
+          case ZOOKEEPER -> "ZOO(KEEPER)?_";
+          case CASSANDRA -> "CASSANDRA_";
+          default -> image.isBitnami() ? "(POSTGRES(QL)?|MYSQL|MARIADB|MONGODB|REDIS|VALKEY)_" : "";
+        };
+    container
+        .environment()
+        .forEach((name, value) -> {
+          String key = name.replaceFirst("^(" + prefix + ")", "");
+          if (!key.equals(name) && !value.text().isEmpty()) {
+            put(key, value.location(), value.text());
+          }
+        });
+  }
+
+  private void readArguments(List<Node> words, Engine engine) {
+    for (int i = 0; i < words.size(); i++) {
+      String word = words.get(i).text();
+      Location at = words.get(i).location();
+      boolean assigned = i > 0 && words.get(i - 1).text().matches("-c|--override");
+      int equals = word.indexOf('=');
+      if (equals > 0 && (assigned || word.startsWith("--"))) {
+        put(word.substring(0, equals), at, word.substring(equals + 1));
+      } else if (word.startsWith("--") || word.equals("-D")) {
+        put(
+            word,
+            at,
+            words.subList(i + 1, words.size()).stream()
+                .map(Node::text)
+                .takeWhile(next -> !next.matches("(?s)[-;&|\\n].*"))
+                .limit(engine == Engine.REDIS && word.equals("--save") ? 16 : 1)
+                .collect(Collectors.joining(" ")));
+      }
+    }
+  }
+
+  private void put(String key, Location location, String value) {
+    values
+        .computeIfAbsent(normalize(key), name -> new ArrayList<>())
+        .add(new Node.Scalar(location, value));
+  }
+
+  private static String normalize(String key) {
+    return key.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
+  }
+}

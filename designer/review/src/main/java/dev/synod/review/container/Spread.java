@@ -1,0 +1,41 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.NodeGroup;
+import java.util.List;
+
+/** Over how many hosts and zones some containers are spread, as in {@link NodeGroup}. */
+public record Spread(Fact<Integer> hosts, Fact<Integer> zones) {
+
+  /** What the recommended scheduling constraints guarantee. */
+  public static final Spread THREE_ZONES = new Spread(Fact.of(1), Fact.of(3));
+
+  public static Spread none(String evidence) {
+    return new Spread(Fact.of(1, evidence), Fact.of(1, evidence));
+  }
+
+  public static Spread unknown(String reason) {
+    return new Spread(
+        Fact.unknown(List.of(1, NodeGroup.EACH), reason), Fact.unknown(List.of(1, 3), reason));
+  }
+
+  /** Combines groups of containers whose constraints need not keep the groups apart. */
+  public static Spread ofSeparate(List<Spread> groups) {
+    if (groups.size() == 1) {
+      return groups.getFirst();
+    }
+    Spread unknown =
+        unknown("the nodes belong to several resources, which are scheduled separately");
+    return new Spread(
+        groups.stream().allMatch(each -> Values.most(each.hosts) == 1)
+            ? groups.getFirst().hosts
+            : unknown.hosts,
+        groups.stream().allMatch(each -> Values.most(each.zones) == 1)
+            ? groups.getFirst().zones
+            : unknown.zones);
+  }
+
+  public NodeGroup majorityOf(Fact<Integer> size) {
+    return new NodeGroup(size, Fact.of(NodeGroup.MAJORITY), hosts, zones);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What is mounted at a directory.
+ *
+ * @param retained whether the data remains when the resource that uses it is deleted
+ * @param shared whether all replicas of a workload mount the same files
+ */
+public record Volume(
+    Location location, Fact<Storage> storage, Fact<Boolean> retained, boolean shared) {
+
+  public static Volume ephemeral(Location location, String evidence, String source) {
+    return new Volume(
+        location, Fact.documented(Storage.EPHEMERAL, evidence, source), Fact.of(false), false);
+  }
+
+  public static Volume unknown(Location location, String reason) {
+    return new Volume(
+        location,
+        Fact.unknown(List.of(Storage.values()), reason),
+        Fact.unknown(List.of(false, true), reason),
+        false);
+  }
+
+  /** Combines volumes that are all needed. */
+  public static Volume weakest(List<Volume> volumes) {
+    Volume weakest =
+        Collections.min(
+            volumes,
+            Comparator.comparing(Volume::worst)
+                .thenComparing(volume -> Collections.max(volume.storage.possible())));
+    return volumes.stream()
+        .map(Volume::retained)
+        .filter(retained -> retained.possible().contains(false))
+        .findFirst()
+        .map(weakest::withRetained)
+        .orElse(weakest);
+  }
+
+  public Storage worst() {
+    return Collections.min(storage.possible());
+  }
+
+  public boolean isEphemeral() {
+    return storage.isKnown() && worst() == Storage.EPHEMERAL;
+  }
+
+  public Volume withRetained(Fact<Boolean> value) {
+    return new Volume(location, storage, value, shared);
+  }
+
+  /** Returns the way back from a deleted resource, which is to attach its volume again. */
+  public Fallback fallback() {
+    return new Fallback(
+        retained.map(kept -> kept ? Set.of(Failure.STORE_DELETION) : Set.<Failure>of()),
+        Fact.of(Loss.NONE),
+        Fact.of(Downtime.MANUAL));
+  }
+
+  /** Returns a change after which the volume outlives its resource. */
+  public Change retaining(String instruction) {
+    return new Change(
+        location, instruction, store -> store.addFallback(withRetained(Fact.of(true)).fallback()));
+  }
+
+  /** Returns a change that moves the data to a persistent volume. */
+  public Change replacing(Storage replacement, String instruction) {
+    return new Change(
+        location,
+        instruction,
+        store -> retaining(instruction).effect().apply(store.storage(Fact.of(replacement))));
+  }
+}

@@ -1,0 +1,37 @@
+package dev.synod.review.container;
+
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Location;
+import java.util.List;
+
+/**
+ * Identical containers: a Kubernetes workload or a Compose service.
+ *
+ * @param scope equal for workloads that are deployed together, and so can form a cluster
+ * @param names its own name, and the host names that lead to it
+ * @param companions its init containers and sidecars, which may set up replication
+ * @param backups the backups that the platform takes of its volumes
+ * @param jobs the jobs that may back it up
+ */
+public record Workload(
+    String id,
+    String scope,
+    List<String> names,
+    Platform platform,
+    Location location,
+    Container container,
+    List<Container> companions,
+    Fact<Integer> replicas,
+    Spread spread,
+    Fact<Downtime> restart,
+    List<Fallback> backups,
+    List<BackupJob> jobs) {
+
+  /** What runs the containers. */
+  public enum Platform {
+    KUBERNETES,
+    COMPOSE
+  }
+}

@@ -1,0 +1,327 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.NodeGroup;
+import dev.synod.review.container.Flushing;
+import dev.synod.review.container.Spread;
+import dev.synod.review.container.Values;
+import dev.synod.review.container.Volume;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Describes a CloudNativePG {@code Cluster}, with the defaults of version 1.30. */
+final class CloudNativePg {
+
+  static final String DOCS = "https://cloudnative-pg.io/docs/devel/";
+
+  private static final String REPLICATION = DOCS + "replication/";
+  private static final String FAILOVER = DOCS + "failover/";
+  private static final int FAILOVER_SECONDS = 60;
+
+  private final Manifests manifests;
+  private final Resource cluster;
+  private final String id;
+  private final Fact<Integer> instances;
+  private final Node synchronous;
+  private final List<Risk> risks = new ArrayList<>();
+
+  CloudNativePg(Manifests manifests, Resource cluster) {
+    this.manifests = manifests;
+    this.cluster = cluster;
+    id = manifests.id(cluster);
+    instances = Values.count(cluster.spec("instances"), "instances", DOCS + "cloudnative-pg.v1/");
+    synchronous = cluster.spec("postgresql", "synchronous");
+  }
+
+  static boolean isReplica(Resource cluster) {
+    Node replica = cluster.spec("replica");
+    String self = replica.get("self").isPresent() ? replica.get("self").text() : cluster.name();
+    return replica.get("enabled").isPresent()
+        ? Values.isTrue(replica.get("enabled"))
+        : replica.get("primary").isPresent()
+            && !Values.isUnknown(replica.get("primary"))
+            && !replica.get("primary").text().equals(self);
+  }
+
+  Inventory read() {
+    if (isReplica(cluster) || !cluster.spec("storage").isPresent()) {
+      return KubernetesReader.skipping(
+          new Skipped(
+              cluster.location(),
+              id
+                  + (isReplica(cluster)
+                      ? " is a read-only replica cluster, and counts only as a fallback for its"
+                          + " source"
+                      : " has no storage, so it seems to be a patch; review it with its"
+                          + " kustomization")));
+    }
+    Volume volume = volume();
+    Scheduling scheduling = scheduling();
+    Spread spread = scheduling.spread();
+    DataStore.Builder store =
+        DataStore.builder(id, "PostgreSQL", "CloudNativePG", cluster.location(), volume.storage())
+            .replicas(instances)
+            .hosts(spread.hosts())
+            .zones(spread.zones())
+            .failover(failover())
+            .restart(Scheduling.RESCHEDULED)
+            .addFallback(volume.fallback());
+    List<String> names = names();
+    names.forEach(store::addName);
+    Flushing.postgresql(parameter("fsync"), parameter("synchronous_commit")).applyTo(store);
+    replication(store);
+    changes(store, volume);
+    risks.addAll(scheduling.risks(id, instances));
+    risks.addAll(
+        new CloudNativePgBackups(manifests, cluster).addTo(store, names, scheduling.labels()));
+    Node isolationCheck = cluster.spec("probes", "liveness", "isolationCheck", "enabled");
+    if (Values.isFalse(isolationCheck) && Values.most(instances) > 1) {
+      risks.add(
+          new Risk(
+              "isolation-check-disabled",
+              id,
+              isolationCheck.location(),
+              Urgency.RISK,
+              "A partitioned primary keeps running after another instance has been promoted.",
+              "Enable the isolation check.",
+              FAILOVER));
+    }
+    return new Inventory(List.of(store.build()), risks, List.of());
+  }
+
+  private Node parameter(String name) {
+    return cluster.spec("postgresql", "parameters", name);
+  }
+
+  private Volume volume() {
+    return Volume.weakest(
+        Stream.concat(
+                Stream.of(cluster.spec("storage"), cluster.spec("walStorage")),
+                cluster.spec("tablespaces").items().stream()
+                    .filter(each -> !Values.isTrue(each.get("temporary")))
+                    .map(each -> each.get("storage")))
+            .filter(Node::isPresent)
+            .map(storage ->
+                new Volumes(manifests, cluster)
+                    .claimed(
+                        storage.get("pvcTemplate"),
+                        Values.firstPresent(
+                            storage.get("storageClass"),
+                            storage.get("pvcTemplate", "storageClassName"))))
+            .toList());
+  }
+
+  private List<String> names() {
+    List<String> services = new ArrayList<>();
+    Stream.of("-rw", "-ro", "-r").forEach(suffix -> services.add(cluster.deployedName() + suffix));
+    manifests
+        .referringTo(
+            cluster,
+            "Pooler",
+            pooler -> pooler.spec("cluster", "name").text().equals(cluster.name()))
+        .forEach(pooler -> services.add(pooler.deployedName()));
+    return Stream.concat(
+            Stream.of(cluster.deployedName()),
+            services.stream().flatMap(service -> cluster.hostNames(service).stream()))
+        .toList();
+  }
+
+  private Fact<Downtime> failover() {
+    Node delay = cluster.spec("failoverDelay");
+    return Values.isUnknown(delay)
+        ? Fact.of(Downtime.FAILOVER, "failoverDelay is set outside these files")
+        : Fact.documented(
+            Downtime.FAILOVER.lasting(FAILOVER_SECONDS + Values.number(delay).orElse(0)),
+            "Kubernetes detects a lost node in 40 to 55 s, and the operator then promotes a"
+                + " standby",
+            FAILOVER);
+  }
+
+  /** Builds the scheduling fields that the operator gives to the pods. */
+  private Scheduling scheduling() {
+    Node affinity = cluster.spec("affinity");
+    Location at = affinity.location();
+    Node anti = affinity.get("additionalPodAntiAffinity");
+    Node enabled = affinity.get("enablePodAntiAffinity");
+    if (!Values.isFalse(enabled)) {
+      Node term =
+          new Node.Mapping(
+              at,
+              Map.of(
+                  "topologyKey",
+                  affinity.get("topologyKey").text().isEmpty()
+                      ? new Node.Scalar(at, Scheduling.HOST)
+                      : affinity.get("topologyKey"),
+                  "labelSelector",
+                  new Node.Mapping(at, Map.of())));
+      boolean required =
+          affinity.get("podAntiAffinityType").text().equals("required")
+              && !Values.isUnknown(enabled);
+      String key = required ? Scheduling.REQUIRED : Scheduling.PREFERRED;
+      List<Node> terms = new ArrayList<>(anti.get(key).items());
+      terms.add(required ? term : new Node.Mapping(at, Map.of("podAffinityTerm", term)));
+      anti = Values.with(anti, key, new Node.Sequence(at, terms));
+    }
+    Map<String, String> labels = Labels.of(cluster.spec("inheritedMetadata", "labels"));
+    labels.putAll(
+        Map.of(
+            "cnpg.io/cluster",
+            cluster.deployedName(),
+            "cnpg.io/podRole",
+            "instance",
+            "app.kubernetes.io/name",
+            "postgresql",
+            "app.kubernetes.io/instance",
+            cluster.deployedName(),
+            "app.kubernetes.io/component",
+            "database"));
+    Node pod =
+        Values.with(cluster.spec(), "affinity", Values.with(affinity, "podAntiAffinity", anti));
+    return new Scheduling(Values.with(pod, "nodeSelector", affinity.get("nodeSelector")), labels);
+  }
+
+  private void replication(DataStore.Builder store) {
+    Node number =
+        synchronous.isPresent() ? synchronous.get("number") : cluster.spec("maxSyncReplicas");
+    Node commit = parameter("synchronous_commit");
+    int external =
+        synchronous.get("standbyNamesPre").items().size()
+            + synchronous.get("standbyNamesPost").items().size();
+    int standbys = Values.number(number).orElse(0);
+    checkStandbys(number, standbys, external);
+    if (Values.isFalse(commit) || commit.text().equalsIgnoreCase("local")) {
+      store.acknowledgments(Fact.of(1, "synchronous_commit does not wait for a standby"));
+    } else if (Stream.of(synchronous, number, commit, synchronous.get("dataDurability"))
+            .anyMatch(Values::isUnknown)
+        || external > 0) {
+      Fact<Integer> unknown =
+          Fact.unknown(
+              List.of(1, 2, NodeGroup.EACH),
+              "synchronous replication depends on values or standbys outside these files");
+      store.acknowledgments(unknown).quorum(unknown);
+    } else if (standbys == 0) {
+      store.acknowledgments(
+          Fact.documented(1, "replication is asynchronous by default", REPLICATION));
+    } else if (!synchronous.isPresent()
+        || synchronous.get("dataDurability").text().equals("preferred")) {
+      store.acknowledgments(
+          new Fact<>(
+              List.of(1, standbys + 1),
+              "with "
+                  + (synchronous.isPresent() ? "dataDurability: preferred" : "maxSyncReplicas")
+                  + ", replication becomes asynchronous while no standby is ready",
+              REPLICATION));
+    } else {
+      required(store, standbys);
+    }
+  }
+
+  private void checkStandbys(Node number, int standbys, int external) {
+    boolean invalid =
+        standbys >= Values.most(instances) + external
+            || (!synchronous.isPresent()
+                && !Values.isUnknown(number)
+                && Values.number(cluster.spec("minSyncReplicas")).orElse(0) > standbys);
+    if (invalid) {
+      risks.add(
+          new Risk(
+              "too-many-synchronous-standbys",
+              id,
+              number.location(),
+              Urgency.FAILING,
+              "The operator rejects the cluster, because it requires more synchronous standbys than"
+                  + " it allows or has.",
+              "Run 3 instances with postgresql.synchronous.number: 1.",
+              REPLICATION));
+    }
+  }
+
+  private void required(DataStore.Builder store, int standbys) {
+    Fact<Integer> copies =
+        Fact.of(
+            standbys + 1,
+            "each commit waits for " + standbys + (standbys == 1 ? " standby" : " standbys"));
+    store.acknowledgments(copies).quorum(copies);
+    Node check =
+        Values.firstPresent(
+            cluster.annotation("alpha.cnpg.io/failoverQuorum"), synchronous.get("failoverQuorum"));
+    if (Values.isTrue(check) || Values.isUnknown(check)) {
+      // The surviving standbys must overlap with every set that can have acknowledged a commit.
+      List<Integer> needed =
+          instances.map(count -> Math.max(standbys + 1, count - standbys)).possible();
+      store.quorum(
+          new Fact<>(
+              needed,
+              "failoverQuorum promotes only a standby that is known to have every commit",
+              FAILOVER));
+    } else if (Values.most(instances) > standbys + 1) {
+      risks.add(
+          new Risk(
+              "no-failover-quorum",
+              id,
+              check.location(),
+              Urgency.RISK,
+              "If the primary and the standby that acknowledged a commit are both unreachable, the"
+                  + " operator promotes a standby that lacks the commit.",
+              "Set postgresql.synchronous.failoverQuorum to true.",
+              FAILOVER));
+    }
+  }
+
+  private void changes(DataStore.Builder store, Volume volume) {
+    int count = Math.max(3, Values.least(instances));
+    boolean grows = Values.least(instances) < 3;
+    int standbys = Math.ceilDiv(count, 3);
+    if (grows) {
+      store.addChange(
+          new Change(
+              cluster.spec("instances").location(),
+              "Set instances to 3.",
+              changed -> changed.replicas(Fact.of(3))));
+    }
+    store.addChange(
+        new Change(
+            synchronous.location(),
+            "Set "
+                + (grows ? "instances to 3 and " : "")
+                + "postgresql.synchronous to {method: any, number: "
+                + standbys
+                + ", dataDurability: required, failoverQuorum: true}"
+                + (cluster.spec("maxSyncReplicas").isPresent()
+                    ? ", in place of minSyncReplicas and maxSyncReplicas"
+                    : "")
+                + (parameter("synchronous_commit").text().matches("|on|remote_.*")
+                    ? "."
+                    : ", with synchronous_commit on."),
+            changed ->
+                changed
+                    .replicas(Fact.of(count))
+                    .acknowledgments(Fact.of(standbys + 1))
+                    .quorum(Fact.of(count - standbys))));
+    store.addChange(
+        new Change(
+            cluster.spec("affinity").location(),
+            count == 3
+                ? "Set affinity to {podAntiAffinityType: required, topologyKey: "
+                    + Scheduling.ZONE
+                    + "}."
+                : "Add a topologySpreadConstraint on "
+                    + Scheduling.ZONE
+                    + " (maxSkew: 1, minDomains: 3, DoNotSchedule).",
+            changed -> changed.zones(Fact.of(3))));
+    if (volume.retained().possible().contains(false)) {
+      store.addChange(volume.retaining("Use a StorageClass with reclaimPolicy: Retain."));
+    }
+  }
+}

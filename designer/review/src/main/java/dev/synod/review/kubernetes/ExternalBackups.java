@@ -1,0 +1,105 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.container.BackupJob;
+import dev.synod.review.container.Schedule;
+import dev.synod.review.container.Values;
+import dev.synod.review.source.Node;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The backups that other resources take of a data store: CronJobs and Velero schedules. */
+record ExternalBackups(Manifests manifests, Resource store) {
+
+  List<BackupJob> jobs() {
+    return manifests
+        .referringTo(store, "CronJob", job -> !Values.isTrue(job.spec("suspend")))
+        .stream()
+        .map(job ->
+            new BackupJob(
+                "the CronJob " + job.deployedName(),
+                new Pods(manifests, job).withInitContainers(),
+                schedule(job, "suspend")))
+        .toList();
+  }
+
+  /** Returns the schedule, or an empty string if it is not certain that it runs. */
+  static String schedule(Resource resource, String suspendKey) {
+    return resource.unresolved() != null || Values.isUnknown(resource.spec(suspendKey))
+        ? ""
+        : resource.spec("schedule").text();
+  }
+
+  List<Fallback> velero(Map<String, String> labels, Node annotations) {
+    return manifests.all("Schedule").stream()
+        .filter(each -> each.group().equals("velero.io") && !Values.isTrue(each.spec("paused")))
+        .filter(
+            each -> manifests.belongsTo(each, store) && mayInclude(each.spec("template"), labels))
+        .flatMap(each -> velero(each, annotations).stream())
+        .toList();
+  }
+
+  private Optional<Fallback> velero(Resource schedule, Node annotations) {
+    Node template = schedule.spec("template");
+    String name = "the Velero schedule " + schedule.name();
+    Fact<Loss> loss = Schedule.loss(schedule(schedule, "paused"));
+    boolean copies =
+        Stream.of("defaultVolumesToFsBackup", "defaultVolumesToRestic", "snapshotMoveData")
+            .anyMatch(key -> Values.isTrue(template.get(key)));
+    boolean perVolume =
+        annotations.entries().keySet().stream()
+            .anyMatch(key -> key.startsWith("backup.velero.io/"));
+    if (!copies && !perVolume && Values.isFalse(template.get("snapshotVolumes"))) {
+      return Optional.empty();
+    }
+    boolean filtered =
+        Stream.of(
+                    "includedResources",
+                    "includedNamespaceScopedResources",
+                    "excludedNamespaceScopedResources",
+                    "orLabelSelectors",
+                    "resourcePolicy")
+                .anyMatch(key -> restricts(template.get(key)))
+            || Values.texts(template.get("excludedResources")).stream()
+                .anyMatch(kind -> kind.matches("(?i)p(v|ersistent|od).*"))
+            || (store.namespace().isEmpty() && restricts(template.get("includedNamespaces")));
+    return Optional.of(
+        filtered || perVolume
+            ? BackupJob.uncertain(name + " may not include the volume", loss)
+            : new Fallback(
+                BackupJob.inBucket(name + " backs up the volume", endpoints()),
+                loss,
+                Fact.of(Downtime.RESTORE)));
+  }
+
+  private String endpoints() {
+    return manifests.all("BackupStorageLocation").stream()
+        .map(each -> each.spec("config", "s3Url").text())
+        .collect(Collectors.joining(" "));
+  }
+
+  private boolean mayInclude(Node template, Map<String, String> labels) {
+    Node included = template.get("includedNamespaces");
+    return (!restricts(included) || store.namespace().isEmpty() || listsNamespace(included))
+        && !listsNamespace(template.get("excludedNamespaces"))
+        && !"true".equals(labels.get("velero.io/exclude-from-backup"))
+        && (!template.get("labelSelector").isPresent()
+            || Labels.match(template.get("labelSelector"), labels));
+  }
+
+  private boolean listsNamespace(Node patterns) {
+    return Values.texts(patterns).stream()
+        .anyMatch(each -> store.namespace().matches(Pattern.quote(each).replace("*", "\\E.*\\Q")));
+  }
+
+  private static boolean restricts(Node filter) {
+    return !Values.texts(filter).isEmpty() && !Values.texts(filter).contains("*");
+  }
+}

@@ -1,0 +1,69 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the data stores in Kubernetes manifests. */
+public final class KubernetesReader {
+
+  private KubernetesReader() {}
+
+  /** Reads the resources, kustomizations and JSON patches of all files together. */
+  public static Inventory read(List<Node> documents) {
+    Kustomize kustomize = new Kustomize(documents);
+    List<Resource> resources = kustomize.resources();
+    Manifests manifests = new Manifests(resources);
+    Workloads workloads = new Workloads(manifests);
+    List<Inventory> parts = new ArrayList<>();
+    List<Skipped> skipped = new ArrayList<>(kustomize.skipped());
+    for (Resource resource : resources) {
+      switch (resource.group() + "/" + resource.kind()) {
+        case "postgresql.cnpg.io/Cluster", "kafka.strimzi.io/Kafka" -> {
+          if (resource.unresolved() != null) {
+            skipped.add(unresolved(manifests, resource));
+          } else {
+            parts.add(
+                resource.kind().equals("Kafka")
+                    ? new Strimzi(manifests, resource).read()
+                    : new CloudNativePg(manifests, resource).read());
+          }
+        }
+        case "kafka.strimzi.io/KafkaTopic" -> {
+          if (!Strimzi.hasCluster(manifests, resource)) {
+            skipped.add(
+                new Skipped(
+                    resource.location(),
+                    manifests.id(resource)
+                        + " belongs to a Kafka resource that is not in these files"));
+          }
+        }
+        default -> {
+          if (Workloads.KINDS.contains(resource.kind())) {
+            workloads.add(resource);
+          } else {
+            skipped.addAll(Unsupported.of(resource));
+          }
+        }
+      }
+    }
+    parts.add(workloads.inventory());
+    parts.add(new Inventory(List.of(), List.of(), skipped.stream().distinct().toList()));
+    return Inventory.of(parts);
+  }
+
+  static Skipped unresolved(Manifests manifests, Resource resource) {
+    return new Skipped(
+        resource.location(),
+        manifests.id(resource)
+            + " may be changed by "
+            + resource.unresolved()
+            + ", which Synod cannot apply; review the output of kubectl kustomize");
+  }
+
+  static Inventory skipping(Skipped skipped) {
+    return new Inventory(List.of(), List.of(), List.of(skipped));
+  }
+}

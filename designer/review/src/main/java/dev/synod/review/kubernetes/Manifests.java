@@ -1,0 +1,135 @@
+package dev.synod.review.kubernetes;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * All resources, with their references resolved. A repository often defines the same name once per
+ * environment, so a reference leads to the definition that is nearest in the directory tree.
+ */
+final class Manifests {
+
+  private final Map<String, List<Resource>> byKind;
+  private final Map<String, List<Resource>> byName;
+  private final IdentityHashMap<Resource, String> ids = new IdentityHashMap<>();
+
+  Manifests(List<Resource> resources) {
+    byKind = resources.stream().collect(Collectors.groupingBy(Resource::kind));
+    byName =
+        resources.stream().collect(Collectors.groupingBy(each -> each.kind() + "/" + each.name()));
+    resources.stream()
+        .collect(Collectors.groupingBy(Resource::qualifiedName))
+        .values()
+        .forEach(this::identify);
+  }
+
+  /** Namesakes are told apart by the part of their paths that differs. */
+  private void identify(List<Resource> namesakes) {
+    String first = namesakes.getFirst().origin();
+    int common =
+        namesakes.stream().mapToInt(each -> commonDirectory(first, each.origin())).min().orElse(0);
+    Map<String, Integer> seen = new HashMap<>();
+    for (Resource resource : namesakes) {
+      String place =
+          resource.origin().substring(common).replaceFirst("/kustomization\\.ya?ml$", "");
+      int number = seen.merge(place, 1, Integer::sum);
+      ids.put(
+          resource,
+          resource.qualifiedName()
+              + (namesakes.size() == 1 ? "" : "@" + place)
+              + (number == 1 ? "" : "#" + number));
+    }
+  }
+
+  String id(Resource resource) {
+    return Objects.requireNonNull(ids.get(resource));
+  }
+
+  List<Resource> all(String kind) {
+    return byKind.getOrDefault(kind, List.of());
+  }
+
+  /**
+   * Follows a reference. Returns nothing if the target is missing, ambiguous or not fully known.
+   */
+  Optional<Resource> find(Resource from, String kind, String name) {
+    boolean namespaced = !kind.equals("StorageClass") && !kind.equals("PersistentVolume");
+    return only(
+        from,
+        named(kind, name).stream()
+            .filter(each -> !namespaced || shareNamespace(from, each))
+            .toList());
+  }
+
+  Optional<Resource> only(Resource from, List<Resource> candidates) {
+    List<Resource> nearest = nearest(from, candidates);
+    return nearest.stream().map(Resource::node).distinct().count() == 1
+        ? Optional.of(nearest.getFirst()).filter(each -> each.unresolved() == null)
+        : Optional.empty();
+  }
+
+  /** Returns the resources of a kind that refer to the target rather than to a namesake. */
+  List<Resource> referringTo(Resource target, String kind, Predicate<Resource> refers) {
+    List<Resource> found =
+        all(kind).stream()
+            .filter(each ->
+                shareNamespace(each, target) && refers.test(each) && belongsTo(each, target))
+            .toList();
+    return found.stream()
+        .collect(Collectors.groupingBy(Resource::name, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(namesakes -> nearest(target, namesakes).stream())
+        .toList();
+  }
+
+  /** Returns whether no namesake of the target is nearer to a resource than the target is. */
+  boolean belongsTo(Resource resource, Resource target) {
+    Resource scope = shareNamespace(resource, target) ? resource : target;
+    return named(target.kind(), target.name()).stream()
+        .filter(each -> shareNamespace(each, scope))
+        .noneMatch(each -> closeness(resource, each) > closeness(resource, target));
+  }
+
+  List<Resource> named(String kind, String name) {
+    return byName.getOrDefault(kind + "/" + name, List.of());
+  }
+
+  private static List<Resource> nearest(Resource from, List<Resource> candidates) {
+    int best = candidates.stream().mapToInt(each -> closeness(from, each)).max().orElse(0);
+    return candidates.stream().filter(each -> closeness(from, each) == best).toList();
+  }
+
+  /** A resource without a namespace gets one when it is applied. */
+  static boolean shareNamespace(Resource one, Resource other) {
+    return one.namespace().isEmpty()
+        || other.namespace().isEmpty()
+        || one.namespace().equals(other.namespace());
+  }
+
+  private static int closeness(Resource from, Resource to) {
+    int common = commonDirectory(from.origin() + "/", to.origin() + "/");
+    boolean direct = to.origin().indexOf('/', common) < 0;
+    boolean sameName =
+        from.namespace().equals(to.namespace())
+            && from.prefix().equals(to.prefix())
+            && from.suffix().equals(to.suffix());
+    return 4 * common + (sameName ? 2 : 0) + (direct ? 1 : 0);
+  }
+
+  private static int commonDirectory(String one, String other) {
+    int length = 0;
+    while (length < Math.min(one.length(), other.length())
+        && one.charAt(length) == other.charAt(length)) {
+      length++;
+    }
+    return one.lastIndexOf('/', length - 1) + 1;
+  }
+}

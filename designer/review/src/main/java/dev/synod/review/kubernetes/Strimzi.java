@@ -1,0 +1,291 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.container.BackupJob;
+import dev.synod.review.container.KafkaPartition;
+import dev.synod.review.container.Spread;
+import dev.synod.review.container.Values;
+import dev.synod.review.container.Volume;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Describes a Strimzi {@code Kafka}: a data store for each {@code KafkaTopic}, and one for the
+ * topics that are created with the brokers' defaults.
+ */
+final class Strimzi {
+
+  static final String SOURCE = "https://strimzi.io/docs/operators/latest/deploying";
+
+  private static final String SPREAD =
+      "a topologySpreadConstraint on "
+          + Scheduling.ZONE
+          + " (maxSkew: 1, minDomains: 3, DoNotSchedule)";
+
+  private final Manifests manifests;
+  private final Resource kafka;
+  private final List<Resource> poolResources;
+  private final List<NodePool> pools = new ArrayList<>();
+  private final List<NodePool> brokers;
+  private final List<NodePool> controllers;
+  private final List<Risk> risks = new ArrayList<>();
+
+  Strimzi(Manifests manifests, Resource kafka) {
+    this.manifests = manifests;
+    this.kafka = kafka;
+    boolean legacy =
+        kafka.spec("kafka", "replicas").isPresent()
+            && kafka.spec("zookeeper").isPresent()
+            && !kafka.annotation("strimzi.io/node-pools").text().equals("enabled");
+    poolResources = legacy ? List.of() : members("KafkaNodePool");
+    poolResources.stream()
+        .filter(pool -> !pool.spec("replicas").text().equals("0"))
+        .forEach(pool ->
+            pools.add(
+                NodePool.of(
+                    kafka,
+                    "kafka",
+                    pool.deployedName(),
+                    pool.spec(),
+                    Values.texts(pool.spec("roles")))));
+    if (legacy) {
+      pools.add(NodePool.of(kafka, "kafka", "kafka", kafka.spec("kafka"), List.of("broker")));
+    }
+    if (withRole("controller").isEmpty() && kafka.spec("zookeeper").isPresent()) {
+      pools.add(
+          NodePool.of(
+              kafka, "zookeeper", "zookeeper", kafka.spec("zookeeper"), List.of("controller")));
+    }
+    brokers = withRole("broker");
+    controllers = withRole("controller");
+  }
+
+  static boolean hasCluster(Manifests manifests, Resource topic) {
+    return manifests.all("Kafka").stream()
+        .anyMatch(kafka -> isMember(topic, kafka) && Manifests.shareNamespace(topic, kafka));
+  }
+
+  private static boolean isMember(Resource member, Resource kafka) {
+    return List.of(kafka.name(), kafka.deployedName())
+        .contains(member.node().get("metadata", "labels", "strimzi.io/cluster").text());
+  }
+
+  private List<Resource> members(String kind) {
+    return manifests.referringTo(kafka, kind, each -> isMember(each, kafka));
+  }
+
+  private List<NodePool> withRole(String role) {
+    return pools.stream().filter(pool -> pool.roles().contains(role)).toList();
+  }
+
+  Inventory read() {
+    String id = manifests.id(kafka);
+    Optional<Resource> patched =
+        poolResources.stream().filter(pool -> pool.unresolved() != null).findFirst();
+    if (patched.isPresent()) {
+      return KubernetesReader.skipping(KubernetesReader.unresolved(manifests, patched.get()));
+    }
+    if (brokers.isEmpty()
+        || controllers.isEmpty()
+        || poolResources.stream().map(Resource::name).distinct().count() < poolResources.size()) {
+      return KubernetesReader.skipping(
+          new Skipped(
+              kafka.location(),
+              id
+                  + " has node pools for brokers or controllers that are missing from these files,"
+                  + " or defined twice"));
+    }
+    List<DataStore> stores = new ArrayList<>();
+    List<Skipped> skipped = new ArrayList<>();
+    List<Resource> topics = members("KafkaTopic");
+    if (topics.isEmpty()
+        || !Values.isFalse(kafka.spec("kafka", "config", "auto.create.topics.enable"))) {
+      stores.add(
+          store(id, kafka)
+              .addName(kafka.deployedName())
+              .addFallback(volume(pools).fallback())
+              .addChange(
+                  volume(pools).retaining("Use persistent-claim storage with deleteClaim: false."))
+              .build());
+    }
+    for (Resource topic : topics) {
+      if (topic.unresolved() == null) {
+        stores.add(topic(topic));
+      } else {
+        skipped.add(KubernetesReader.unresolved(manifests, topic));
+      }
+    }
+    clusterRisks(id);
+    return new Inventory(stores, risks.stream().distinct().toList(), skipped);
+  }
+
+  private DataStore topic(Resource topic) {
+    // One topic can be deployed to each of several alternative definitions of a cluster.
+    boolean ambiguous =
+        manifests.find(topic, "Kafka", kafka.name()).isEmpty()
+            || manifests.named("Kafka", kafka.name()).stream()
+                    .filter(each ->
+                        Manifests.shareNamespace(topic, each) && manifests.belongsTo(topic, each))
+                    .count()
+                > 1;
+    boolean unmanaged = Values.isFalse(topic.annotation("strimzi.io/managed"));
+    return store(manifests.id(topic) + (ambiguous ? "@" + manifests.id(kafka) : ""), topic)
+        .addName(
+            topic.spec("topicName").isPresent()
+                ? topic.spec("topicName").text()
+                : topic.deployedName())
+        .addFallback(
+            volume(brokers)
+                .withRetained(
+                    Fact.documented(
+                        unmanaged,
+                        "deleting the KafkaTopic "
+                            + (unmanaged ? "leaves" : "deletes")
+                            + " the topic",
+                        SOURCE))
+                .fallback())
+        .deletionProtection(
+            Values.isFalse(kafka.spec("kafka", "config", "delete.topic.enable"))
+                ? Fact.of(true, "delete.topic.enable is false")
+                : Fact.of(false))
+        .build();
+  }
+
+  private DataStore.Builder store(String id, Resource resource) {
+    Volume volume = volume(brokers);
+    String voters = kafka.spec("zookeeper").isPresent() ? "ZooKeeper servers" : "controllers";
+    DataStore.Builder store =
+        DataStore.builder(id, "Kafka", "Strimzi", resource.location(), volume.storage())
+            .restart(Scheduling.RESCHEDULED)
+            .coordinators(
+                NodePool.spread(controllers, pools)
+                    .majorityOf(NodePool.count(controllers, voters)));
+    Stream.of("-kafka-bootstrap", "-kafka-brokers")
+        .flatMap(suffix -> kafka.hostNames(kafka.deployedName() + suffix).stream())
+        .forEach(store::addName);
+    KafkaPartition partition = partition(resource);
+    partition.applyTo(store);
+    risks.addAll(partition.risks(id, setting(resource, "unclean.leader.election.enable")));
+    addSpreadChanges(store, partition, voters);
+    if (volume.worst().compareTo(Storage.ZONE) < 0) {
+      store.addChange(
+          new Change(
+              volume.location(),
+              "Use persistent-claim storage whose class has network-attached disks.",
+              changed -> changed.storage(Fact.of(Storage.ZONE))));
+    }
+    store.addFallback(
+        isMirrored()
+            ? new Fallback(
+                Fact.unknown(
+                    List.of(Set.of(), EnumSet.allOf(Failure.class)),
+                    "MirrorMaker 2 may copy the topic to another cluster"),
+                Fact.of(Loss.RECENT),
+                Fact.of(Downtime.MANUAL))
+            : BackupJob.missing("these files define no copy outside the cluster"));
+    return store.addChange(
+        BackupJob.adding(
+            resource.location(),
+            "Copy the records to another region, with MirrorMaker 2 or a sink connector.",
+            Loss.RECENT));
+  }
+
+  private void addSpreadChanges(DataStore.Builder store, KafkaPartition partition, String voters) {
+    store.addChange(
+        new Change(
+            brokers.getFirst().scheduling().pod().location(),
+            "Give the brokers "
+                + SPREAD
+                + (partition.rackAware() ? "." : ", and set kafka.rack.topologyKey to that label."),
+            changed ->
+                brokers.equals(controllers) && Values.least(partition.brokers()) >= 3
+                    ? changed
+                        .zones(Fact.of(3))
+                        .coordinators(Spread.THREE_ZONES.majorityOf(partition.brokers()))
+                    : changed.zones(Fact.of(3))));
+    store.addChange(
+        new Change(
+            controllers.getFirst().spec().location(),
+            "Run 3 " + voters + " with " + SPREAD + ".",
+            changed -> changed.coordinators(Spread.THREE_ZONES.majorityOf(Fact.of(3)))));
+  }
+
+  private boolean isMirrored() {
+    return manifests.all("KafkaMirrorMaker2").stream()
+        .flatMap(maker ->
+            Stream.concat(
+                maker.spec("clusters").items().stream(),
+                maker.spec("mirrors").items().stream().map(mirror -> mirror.get("source"))))
+        .anyMatch(source ->
+            source.get("bootstrapServers").text().startsWith(kafka.deployedName() + "-kafka-"));
+  }
+
+  private KafkaPartition partition(Resource resource) {
+    Node own = resource.spec("replicas");
+    String key = own.isPresent() ? "replicas" : "default.replication.factor";
+    return new KafkaPartition(
+        NodePool.count(brokers, "brokers"),
+        NodePool.spread(brokers, pools),
+        Scheduling.isZone(kafka.spec("kafka", "rack", "topologyKey")),
+        key,
+        Values.firstPresent(own, kafka.spec("kafka", "config", key)),
+        setting(resource, "min.insync.replicas"));
+  }
+
+  private Node setting(Resource topic, String key) {
+    return Values.firstPresent(topic.spec("config", key), kafka.spec("kafka", "config", key));
+  }
+
+  private Volume volume(List<NodePool> of) {
+    return Volume.weakest(
+        of.stream().map(pool -> pool.volume(new Volumes(manifests, kafka))).toList());
+  }
+
+  private void clusterRisks(String id) {
+    pools.forEach(pool -> risks.addAll(pool.scheduling().risks(id, pool.replicas())));
+    KafkaPartition defaults = partition(kafka);
+    risks.addAll(defaults.offsetRisks(id, setting(kafka, "offsets.topic.replication.factor")));
+    if (defaults.rackAware()
+        && Values.most(defaults.spread().zones()) == 1
+        && Values.most(defaults.brokers()) > 1) {
+      risks.add(
+          new Risk(
+              "rack-without-spread",
+              id,
+              kafka.spec("kafka", "rack").location(),
+              Urgency.RISK,
+              "rack assigns replicas to the zones that have brokers, but does not spread the"
+                  + " brokers over zones.",
+              "Give the brokers " + SPREAD + ".",
+              SOURCE));
+    }
+    if (volume(pools).isEphemeral()) {
+      risks.add(
+          new Risk(
+              "ephemeral-data",
+              id,
+              volume(pools).location(),
+              Urgency.RISK,
+              "The records or the cluster's metadata are on ephemeral storage, and are lost if"
+                  + " those pods are replaced together.",
+              "Use persistent-claim storage.",
+              SOURCE));
+    }
+  }
+}

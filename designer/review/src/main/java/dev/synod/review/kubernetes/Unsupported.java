@@ -1,0 +1,78 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.review.container.Container;
+import dev.synod.review.container.SlashPaths;
+import dev.synod.review.container.Values;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Node;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes resources that define a data store which cannot be reviewed. */
+final class Unsupported {
+
+  private static final Pattern KINDS =
+      Pattern.compile(
+          "(?i)(percona(server|xtradb|pg)?)?(postgres(ql)?|mysql|mariadb|mongodb|redis"
+              + "|valkey|cassandra|k8ssandra"
+              + "|scylla|crdb|tidb|vitess|innodb|etcd|zookeeper|kafka|redpanda|rabbitmq"
+              + "|elasticsearch|opensearch"
+              + "|clickhouse|couchbase|dragonfly|kubegres|sg|yb|db|rds|sql|cloudsql"
+              + "|perconaxtradb|perconapg)"
+              + "(cluster|community|datacenter|replication|failover|installation|instance"
+              + "|enterprisecluster)?");
+
+  private Unsupported() {}
+
+  static List<Skipped> of(Resource resource) {
+    if (resource.group().contains(".")
+        && (KINDS.matcher(resource.kind()).matches()
+            || (resource.kind().matches("Cluster|Instance|DatabaseInstance|Tenant")
+                && resource.group().matches(".*(kubeblocks|postgres|rds\\.|sql\\.|min\\.io).*")))) {
+      return List.of(
+          new Skipped(
+              resource.location(),
+              resource.qualifiedName()
+                  + " belongs to the operator "
+                  + resource.group()
+                  + "; the supported operators are CloudNativePG and Strimzi"));
+    }
+    return switch (resource.kind()) {
+      case "HelmRelease", "HelmChart" ->
+          Stream.of(
+                  resource.spec("chart", "spec", "chart"),
+                  resource.spec("chartRef", "name"),
+                  resource.spec("chart"),
+                  resource.node().get("metadata", "name"))
+              .flatMap(name -> chart(name, resource.spec("values")).stream())
+              .limit(1)
+              .toList();
+      case "Application", "ApplicationSet" ->
+          Stream.of(resource.spec(), resource.spec("template", "spec"))
+              .flatMap(spec ->
+                  Stream.concat(
+                      Stream.of(spec.get("source")), spec.get("sources").items().stream()))
+              .flatMap(
+                  source -> chart(source.get("chart"), source.get("helm", "valuesObject")).stream())
+              .toList();
+      default -> List.of();
+    };
+  }
+
+  static Optional<Skipped> chart(Node chart, Node values) {
+    String name = SlashPaths.name(chart.text()).replaceFirst("[?@].*", "");
+    boolean bundled =
+        values.entries().entrySet().stream()
+            .anyMatch(entry ->
+                Container.isStoreName(entry.getKey())
+                    && Values.isTrue(entry.getValue().get("enabled")));
+    return !name.isEmpty() && (bundled || name.equals("cluster") || Container.isStoreName(name))
+        ? Optional.of(
+            new Skipped(
+                chart.location(),
+                "the Helm chart " + name + " is not rendered; review the output of helm template"))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,201 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Fallback;
+import dev.synod.review.container.BackupJob;
+import dev.synod.review.container.Container;
+import dev.synod.review.container.ContainerStores;
+import dev.synod.review.container.SlashPaths;
+import dev.synod.review.container.Values;
+import dev.synod.review.container.Volume;
+import dev.synod.review.container.Workload;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import dev.synod.review.source.Risk.Urgency;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the built-in workloads that run a data store. */
+final class Workloads {
+
+  static final Set<String> KINDS =
+      Set.of(
+          "StatefulSet",
+          "Deployment",
+          "Pod",
+          "ReplicaSet",
+          "ReplicationController",
+          "DaemonSet",
+          "DeploymentConfig");
+
+  private static final String SOURCE =
+      "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/";
+
+  private final Manifests manifests;
+  private final List<Workload> workloads = new ArrayList<>();
+  private final List<Risk> risks = new ArrayList<>();
+  private final List<Skipped> skipped = new ArrayList<>();
+
+  Workloads(Manifests manifests) {
+    this.manifests = manifests;
+  }
+
+  void add(Resource resource) {
+    // An export of a live cluster has the pods as well as the resource that owns them.
+    if (resource.node().get("metadata", "ownerReferences").items().stream()
+        .anyMatch(owner ->
+            !manifests.named(owner.get("kind").text(), owner.get("name").text()).isEmpty())) {
+      return;
+    }
+    Pods pods = new Pods(manifests, resource);
+    List<Container> servers = pods.containers().stream().filter(Container::isServer).toList();
+    if (servers.isEmpty()) {
+      if (resource.spec("volumeClaimTemplates").isPresent()
+          || pods.containers().stream().anyMatch(each -> keepsState(resource, each))) {
+        skip(resource, "may store data, but does not run a known database image");
+      }
+    } else if (resource.unresolved() != null) {
+      skipped.add(KubernetesReader.unresolved(manifests, resource));
+    } else if (resource.spec("replicas").text().equals("0")) {
+      skip(resource, "is scaled to 0 replicas");
+    } else if (resource.node().get("apiVersion").text().equals("apps/v1")
+        && !resource.spec("selector").isPresent()
+        && pods.labels().isEmpty()
+        && resource.origin().equals(SlashPaths.normalize(resource.location().file()))) {
+      skip(
+          resource, "has no selector, so it seems to be a patch; review it with its kustomization");
+    } else {
+      for (int i = 0; i < servers.size(); i++) {
+        add(pods, servers.get(i), manifests.id(resource) + (i == 0 ? "" : "/" + (i + 1)));
+      }
+    }
+  }
+
+  private void add(Pods pods, Container server, String id) {
+    Resource resource = pods.owner();
+    Node count =
+        resource.kind().equals("DaemonSet")
+            ? Values.unknown(resource.location())
+            : resource.spec("replicas");
+    Fact<Integer> replicas = Values.count(count, "replicas", SOURCE);
+    Scheduling scheduling = new Scheduling(pods.template().get("spec"), pods.labels());
+    risks.addAll(scheduling.risks(manifests.id(resource), replicas));
+    checkStrategy(resource, server, id);
+    ExternalBackups backups = new ExternalBackups(manifests, resource);
+    List<Fallback> velero =
+        backups.velero(pods.labels(), pods.template().get("metadata", "annotations"));
+    if (server.mounts().values().stream()
+        .anyMatch(volume -> volume.storage().possible().equals(List.of(Storage.HOST)))) {
+      velero =
+          velero.stream()
+              .map(each ->
+                  BackupJob.uncertain(
+                      "Velero does not back up every kind of local volume", each.loss()))
+              .toList();
+    }
+    List<Container> companions =
+        pods.withInitContainers().stream().filter(each -> !each.equals(server)).toList();
+    List<BackupJob> jobs = new ArrayList<>(backups.jobs());
+    pods.containers().stream()
+        .filter(each -> !each.isServer())
+        .forEach(each -> jobs.add(new BackupJob("a sidecar", List.of(each), "")));
+    workloads.add(
+        new Workload(
+            id,
+            scope(resource),
+            names(pods),
+            Workload.Platform.KUBERNETES,
+            resource.location(),
+            server,
+            companions,
+            replicas,
+            scheduling.spread(),
+            resource.kind().equals("Pod")
+                ? Fact.of(Downtime.MANUAL, "nothing recreates a Pod without a controller")
+                : Scheduling.RESCHEDULED,
+            velero,
+            jobs));
+  }
+
+  private void checkStrategy(Resource resource, Container server, String id) {
+    if (resource.kind().equals("Deployment")
+        && server.mounts().values().stream().anyMatch(Volume::shared)
+        && resource.spec("strategy", "type").text().matches("|RollingUpdate")
+        && !resource.spec("strategy", "rollingUpdate", "maxSurge").text().matches("0%?")) {
+      risks.add(
+          new Risk(
+              "rolling-update-on-one-volume",
+              id,
+              resource.spec("strategy").location(),
+              Urgency.RISK,
+              "A rolling update starts a second server on the same volume before it stops the"
+                  + " first. The rollout hangs, or both write to the same files.",
+              "Set strategy.type to Recreate, or use a StatefulSet.",
+              SOURCE));
+    }
+  }
+
+  Inventory inventory() {
+    return Inventory.of(
+        List.of(
+            ContainerStores.of(workloads),
+            new Inventory(List.of(), risks.stream().distinct().toList(), skipped)));
+  }
+
+  /** Alternative definitions of one workload must not be taken for members of one cluster. */
+  private String scope(Resource resource) {
+    String directory = SlashPaths.parent(resource.origin());
+    List<Resource> namesakes =
+        manifests.named(resource.kind(), resource.name()).stream()
+            .filter(each -> each.qualifiedName().equals(resource.qualifiedName()))
+            .toList();
+    boolean alternatives =
+        namesakes.stream()
+                .filter(each -> SlashPaths.parent(each.origin()).equals(directory))
+                .count()
+            > 1;
+    // A chart that is rendered to a directory has a subdirectory for each role.
+    return resource.namespace()
+        + " "
+        + (alternatives
+            ? resource.origin()
+            : directory.replaceFirst(
+                "(^|/)(templates/.*|master|primary|replicas?|slaves?|sentinel)$", ""));
+  }
+
+  private List<String> names(Pods pods) {
+    Resource resource = pods.owner();
+    Set<Map.Entry<String, String>> labels = pods.labels().entrySet();
+    Set<String> names = new LinkedHashSet<>(List.of(resource.deployedName()));
+    manifests
+        .referringTo(
+            resource,
+            "Service",
+            service ->
+                !service.spec("selector").entries().isEmpty()
+                    && labels.containsAll(Labels.of(service.spec("selector")).entrySet()))
+        .forEach(service -> names.addAll(resource.hostNames(service.deployedName())));
+    if (!resource.spec("serviceName").text().isEmpty()) {
+      names.addAll(
+          resource.hostNames(
+              resource.prefix() + resource.spec("serviceName").text() + resource.suffix()));
+    }
+    return List.copyOf(names);
+  }
+
+  private static boolean keepsState(Resource resource, Container container) {
+    return container.suggestsStore(resource.name())
+        || container.mounts().values().stream().anyMatch(Volume::shared);
+  }
+
+  private void skip(Resource resource, String reason) {
+    skipped.add(new Skipped(resource.location(), manifests.id(resource) + " " + reason));
+  }
+}

@@ -14,16 +14,21 @@ import java.util.List;
  */
 public final class RandomDecider implements Decider {
 
-  private static final int MOST_STALLS = 8;
+  /**
+   * The stalls of a run add up to at most this, so that they exceed no ordinary timeout. A limit on
+   * their number would be used up by the set-up or a busy loop, before the race begins.
+   */
+  private static final long STALL_BUDGET_MICROS = 300_000;
 
   private final Prng random;
   private final double preemption;
   private final double reordering;
   private final double stalling;
+  private final boolean longStalls;
   private final double faulting;
   private final long faultKinds;
   private int faultsLeft;
-  private int stallsLeft = MOST_STALLS;
+  private long stallMicrosLeft = STALL_BUDGET_MICROS;
 
   /** Creates a decider that injects at most this many faults. */
   public RandomDecider(long seed, int faultLimit) {
@@ -31,6 +36,8 @@ public final class RandomDecider implements Decider {
     preemption = random.any(List.of(1.0 / 64, 1.0 / 16, 1.0 / 4, 1.0 / 2, 1.0, 1.0));
     reordering = random.any(List.of(1.0 / 6, 1.0 / 3, 1.0 / 2, 1.0));
     stalling = random.any(List.of(0.0, 1.0 / 128, 1.0 / 32, 1.0 / 8));
+    // Only the longest stalls let another thread complete a remote call.
+    longStalls = new Prng(seed).split("stalls").unit() < 0.5;
     faulting = random.any(List.of(0.0, 0.0, 1.0 / 64, 1.0 / 16, 1.0 / 8, 1.0 / 3));
     // A bit for each kind of fault, set with a probability of 3/4.
     long half = random.nextLong();
@@ -63,13 +70,21 @@ public final class RandomDecider implements Decider {
 
   @Override
   public int number(Decision.Kind kind, long key, int bound) {
-    if (kind == Decision.Kind.STALL) {
-      if (stallsLeft == 0 || random.unit() >= stalling) {
-        return 0;
-      }
-      stallsLeft--;
+    return kind == Decision.Kind.STALL ? stall(bound) : below(bound);
+  }
+
+  /** Returns 0, or n for a stall of 2^(n - 1) microseconds. */
+  private int stall(int bound) {
+    if (random.unit() >= stalling) {
+      return 0;
     }
-    return below(bound);
+    int number = longStalls ? bound - 1 - below(2) : below(bound);
+    long micros = (1L << number) / 2;
+    if (micros > stallMicrosLeft) {
+      return 0;
+    }
+    stallMicrosLeft -= micros;
+    return number;
   }
 
   @Override

@@ -1,0 +1,156 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.synod</groupId>
+    <artifactId>synod</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>synod-example-library-bugs</artifactId>
+  <name>Synod: example, library bugs</name>
+  <description>Simulated tests that find known bugs in published libraries.</description>
+
+  <properties>
+    <java.module>com.example.bugs</java.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The scenarios are compiled against these versions. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>4.40.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-jdbc</artifactId>
+      <version>6.4.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.failsafe</groupId>
+      <artifactId>failsafe</artifactId>
+      <version>3.2.3</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-circuitbreaker</artifactId>
+      <version>1.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-pool2</artifactId>
+      <version>2.13.1</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- A class path has one version of each library, so the tests load the others from here. -->
+          <execution>
+            <id>releases</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+              <goal>properties</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.basedir}/target/releases</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>net.javacrumbs.shedlock</groupId>
+                  <artifactId>shedlock-core</artifactId>
+                  <version>4.39.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-jdbc</artifactId>
+                  <version>5.4.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-jdbc</artifactId>
+                  <version>5.5.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-jdbc</artifactId>
+                  <version>6.3.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>dev.failsafe</groupId>
+                  <artifactId>failsafe</artifactId>
+                  <version>3.2.2</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.resilience4j</groupId>
+                  <artifactId>resilience4j-circuitbreaker</artifactId>
+                  <version>1.0.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.commons</groupId>
+                  <artifactId>commons-pool2</artifactId>
+                  <version>2.12.1</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <!-- The tests need the agent's jar, so they follow the package phase. -->
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+            <configuration>
+              <argLine>-Xmx2g -XX:+UseSerialGC ${synod.tests.jit} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

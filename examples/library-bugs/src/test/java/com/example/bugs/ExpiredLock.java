@@ -18,7 +18,7 @@ public final class ExpiredLock implements Simulation.Test {
   private final DataSource h2 = LockTable.empty();
 
   @Override
-  public void run(SimulatedRun run) {
+  public void run(SimulatedRun run) throws InterruptedException {
     DataSource database = run.jdbc(h2);
     for (String instance : List.of("a", "b")) {
       DefaultLockRepository repository = new DefaultLockRepository(database, instance);
@@ -43,5 +43,6 @@ public final class ExpiredLock implements Simulation.Test {
             }
           });
     }
+    run.join();
   }
 }

@@ -28,7 +28,7 @@ record FailureReport(String name, Path directory, boolean annotated) {
             .formatted(
                 seed,
                 failure.text().apply(title(seed)),
-                Explanation.of(lines).orElseGet(() -> lastEvents(lines)),
+                Explanation.of(lines).orElseGet(() -> lastEvents(Repetitions.collapse(lines))),
                 writeTrace(seed, trace),
                 annotated ? "" : "Simulation.replay(" + seed + "), or ",
                 Simulation.SEED_PROPERTY,

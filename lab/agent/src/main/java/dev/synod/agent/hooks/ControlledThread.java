@@ -31,6 +31,9 @@ public final class ControlledThread {
   /** While this is positive, the thread has no optional switch points. */
   int quiet;
 
+  /** Whether the thread has passed an optional switch point since it last began a task. */
+  boolean sharesState;
+
   private ControlledThread(Thread thread, Control control) {
     this.thread = thread;
     this.control = control;

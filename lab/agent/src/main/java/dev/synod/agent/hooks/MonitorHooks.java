@@ -32,6 +32,7 @@ public final class MonitorHooks {
     try {
       Control control = me.suspend();
       if (!quiet && me.quiet == 0) {
+        me.sharesState = true;
         control.switchPoint();
       }
       control.enter(monitor, quiet);

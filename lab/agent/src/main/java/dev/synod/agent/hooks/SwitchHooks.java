@@ -12,11 +12,31 @@ public final class SwitchHooks {
       try {
         Control control = me.suspend();
         if (me.quiet == 0) {
+          me.sharesState = true;
           control.switchPoint();
         }
       } finally {
         me.resume();
       }
+    }
+  }
+
+  /** Precedes the code of a task. */
+  public static void beforeTask() {
+    ControlledThread me = ControlledThread.current();
+    if (me != null) {
+      me.sharesState = false;
+    }
+  }
+
+  /**
+   * Separates a task's last action from the completion of its future. A task without switch points
+   * gets none here either, because frameworks use such tasks to fill their caches.
+   */
+  public static void afterTask() {
+    ControlledThread me = ControlledThread.current();
+    if (me != null && me.sharesState) {
+      switchPoint();
     }
   }
 

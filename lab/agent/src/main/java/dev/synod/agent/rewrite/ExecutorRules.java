@@ -4,6 +4,7 @@ import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 
 import dev.synod.agent.hooks.ExecutorHooks;
+import dev.synod.agent.hooks.SwitchHooks;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -40,6 +41,8 @@ final class ExecutorRules {
   private static final Hook CONTINUATIONS = hook("hasContinuations");
   private static final Hook BEGIN_TASK = hook("beginTask");
   private static final Hook END_TASK = hook("endTask");
+  private static final Hook BEFORE_TASK = Hook.of(SwitchHooks.class, "beforeTask");
+  private static final Hook AFTER_TASK = Hook.of(SwitchHooks.class, "afterTask");
 
   private ExecutorRules() {}
 
@@ -79,7 +82,23 @@ final class ExecutorRules {
             (owner, method) ->
                 method.instructions.insert(
                     Bodies.calls(method, "isSupported").getFirst(), CONTINUATIONS.call())));
+    rules.add(switchAfterTask(POOL, "runWorker(", "run"));
+    rules.add(switchAfterTask(CONCURRENT + "FutureTask", "run(", "call"));
+    rules.add(switchAfterTask(FUTURE + "$AsyncRun", "run(", "run"));
+    rules.add(switchAfterTask(FUTURE + "$AsyncSupply", "run(", "get"));
     return rules;
+  }
+
+  private static Rule switchAfterTask(String type, String caller, String task) {
+    return new Rule.Edit(
+        type,
+        caller,
+        (owner, method) -> {
+          for (MethodInsnNode call : Bodies.calls(method, task)) {
+            method.instructions.insertBefore(call, BEFORE_TASK.call());
+            method.instructions.insert(call, AFTER_TASK.call());
+          }
+        });
   }
 
   private static Hook hook(String name) {

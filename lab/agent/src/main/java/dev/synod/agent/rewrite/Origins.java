@@ -49,7 +49,7 @@ final class Origins {
           org/mockito/ net/bytebuddy/ org/objenesis/ javassist/ net/sf/cglib/ org/assertj/
           org/hamcrest/ io/mockk/ org/apache/maven/ org/gradle/ worker/org/gradle/ com/intellij/
           org/postgresql/ com/mysql/ org/mariadb/ org/h2/ org/hsqldb/ org/sqlite/ oracle/
-          com/microsoft/sqlserver/ com/zaxxer/hikari/ com/alibaba/druid/ org/flywaydb/ liquibase/
+          com/microsoft/sqlserver/ com/alibaba/druid/ org/flywaydb/ liquibase/
           org/testcontainers/ org/apache/catalina/ org/apache/tomcat/ org/apache/coyote/
           org/apache/juli/ org/apache/el/ org/eclipse/jetty/ io/undertow/ kotlin/reflect/
           kotlin/jvm/ org/codehaus/groovy/ groovy/

@@ -23,6 +23,7 @@ class OriginsTest {
     "shop/Cart$$SpringCGLIB$$0, /shop/target/classes/, FRAMEWORK",
     "org/hibernate/Session, /lib/hibernate.jar, FRAMEWORK",
     "org/springframework/integration/Lock, /lib/integration.jar, LIBRARY",
+    "com/zaxxer/hikari/pool/HikariPool, /lib/hikari.jar, LIBRARY",
     "org/other/Pool, /shop/target/lib/pool.jar, LIBRARY",
     "org/pool/Pool$Entry, /lib/pool.jar, PROJECT",
     "org/pooling/Pool, /lib/pooling.jar, LIBRARY",

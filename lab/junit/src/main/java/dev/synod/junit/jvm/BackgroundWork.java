@@ -53,8 +53,6 @@ final class BackgroundWork {
       return false;
     }
     // A thread that waits for a statement, a call or the end of a pause is runnable to the JVM.
-    return !link.runner.carrier().isWaiting()
-        || link.waits.state() == Thread.State.RUNNABLE
-        || link.task.continuesSoon();
+    return !link.waits.isBlocked() || link.task.continuesSoon();
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.junit.jvm;
 
 import dev.synod.junit.run.TestScope;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /**
  * Limits the optional switch points of a run. Each one costs a step, so correct code that merely
@@ -11,6 +12,12 @@ import java.util.Locale;
 final class SwitchBudget {
 
   private static final int WIDEST_SHIFT = 30;
+
+  /** Where a test first reached the limit, so that all of its runs share one caveat. */
+  private record Place(String line) implements AutoCloseable {
+    @Override
+    public void close() {}
+  }
 
   private final TestScope scope;
   private final long unlimited;
@@ -26,18 +33,20 @@ final class SwitchBudget {
   }
 
   /** Returns whether the next switch point is used. */
-  boolean allows() {
+  boolean allows(Supplier<String> where) {
     if (skipping > 0) {
       skipping--;
       return false;
     }
     if (used == unlimited) {
+      Place first = scope.shared(Place.class, Place.class, () -> new Place(where.get()));
       scope.caveat(
           String.format(
               Locale.ROOT,
               "Some runs passed more than %,d switch points, and used only a sample of the rest"
-                  + " (see withSteps).",
-              unlimited));
+                  + " (see withSteps). A busy loop%s may be the cause.",
+              unlimited,
+              first.line()));
     }
     if (++used > unlimited) {
       skipping = 1L << Math.min(WIDEST_SHIFT, (used - unlimited) / perDoubling);

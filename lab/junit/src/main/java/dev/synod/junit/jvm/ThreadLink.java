@@ -81,8 +81,10 @@ final class ThreadLink implements Control {
       return;
     }
     spins.poll();
-    if (threads.roster().size() > 1 && !runner.isKilled() && run.budget.allows()) {
-      threads.preempt(waits::libraryLine);
+    if (threads.roster().size() > 1
+        && !runner.isKilled()
+        && run.budget.allows(waits::libraryLine)) {
+      threads.preempt(waits::switchLine);
     }
   }
 

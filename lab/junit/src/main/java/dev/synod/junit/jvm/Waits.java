@@ -30,6 +30,9 @@ final class Waits {
   private @Nullable Supplier<String> reason;
   private String library = "";
 
+  /** Whether the current wait is over. */
+  private BooleanSupplier over = () -> true;
+
   /** Computed ahead, because a deadlock is reported after its threads have released their locks. */
   private String description = "";
 
@@ -51,7 +54,7 @@ final class Waits {
   boolean interruptibly(
       List<Runner> waiters, BooleanSupplier condition, long nanos, Supplier<String> what)
       throws InterruptedException {
-    boolean shown = begin(nanos, what);
+    boolean shown = begin(condition, nanos, what);
     try {
       boolean holds = runner.await(waiters, condition, threads.deadline(nanos), () -> description);
       if (!holds) {
@@ -67,7 +70,7 @@ final class Waits {
   }
 
   void uninterruptibly(BooleanSupplier condition, long nanos, Supplier<String> what) {
-    begin(nanos, what);
+    begin(condition, nanos, what);
     try {
       runner.awaitUninterruptibly(self, condition, threads.deadline(nanos), () -> description);
     } finally {
@@ -81,9 +84,11 @@ final class Waits {
     runner.awaitUninterruptibly(self, () -> false, threads.deadline(nanos), () -> "spins");
   }
 
-  private boolean begin(long nanos, Supplier<String> what) {
+  private boolean begin(BooleanSupplier condition, long nanos, Supplier<String> what) {
     requireAlive();
     state = nanos == FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+    long deadline = threads.deadline(nanos);
+    over = () -> condition.getAsBoolean() || threads.now() >= deadline;
     task.beginWait(nanos);
     if (!threads.isTraced()) {
       description = "waits";
@@ -116,6 +121,16 @@ final class Waits {
     threads.wake(self);
   }
 
+  /**
+   * Returns whether the thread is in one of the JVM's waits and cannot continue. It may still be
+   * ready to run, because other threads get a turn just before it blocks.
+   */
+  boolean isBlocked() {
+    return state != Thread.State.RUNNABLE
+        && (runner.carrier().isWaiting()
+            || !(over.getAsBoolean() || runner.carrier().isInterrupted()));
+  }
+
   Thread.State state() {
     return state;
   }
@@ -133,6 +148,11 @@ final class Waits {
       String line = libraryLine();
       threads.note(() -> event.get() + line);
     }
+  }
+
+  /** The JDK's own code has only one kind of optional switch point. */
+  String switchLine() {
+    return Objects.requireNonNullElse(libraryPlace(), " at the end of its task");
   }
 
   String libraryLine() {

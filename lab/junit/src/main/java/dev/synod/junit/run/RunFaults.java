@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the faults of a run, and injects those that concern threads and processes. */
@@ -115,12 +116,12 @@ public final class RunFaults {
   }
 
   /** May make the thread late, as an operating system does. Exact timers would hide races. */
-  void atSwitchPoint(Runner me) {
+  void atSwitchPoint(Runner me, Supplier<String> where) {
     if (!stopped && enabled.contains(Fault.PAUSE)) {
       int exponent = decider.number(Kind.STALL, me.nextKey(Kind.STALL), STALL_EXPONENTS + 1);
       if (exponent > 0) {
         long nanos = 1_000L << (exponent - 1);
-        threads.note(() -> "is descheduled for " + Trace.time(nanos));
+        threads.note(() -> "is descheduled for " + Trace.time(nanos) + where.get());
         me.delay(nanos, () -> "is descheduled");
       }
     }

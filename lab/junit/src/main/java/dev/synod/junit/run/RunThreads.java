@@ -180,7 +180,7 @@ public final class RunThreads {
             new Trace.Line(
                 instant, me.name, new Event.Note("is preempted" + where.get()), me.place));
       }
-      faults.atSwitchPoint(me);
+      faults.atSwitchPoint(me, where);
     }
   }
 

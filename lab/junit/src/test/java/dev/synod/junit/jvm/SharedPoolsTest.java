@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -251,5 +252,42 @@ class SharedPoolsTest {
       thread.join();
       assertThatThrownBy(waits::get).hasCauseInstanceOf(InterruptedException.class);
     });
+  }
+
+  @Test
+  void joinReturnsAsSoonAsTheWorkersAreIdle() {
+    Simulation.seeds(60)
+        .run(run -> {
+          AtomicInteger done = new AtomicInteger();
+          Executors.newFixedThreadPool(1).execute(done::incrementAndGet);
+          ForkJoinPool.commonPool().execute(done::incrementAndGet);
+          run.join();
+          assertThat(done).hasValue(2);
+          assertThat(run.nanoTime()).isLessThan(SECONDS.toNanos(1));
+        });
+  }
+
+  @Test
+  void anotherThreadCanRunBetweenTheLastActionOfATaskAndItsCompletion() {
+    List<Function<Runnable, Future<?>>> executors =
+        List.of(
+            task -> Executors.newFixedThreadPool(1).submit(task),
+            CompletableFuture::runAsync,
+            task ->
+                CompletableFuture.supplyAsync(() -> {
+                  task.run();
+                  return true;
+                }));
+    for (Function<Runnable, Future<?>> executor : executors) {
+      Simulation.Test test =
+          run -> {
+            AtomicInteger done = new AtomicInteger();
+            Future<?> task = executor.apply(() -> done.set(1));
+            assertThat(done.get() == 0 || task.isDone()).as("complete").isTrue();
+          };
+      assertThatThrownBy(() -> Simulation.seeds(1000).run(test))
+          .isInstanceOf(AssertionError.class)
+          .hasMessageContaining("[complete]");
+    }
   }
 }

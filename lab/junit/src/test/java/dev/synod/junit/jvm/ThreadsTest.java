@@ -298,4 +298,18 @@ class ThreadsTest {
     assertThat(((ReentrantLock) lock).isLocked()).isFalse();
     assertThat(((ReentrantLock) lock).hasQueuedThreads()).isFalse();
   }
+
+  @Test
+  void aPollingLoopDoesNotHideEarlierEvents() {
+    Simulation.Test test =
+        run -> {
+          run.note("the cause");
+          for (int poll = 1; poll <= 100; poll++) {
+            Thread.sleep(poll);
+          }
+          throw new AssertionError();
+        };
+    assertThatThrownBy(() -> Simulation.seeds(1).run(test))
+        .hasMessageContainingAll("the cause", "(99 similar events)");
+  }
 }

@@ -231,7 +231,8 @@ public final class Scheduler {
         LockSupport.park(this);
       }
     }
-    throw new ProcessCrashedError(me.process.name());
+    throw new ProcessCrashedError(
+        me.process.crashed() ? me.process.name() + " has crashed" : "the simulated run has ended");
   }
 
   void await(List<SimulatedThread> waiters, String what, SimulatedProcess process, long deadline)

@@ -50,7 +50,7 @@ public record Container(
 
   /** Returns whether it runs the server of a known engine, as opposed to one of its clients. */
   public boolean isServer() {
-    return Image.of(image.text())
+    return Image.of(this)
         .filter(known ->
             startsServer(known.engine())
                 || (known.isBitnami() && volumeAt(known.dataDirectory()).isPresent())

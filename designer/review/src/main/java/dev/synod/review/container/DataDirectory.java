@@ -1,5 +1,7 @@
 package dev.synod.review.container;
 
+import dev.synod.deployment.topology.DataStore.Storage;
+import dev.synod.deployment.topology.Fact;
 import dev.synod.deployment.topology.Location;
 import dev.synod.review.source.Node;
 import java.util.Comparator;
@@ -43,7 +45,10 @@ record DataDirectory(String path, Volume volume) {
       image = Image.postgres(17);
     }
     DataDirectory found = in(server, image, image.dataDirectory());
-    boolean certain = server.settings().isComplete() && server.container().environmentComplete();
+    boolean certain =
+        server.settings().isComplete()
+            && server.container().environmentComplete()
+            && Image.hasKnownPublisher(server.container().image().text());
     return found.volume.isEphemeral() && !certain && hasPersistentVolume(server)
         ? unknown(server)
         : found;
@@ -77,7 +82,8 @@ record DataDirectory(String path, Volume volume) {
                   + ", where the image declares an anonymous volume that hides it",
               image.source()));
     }
-    return new DataDirectory(shown, volume);
+    return new DataDirectory(
+        shown, Image.of(container.image().text()).isPresent() ? volume : inferred(volume));
   }
 
   private static DataDirectory unknown(Server server) {
@@ -110,5 +116,15 @@ record DataDirectory(String path, Volume volume) {
       case COCKROACHDB -> settings.explicit("store");
       case ZOOKEEPER -> settings.explicit("dataLogDir", "dataDir");
     };
+  }
+
+  private static Volume inferred(Volume volume) {
+    Fact<Storage> storage = volume.storage();
+    String evidence = storage.evidence() + " (the image is assumed to extend the official one)";
+    return new Volume(
+        volume.location(),
+        new Fact<>(storage.possible(), evidence, storage.source()),
+        volume.retained(),
+        volume.shared());
   }
 }

@@ -27,6 +27,33 @@ record Image(Engine engine, String dataDirectory, String volume, String source) 
               + "|spilo|patroni|timescaledb|mssql|oracle|solr|qdrant|cassandra|zookeeper|xtradb)"
               + "([-/](server|cluster|ha|xe|free|express|sharded|oss|\\d.*))?");
 
+  /** Also recognizes a team's own image that is configured and mounted like an official one. */
+  static Optional<Image> of(Container container) {
+    String reference = container.image().text();
+    if (of(reference).isPresent()
+        || reference.matches(".*(backup|exporter|wal-g|backrest|patroni|spilo).*")) {
+      return of(reference);
+    }
+    return Stream.of("postgres:17", "mariadb", "mysql", "mongo")
+        .filter(name ->
+            container
+                .variable(
+                    name.replace(":17", "").toUpperCase(Locale.ROOT)
+                        + "_(INITDB_)?(ROOT_)?(PASSWORD|DB)(_FILE)?")
+                .isPresent())
+        .flatMap(name -> of(name).stream())
+        .filter(image -> container.mounts().containsKey(image.volume()))
+        .findFirst();
+  }
+
+  /** Returns whether the defaults are certain, which they are not for another vendor's namesake. */
+  static boolean hasKnownPublisher(String reference) {
+    return SlashPaths.name(SlashPaths.parent(repository(reference)))
+        .matches(
+            "|docker\\.io|library|bitnami.*|apache|confluentinc|valkey|redis"
+                + "|mysql|mongodb|percona|postgis|pgvector|timescale|cockroachdb|coreos");
+  }
+
   /** Recognizes an image by its repository, in any registry. */
   static Optional<Image> of(String reference) {
     String repository = repository(reference);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record Server(Workload workload, Image image, Settings settings) {
 
   static Server of(Workload workload) {
-    Image image = Image.of(workload.container().image().text()).orElseThrow();
+    Image image = Image.of(workload.container()).orElseThrow();
     return new Server(workload, image, new Settings(workload.container(), image));
   }
 

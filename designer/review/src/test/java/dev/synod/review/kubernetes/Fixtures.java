@@ -1,0 +1,87 @@
+package dev.synod.review.kubernetes;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.design.document.DocumentException;
+import dev.synod.review.rules.Impact;
+import dev.synod.review.source.Documents;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Node;
+import dev.synod.review.source.Risk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Reads manifests, and abbreviates outcomes as in {@code NONE/FAILOVER}. */
+final class Fixtures {
+
+  static final String ZONES =
+      "affinity: {podAntiAffinityType: required, topologyKey: topology.kubernetes.io/zone}";
+
+  private Fixtures() {}
+
+  static Inventory read(String... documents) {
+    return read(Map.of("all.yaml", String.join("\n---\n", documents)));
+  }
+
+  static Inventory read(Map<String, String> files) {
+    List<Node> documents = new ArrayList<>();
+    files.forEach((name, text) -> {
+      try {
+        documents.addAll(Documents.parse(name, text));
+      } catch (DocumentException invalid) {
+        throw new AssertionError(text, invalid);
+      }
+    });
+    return KubernetesReader.read(documents);
+  }
+
+  static String resource(String apiVersion, String kind, String name, String spec) {
+    return "{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: {%s}}"
+        .formatted(apiVersion, kind, name, spec);
+  }
+
+  static String cluster(String spec) {
+    return resource(
+        "postgresql.cnpg.io/v1", "Cluster", "db", "storage: {storageClass: gp3}, " + spec);
+  }
+
+  /** The volume {@code disk} is a zonal claim, and {@code files} is the ConfigMap of that name. */
+  static String statefulSet(int replicas, String container) {
+    return resource(
+        "apps/v1",
+        "StatefulSet",
+        "db",
+        """
+        replicas: %d, serviceName: db, selector: {},
+        volumeClaimTemplates: [{metadata: {name: disk}, spec: {storageClassName: gp3}}],
+        template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, %s}],
+          volumes: [{name: empty, emptyDir: {}}, {name: host, hostPath: {path: /x}},
+            {name: claim, persistentVolumeClaim: {claimName: c}},
+            {name: files, configMap: {name: files}}]}}
+        """
+            .formatted(replicas, container));
+  }
+
+  static String outcome(Inventory inventory, Failure failure) {
+    return outcome(inventory.stores().getLast(), failure);
+  }
+
+  static String outcome(DataStore store, Failure failure) {
+    Impact impact = Impact.of(store, failure);
+    return impact
+            .loss()
+            .map(loss ->
+                loss.kind() == Loss.Kind.AT_MOST
+                    ? Math.round(loss.seconds()) + "s"
+                    : loss.kind().name())
+            .orElse("?")
+        + "/"
+        + impact.downtime().map(downtime -> downtime.kind().name()).orElse("?");
+  }
+
+  static List<String> rules(Inventory inventory) {
+    return inventory.risks().stream().map(Risk::rule).toList();
+  }
+}

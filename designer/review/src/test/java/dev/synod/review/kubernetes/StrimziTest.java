@@ -1,0 +1,93 @@
+package dev.synod.review.kubernetes;
+
+import static dev.synod.review.kubernetes.Fixtures.outcome;
+import static dev.synod.review.kubernetes.Fixtures.read;
+import static dev.synod.review.kubernetes.Fixtures.resource;
+import static dev.synod.review.kubernetes.Fixtures.rules;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.deployment.topology.Failure;
+import dev.synod.review.source.Inventory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StrimziTest {
+
+  private static final String API = "kafka.strimzi.io/v1";
+  private static final String RACK = "rack: {topologyKey: topology.kubernetes.io/zone}";
+  private static final String SPREAD =
+      """
+      template: {pod: {topologySpreadConstraints: [{maxSkew: 1, minDomains: 3,
+        topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule,
+        labelSelector: {matchLabels: {strimzi.io/name: k-kafka}}}]}}
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 3, 2, false, NONE/FAILOVER",
+    "3, 3, 1, false, RECENT/FAILOVER",
+    "3, 3, 3, false, NONE/MANUAL",
+    "3, 1, 1, false, ALL/REBUILD",
+    "9, 3, 2, false, ALL/REBUILD",
+    "9, 3, 2, true, NONE/FAILOVER"
+  })
+  void aTopicSurvivesAZoneOnlyIfItsReplicasAreSpread(
+      int brokers, int replicas, int inSync, boolean rack, String expected) {
+    Inventory found =
+        kafka(
+            rack ? RACK : "",
+            "replicas: " + brokers + ", " + SPREAD,
+            "replicas: %d, config: {min.insync.replicas: %d}".formatted(replicas, inSync));
+
+    assertThat(outcome(found, Failure.ZONE)).isEqualTo(expected);
+    assertThat(found.stores().getLast().names()).contains("orders", "k-kafka-bootstrap");
+    assertThat(found.risks()).isEmpty();
+  }
+
+  @Test
+  void oneZooKeeperServerPreventsAFailover() {
+    Inventory found =
+        read(
+            resource(
+                API,
+                "Kafka",
+                "k",
+                "zookeeper: {replicas: 1}, kafka: {replicas: 3, storage: {type: ephemeral}, config:"
+                    + " {default.replication.factor: 3, min.insync.replicas: 2}, "
+                    + SPREAD
+                    + "}"));
+
+    assertThat(outcome(found, Failure.ZONE)).isEqualTo("NONE/MANUAL");
+    assertThat(rules(found)).containsExactly("ephemeral-data");
+  }
+
+  @Test
+  void trapsAreRisks() {
+    Inventory found =
+        kafka(
+            RACK + ", config: {offsets.topic.replication.factor: 1}",
+            "replicas: 2",
+            "replicas: 3, config: {min.insync.replicas: 4, unclean.leader.election.enable: true}");
+
+    assertThat(rules(found))
+        .containsExactlyInAnyOrder(
+            "rack-without-spread",
+            "unreplicated-offsets",
+            "replicas-exceed-brokers",
+            "min-insync-exceeds-replicas",
+            "unclean-leader-election");
+  }
+
+  private static Inventory kafka(String kafka, String pool, String topic) {
+    String label = ", labels: {strimzi.io/cluster: k}";
+    return read(
+        resource(API, "Kafka", "k", "kafka: {" + kafka + "}"),
+        resource(
+            API,
+            "KafkaNodePool",
+            "all" + label,
+            "roles: [broker, controller], storage: {type: persistent-claim, class: gp3}, " + pool),
+        resource(API, "KafkaTopic", "orders" + label, topic));
+  }
+}

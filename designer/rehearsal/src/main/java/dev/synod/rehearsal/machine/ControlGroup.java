@@ -52,6 +52,17 @@ record ControlGroup(Path folder) {
     return group;
   }
 
+  /** Suspends or resumes all processes of the group. */
+  void freeze(boolean frozen) {
+    try {
+      Files.writeString(folder.resolve("cgroup.freeze"), frozen ? "1" : "0");
+    } catch (IOException refused) {
+      throw new MachineException(
+          "cannot freeze a node (%s); this requires Linux 5.2 or later"
+              .formatted(refused.getMessage()));
+    }
+  }
+
   /** Writes a setting, if this computer has it. */
   private void write(String name, String value) {
     try {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -131,15 +132,8 @@ public final class Enclosure {
    * @throws MachineException that says what is missing
    */
   public static void requireAble() {
-    if (!System.getProperty("os.name").equals("Linux")) {
-      throw new MachineException(
-          "rehearsals need Linux, but this system is %s. Run the command in a Linux VM"
-              .formatted(System.getProperty("os.name")));
-    }
-    if (!ShellCommand.of("id", "-u").require(LIMIT).strip().equals("0")) {
-      throw new MachineException(
-          "rehearsals need root to create namespaces and cgroups. Run the command with sudo");
-    }
+    requireLinuxRoot(
+        System.getProperty("os.name"), () -> ShellCommand.of("id", "-u").require(LIMIT).strip());
     List<String> missing =
         TOOLS.keySet().stream()
             .filter(
@@ -151,6 +145,32 @@ public final class Enclosure {
               .formatted(
                   String.join(", ", missing),
                   missing.stream().map(TOOLS::get).distinct().collect(Collectors.joining(" "))));
+    }
+  }
+
+  static void requireLinuxRoot(String system, Supplier<String> userId) {
+    String elsewhere =
+        "in a Linux VM (Lima or Multipass), or in a CI job on a Linux VM, such as ubuntu-latest on"
+            + " GitHub Actions. docs/guides/rehearse-configuration.md has the steps for both";
+    if (!system.equals("Linux")) {
+      throw new MachineException(
+          "rehearsals need Linux, but this system is %s. Run the command %s"
+              .formatted(system, elsewhere));
+    }
+    if (!userId.get().equals("0")) {
+      throw new MachineException(
+          "rehearsals need root to create namespaces and cgroups. Run the command with sudo, "
+              + elsewhere);
+    }
+  }
+
+  /** Fails unless this much memory is available for nodes. */
+  public static void requireMemory(long bytes) {
+    long available = availableMemory();
+    if (bytes > available) {
+      throw new MachineException(
+          "the nodes need %d MB of memory, but only %d MB is available"
+              .formatted(bytes >> 20, available >> 20));
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The files of a new Debian system, and those of packages over them. Both are made once, by
@@ -91,6 +92,28 @@ public record Image(List<Path> layers) {
   }
 
   /**
+   * This image with some services that do not start.
+   *
+   * @param layer the directory for the additional layer
+   */
+  public Image masking(List<String> services, Path layer) {
+    try {
+      mask(layer, services.stream().map(name -> name + ".service").toList());
+    } catch (IOException broken) {
+      throw new UncheckedIOException(broken);
+    }
+    return new Image(Stream.concat(Stream.of(layer), layers.stream()).toList());
+  }
+
+  private static void mask(Path root, List<String> names) throws IOException {
+    Path units = Files.createDirectories(root.resolve("etc/systemd/system"));
+    for (String unit : names) {
+      Files.deleteIfExists(units.resolve(unit));
+      Files.createSymbolicLink(units.resolve(unit), Path.of("/dev/null"));
+    }
+  }
+
+  /**
    * The folders of a system with packages, the uppermost layer first. Their names change with what
    * every system has.
    */
@@ -139,11 +162,7 @@ public record Image(List<Path> layers) {
             "mmdebstrap", "--quiet", "--variant=apt", "--include=" + BASE, release, next.toString())
         .require(LIMIT);
     try {
-      Path units = next.resolve("etc/systemd/system");
-      for (String unit : UNUSED) {
-        Files.deleteIfExists(units.resolve(unit));
-        Files.createSymbolicLink(units.resolve(unit), Path.of("/dev/null"));
-      }
+      mask(next, UNUSED);
       // Keeps the engines' logs after the loss of their machine.
       Files.createDirectories(next.resolve("var/log/journal"));
       Files.move(next, base, StandardCopyOption.ATOMIC_MOVE);

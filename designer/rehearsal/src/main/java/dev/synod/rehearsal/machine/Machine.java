@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Machine {
 
   private static final Duration BOOT = Duration.ofSeconds(60);
+  private static final Duration STEP = Duration.ofMinutes(3);
 
   /** The capabilities that a machine's root lacks, since they would affect the host. */
   private static final String BOUNDS = "-sys_time,-sys_module,-sys_rawio,-sys_boot,-syslog";
@@ -63,6 +64,10 @@ public final class Machine {
     return place;
   }
 
+  public String address() {
+    return address;
+  }
+
   public boolean isRunning() {
     return process != null && process.isAlive();
   }
@@ -86,12 +91,14 @@ public final class Machine {
       try (var input = started.outputWriter(StandardCharsets.UTF_8)) {
         input.write("go\n");
       }
+      // Until the node has changed its root, a command would see the host's files.
+      awaitReady(console);
       // Not a virtual thread: these share a few threads, and each read would keep one of them.
       Thread.ofPlatform().daemon().start(() -> readToEnd(console));
     } catch (IOException broken) {
       throw new UncheckedIOException(broken);
     }
-    type("until systemctl list-jobs > /dev/null 2>&1; do sleep 0.1; done", BOOT);
+    type("until [ -S /run/systemd/private ] && systemctl list-jobs; do sleep 0.1; done", BOOT);
     if (isNew) {
       // As apt-get waits for the services that it starts: MariaDB hangs if it is stopped before.
       // A service that has failed is noticed by its own step.
@@ -187,6 +194,20 @@ public final class Machine {
     start();
   }
 
+  /** Suspends all of its processes. Its kernel still accepts connections. */
+  public void freeze() {
+    if (group != null) {
+      group.freeze(true);
+    }
+  }
+
+  /** Ends {@link #freeze}. A machine that was killed while frozen needs this before it starts. */
+  public void thaw() {
+    if (group != null) {
+      group.freeze(false);
+    }
+  }
+
   /** Cuts it off from all other machines. */
   public void cutOff() {
     if (cable != null) {
@@ -217,8 +238,35 @@ public final class Machine {
     }
   }
 
+  /** Writes a file. An existing file keeps its owner, and a new one is readable by all users. */
+  public void put(String path, String text) {
+    output("write " + path, type("umask 022; cat > " + path, text, STEP));
+  }
+
+  /**
+   * Runs commands that must succeed, and returns their output.
+   *
+   * @param purpose completes "cannot" in the error message
+   */
+  public String require(String purpose, String commands) {
+    return output(purpose, type(commands, STEP));
+  }
+
+  private String output(String purpose, Typed typed) {
+    if (!typed.succeeded()) {
+      throw new MachineException(
+          "cannot %s on %s: %s"
+              .formatted(purpose, name, typed.timedOut() ? "timed out" : typed.output().strip()));
+    }
+    return typed.output().strip();
+  }
+
   /** Types commands as root; the first that fails ends them. */
   public Typed type(String commands, Duration limit) {
+    return type(commands, "", limit);
+  }
+
+  private Typed type(String commands, String input, Duration limit) {
     Process running = process;
     if (running == null) {
       throw new IllegalStateException(name + " is not running");
@@ -226,7 +274,7 @@ public final class Machine {
     List<String> words = new ArrayList<>(enter(running.pid()));
     words.addAll(
         List.of("timeout", "--kill-after=5", limit.toSeconds() + "s", "bash", "-ec", commands));
-    return new ShellCommand(words, Map.of(), Path.of("/"), "").run(limit.plusSeconds(10));
+    return new ShellCommand(words, Map.of(), Path.of("/"), input).run(limit.plusSeconds(10));
   }
 
   /** What root types on the computer, outside of the rehearsal, to get a shell on this machine. */

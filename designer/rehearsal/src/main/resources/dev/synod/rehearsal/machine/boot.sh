@@ -43,6 +43,7 @@ cd "$root"
 mkdir -p .computer
 pivot_root . .computer
 umount -l /.computer
+echo ready
 # What its root may not do, since it would do it to the computer.
 exec env -i container=synod PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   setpriv --bounding-set=-sys_time,-sys_module,-sys_rawio,-sys_boot,-syslog \

@@ -66,7 +66,7 @@ record RehearsalFolder(Path folder) {
     return design;
   }
 
-  private Requirements requirements(Design design) throws DocumentException {
+  Requirements requirements(Design design) throws DocumentException {
     Path file = folder.resolve(REQUIREMENTS);
     byte[] bytes = InputFiles.yaml(file);
     if (!RequirementsReader.sha256(bytes).equals(design.design().inputHash())) {

@@ -62,8 +62,7 @@ record RehearsalProcess(Path source, Path folder, Path work, Path images, long b
    * @param arguments the four folders, "stay" if the machines are to run on afterwards, and what is
    *     to be tried
    */
-  public static void main(String[] arguments) throws DocumentException {
-    Enclosure.endWithOuter();
+  public static void main(String[] arguments) {
     RehearsalProcess process =
         new RehearsalProcess(
             Path.of(arguments[0]),
@@ -72,10 +71,23 @@ record RehearsalProcess(Path source, Path folder, Path work, Path images, long b
             Path.of(arguments[3]),
             System.nanoTime());
     Set<String> tried = Set.copyOf(List.of(arguments).subList(5, arguments.length));
+    boolean stay = arguments[4].equals("stay");
+    runAndExit(() -> process.run(new RehearsalFolder(process.source).plan(tried), stay));
+  }
+
+  /** What a process does in its namespaces. */
+  @FunctionalInterface
+  interface Work {
+    void run() throws IOException, DocumentException;
+  }
+
+  /** Does the work, reports its failure, and ends this process together with all nodes. */
+  static void runAndExit(Work work) {
+    Enclosure.endWithOuter();
     try {
-      process.run(new RehearsalFolder(process.source).plan(tried), arguments[4].equals("stay"));
+      work.run();
       System.exit(ExitStatus.DONE);
-    } catch (MachineException unable) {
+    } catch (MachineException | DocumentException unable) {
       System.err.println("synod: " + unable.getMessage());
       System.exit(ExitStatus.BAD_INPUT);
     } catch (IOException | RuntimeException failed) {
@@ -147,6 +159,10 @@ record RehearsalProcess(Path source, Path folder, Path work, Path images, long b
   }
 
   private void say(String text) {
+    say(begunNanos, text);
+  }
+
+  static void say(long begunNanos, String text) {
     System.err.printf("%4d s  %s%n", (System.nanoTime() - begunNanos) / 1_000_000_000, text);
   }
 

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,22 +37,28 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rehearse",
     description =
-        "Deploys a design locally, injects failures, and checks for data loss and"
-            + " downtime. Requires Linux and root.",
+        "Runs a design or your own configuration locally, injects failures, and checks for"
+            + " data loss and downtime. Requires Linux and root.",
     footer = {
       "",
-      "Each node needs 512 MB of memory (ZooKeeper 640 MB, Cassandra 1.5 GB). The first run"
+      "Each node needs 512 MB of memory (ZooKeeper 640 MB, Cassandra 1.5 GB, your own"
+          + " configuration 768 MB). The first run"
           + " downloads Debian packages, and needs the mmdebstrap and iproute2 packages on the"
           + " host.",
       "",
       "To try a small design:",
       "  ./synod design examples/one-postgresql/requirements.yaml",
-      "  sudo ./synod rehearse out"
+      "  sudo ./synod rehearse out",
+      "",
+      "To try your own configuration:",
+      "  sudo ./synod rehearse redis.conf sentinel.conf"
     })
 public final class RehearseCommand implements Callable<Integer> {
 
   /** The cache of the system images that machines boot. */
-  private static final Path IMAGES = Path.of("/var/cache/synod");
+  static final Path IMAGES = Path.of("/var/cache/synod");
+
+  static final String PREPARING = "preparing Debian images (the first run takes several minutes)";
 
   private static final String PAGE = "report.html";
 
@@ -59,10 +66,15 @@ public final class RehearseCommand implements Callable<Integer> {
   private final Interrupt interrupt;
 
   @Parameters(
-      paramLabel = "DIR",
-      description = "Output directory of the design command (default: ${DEFAULT-VALUE}).",
-      arity = "0..1")
+      paramLabel = "DIR|FILE",
+      description =
+          "Output directory of the design command (default: out), or the configuration files of"
+              + " one cluster: patroni.yml, postgresql.conf, redis.conf, sentinel.conf or my.cnf.")
+  private List<Path> paths = List.of();
+
   private Path folder = Path.of("out");
+
+  @Mixin private ExistingSystemOptions existing = new ExistingSystemOptions();
 
   @Option(names = "--stay", description = "Keep the nodes running afterward for inspection.")
   private boolean stay;
@@ -75,8 +87,9 @@ public final class RehearseCommand implements Callable<Integer> {
           "Run only these scenarios, separated by commas: node, zone or region (fail"
               + " each one), the name of one node, zone or region, primary (fail the"
               + " primary), replace (replace a node), restore (back up and restore), or none"
-              + " (install only). Default: node,zone,region,replace,restore.")
-  private List<String> only = RehearsalPlan.ALL;
+              + " (install only). Default: node,zone,region,replace,restore. For configuration"
+              + " files: kill, partition, freeze, full-disk or slow-standby. Default: all.")
+  private List<String> only = List.of();
 
   public RehearseCommand(Terminal terminal, Interrupt interrupt) {
     this.terminal = terminal;
@@ -85,6 +98,39 @@ public final class RehearseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws DocumentException {
+    if (paths.size() > 1 || paths.stream().anyMatch(RehearseCommand::isFile)) {
+      ExistingSystemOptions.reject(
+          stay || existing.migration != null,
+          "--stay and --migration require the directory of a design");
+      ConfigurationRehearsal files = ConfigurationRehearsal.read(paths, only, existing, terminal);
+      return existing.dryRun ? files.dryRun() : enclosed(files::run);
+    }
+    existing.requireApplicableToDesign();
+    folder = paths.isEmpty() ? folder : paths.getFirst();
+    if (existing.migration != null) {
+      ExistingSystemOptions.reject(
+          stay || !only.isEmpty(), "--stay and --only cannot be combined with --migration");
+      RehearsalFolder source = new RehearsalFolder(folder);
+      return enclosed(PlanRehearsal.read(source, existing.migration, existing, terminal)::run);
+    }
+    only = only.isEmpty() ? RehearsalPlan.ALL : only;
+    return enclosed(this::rehearse);
+  }
+
+  /** A missing path counts as a file if it is named like one, so that the error refers to it. */
+  private static boolean isFile(Path path) {
+    return Files.exists(path)
+        ? !Files.isDirectory(path)
+        : path.toString().matches(".*\\.(ya?ml|conf|cnf)");
+  }
+
+  /** A rehearsal that keeps its nodes in a working directory, and returns an exit status. */
+  @FunctionalInterface
+  private interface Run {
+    int in(Path work) throws DocumentException;
+  }
+
+  private int enclosed(Run run) throws DocumentException {
     Path work = null;
     try {
       Enclosure.requireAble();
@@ -94,7 +140,8 @@ public final class RehearseCommand implements Callable<Integer> {
             Enclosure.endAll();
           });
       work = Enclosure.folder();
-      return rehearse(work);
+      int status = run.in(work);
+      return status == ExitStatus.INTERNAL_ERROR && interrupt.requested() ? interrupted() : status;
     } catch (MachineException unable) {
       if (interrupt.requested()) {
         return interrupted();
@@ -134,7 +181,7 @@ public final class RehearseCommand implements Callable<Integer> {
     requireKnown(plan);
     OutputFiles.prepare(folder, RehearsalProcess.RESULT, PAGE);
     forgetLastResult(design);
-    terminal.error("preparing Debian images (the first run takes several minutes)");
+    terminal.error(PREPARING);
     new Preparation(plan, IMAGES).machines();
     Process process = start(source, work);
     Path file = folder.resolve(RehearsalProcess.RESULT);
@@ -221,7 +268,11 @@ public final class RehearseCommand implements Callable<Integer> {
       terminal.error(
           "report.html was not updated, because the design changed during the rehearsal");
     }
-    return switch (result.verdict()) {
+    return status(result.verdict());
+  }
+
+  static int status(RehearsalResult.Verdict verdict) {
+    return switch (verdict) {
       case HOLDS -> ExitStatus.DONE;
       case VIOLATED -> ExitStatus.VIOLATED;
       case UNKNOWN -> ExitStatus.UNKNOWN;

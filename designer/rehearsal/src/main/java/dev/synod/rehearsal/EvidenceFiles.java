@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Files with which people find the cause of a violation. */
-record EvidenceFiles(Path folder) {
+public record EvidenceFiles(Path folder) {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -65,7 +65,7 @@ record EvidenceFiles(Path folder) {
   }
 
   /** Copies what the services of a machine have said since it was new. */
-  void journal(Machine machine) {
+  public void journal(Machine machine) {
     if (machine.isRunning()) {
       write(
           machine.name() + ".log",

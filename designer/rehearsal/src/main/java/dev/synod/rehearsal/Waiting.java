@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Waits for real processes, which have no simulated clock. */
-final class Waiting {
+public final class Waiting {
 
   private static final Duration POLL = Duration.ofMillis(500);
 
   private Waiting() {}
 
   /** Returns false if the condition is still false after the limit. */
-  static boolean until(Duration limit, BooleanSupplier condition) {
+  public static boolean until(Duration limit, BooleanSupplier condition) {
     long end = System.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
@@ -24,7 +24,7 @@ final class Waiting {
     return true;
   }
 
-  static void sleep(Duration time) {
+  public static void sleep(Duration time) {
     try {
       new CountDownLatch(1).await(time.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException ended) {

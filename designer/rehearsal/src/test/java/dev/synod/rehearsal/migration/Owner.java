@@ -47,8 +47,7 @@ record Owner(Site site, PlannedMove move, Consumer<String> deploy) {
             "the expected answer",
             () -> {
               answer.set(typed(step.check().on().getFirst(), step.check().text()));
-              return answer.get().succeeded()
-                  && answer.get().output().strip().equals(step.answer());
+              return step.expects(answer.get());
             });
       } catch (AssertionError late) {
         throw new AssertionError("%s: the check answers %s".formatted(step.title(), answer), late);
@@ -111,9 +110,7 @@ record Owner(Site site, PlannedMove move, Consumer<String> deploy) {
   private Typed typed(String machine, String commands) {
     StringBuilder all = new StringBuilder(VARIABLES);
     all.append(machine.equals("here") ? "cd /build\n" : "");
-    move.shell().stream()
-        .filter(block -> block.on().contains(machine))
-        .forEach(block -> all.append(block.text()).append('\n'));
+    all.append(move.shellOf(machine));
     // In place of typing a password when psql asks for it.
     if (commands.matches("(?s).*(user=\\$|user=dbowner).*")) {
       all.append("export PGPASSWORD=secret\n");

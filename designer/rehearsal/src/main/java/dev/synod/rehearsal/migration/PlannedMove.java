@@ -1,10 +1,12 @@
 package dev.synod.rehearsal.migration;
 
+import dev.synod.rehearsal.machine.Machine.Typed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A move, as a reader finds it on the page.
@@ -23,6 +25,24 @@ record PlannedMove(List<Block> shell, List<Step> steps) {
     boolean isPointOfNoReturn() {
       return title.contains("point of no return");
     }
+
+    /** Whether the step only lists problems, which the operator may accept. */
+    boolean isPreflight() {
+      return commands.isEmpty() && answer.isEmpty();
+    }
+
+    /** Whether the check printed what the plan expects. */
+    boolean expects(Typed checked) {
+      return checked.succeeded() && checked.output().strip().equals(answer);
+    }
+  }
+
+  /** The commands that prepare a shell on a node. */
+  String shellOf(String node) {
+    return shell.stream()
+        .filter(block -> block.on().contains(node))
+        .map(block -> block.text() + "\n")
+        .collect(Collectors.joining());
   }
 
   /** The moves of a page that have steps. */
@@ -44,7 +64,7 @@ record PlannedMove(List<Block> shell, List<Step> steps) {
         text.split("\n\\*\\*(Procedure|Check|Expected|Rollback|Data loss on rollback):\\*\\*", -1);
     Matcher answer = ANSWER.matcher(parts[3]);
     return new Step(
-        text.lines().findFirst().orElseThrow(),
+        text.lines().findFirst().orElseThrow().replace("**", ""),
         blocks(parts[1]),
         blocks(parts[2]).getFirst(),
         answer.find() ? answer.group(1) : "",

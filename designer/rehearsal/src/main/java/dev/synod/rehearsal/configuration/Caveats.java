@@ -1,0 +1,71 @@
+package dev.synod.rehearsal.configuration;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The differences between the files and the rehearsal that can change the result. */
+final class Caveats {
+
+  private Caveats() {}
+
+  static List<String> of(Engine engine, Settings written, List<Adaptation> adaptations) {
+    List<String> caveats =
+        new ArrayList<>(
+            switch (engine) {
+              case PATRONI -> patroni(written);
+              case SENTINEL, REDIS -> redis(engine, written);
+              case MARIADB -> mariadb(written);
+              case POSTGRESQL -> List.<String>of();
+            });
+    if (adaptations.stream().anyMatch(each -> each.reason() == Adaptation.Reason.INCLUDE)) {
+      caveats.add("Includes are not followed. Pass the included files as further arguments.");
+    }
+    caveats.add(
+        "A killed node keeps its page cache, so writes that only a power failure would lose (fsync"
+            + " disabled or delayed) are not counted.");
+    return caveats;
+  }
+
+  private static List<String> patroni(Settings written) {
+    List<String> caveats = new ArrayList<>();
+    caveats.add(
+        "Patroni reads bootstrap.dcs only when it creates a cluster. If yours has changed since,"
+            + " rehearse the output of patronictl show-config.");
+    caveats.add("The DCS is a single etcd node that does not fail.");
+    if (written.has("watchdog")) {
+      caveats.add("The nodes have no watchdog device, which could reset a frozen primary.");
+    }
+    return caveats;
+  }
+
+  private static List<String> redis(Engine engine, Settings written) {
+    List<String> caveats = new ArrayList<>();
+    if (engine == Engine.SENTINEL) {
+      caveats.add("Each node runs a Sentinel, which fails together with that node.");
+      if (written.of(Component.REDIS).isEmpty()) {
+        caveats.add("No redis.conf was given, so the servers use the defaults of Redis.");
+      }
+      for (String needed : List.of("masterauth", "auth-pass")) {
+        if (written.has("requirepass") && !written.has(needed)) {
+          caveats.add(
+              ("requirepass is set but %s is not, which can break a real failover. The rehearsal"
+                      + " runs without passwords, and does not show this.")
+                  .formatted(needed));
+        }
+      }
+    }
+    return caveats;
+  }
+
+  private static List<String> mariadb(Settings written) {
+    List<String> caveats = new ArrayList<>();
+    caveats.add(
+        "The file runs on MariaDB, because Debian does not package MySQL. For a MySQL server, the"
+            + " result is only an indication.");
+    if (written.isOn("rpl_semi_sync_master_enabled")
+        && !written.has("rpl_semi_sync_slave_enabled")) {
+      caveats.add("The replicas are assumed to set rpl_semi_sync_slave_enabled.");
+    }
+    return caveats;
+  }
+}

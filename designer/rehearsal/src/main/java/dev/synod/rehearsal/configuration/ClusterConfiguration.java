@@ -1,0 +1,83 @@
+package dev.synod.rehearsal.configuration;
+
+import dev.synod.design.document.DocumentException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A team's configuration, as it runs in a rehearsal.
+ *
+ * @param replicas the number of data nodes besides the primary
+ * @param settings those that every node applies
+ * @param adaptations the settings that are replaced or ignored
+ * @param caveats how the result may differ from that of the real system
+ */
+public record ClusterConfiguration(
+    Engine engine,
+    int replicas,
+    Settings settings,
+    List<Adaptation> adaptations,
+    List<String> caveats) {
+
+  public static final int MAXIMUM_REPLICAS = 6;
+
+  /** The prefix of the names in Patroni's dynamic configuration. */
+  public static final String DCS = "bootstrap.dcs.";
+
+  public ClusterConfiguration {
+    adaptations = List.copyOf(adaptations);
+    caveats = List.copyOf(caveats);
+  }
+
+  /**
+   * Reads the files of one cluster. A later file overrides an earlier one.
+   *
+   * @param overrides values by setting name, which override all files
+   * @param replicas null to derive the number from the settings
+   */
+  public static ClusterConfiguration read(
+      List<ConfigurationFile> files, Map<String, String> overrides, @Nullable Integer replicas)
+      throws DocumentException {
+    return new ConfigurationReader().read(files, overrides, replicas);
+  }
+
+  /** The host name of a node. The node at index 0 is the initial primary. */
+  public static String node(int index) {
+    return "node" + (index + 1);
+  }
+
+  /** The number of Sentinels: one per data node, and at least three. */
+  public int sentinels() {
+    return engine == Engine.SENTINEL ? Math.max(3, replicas + 1) : 0;
+  }
+
+  /** Whether Patroni manages synchronous standbys. */
+  public boolean hasSynchronousMode() {
+    String name = DCS + "synchronous_mode";
+    return settings.isOn(name) || settings.text(name, "").equals("quorum");
+  }
+
+  /**
+   * The longest time until the cluster notices a failed primary; zero without automatic failover.
+   */
+  public Duration detectionTime() {
+    return switch (engine) {
+      case PATRONI ->
+          Duration.ofSeconds(
+              (long) (settings.number(DCS + "ttl", 30) + settings.number(DCS + "loop_wait", 10)));
+      case SENTINEL -> Duration.ofMillis((long) settings.number("down-after-milliseconds", 30_000));
+      case POSTGRESQL, REDIS, MARIADB -> Duration.ZERO;
+    };
+  }
+
+  /** Removes the settings that the installed server does not know. */
+  public ClusterConfiguration without(List<Setting> unknown) {
+    List<Adaptation> all = new ArrayList<>(adaptations);
+    unknown.forEach(setting -> all.add(Adaptation.of(setting, Adaptation.Reason.UNSUPPORTED)));
+    List<Setting> known = settings.all().stream().filter(each -> !unknown.contains(each)).toList();
+    return new ClusterConfiguration(engine, replicas, new Settings(known), all, caveats);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.synod.rehearsal.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.rehearsal.configuration.ClusterConfiguration;
+import dev.synod.rehearsal.configuration.ConfigurationFile;
+import dev.synod.rehearsal.failover.FaultResult.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecommendationsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          a.yml; ttl: 20; KILL; FAILOVER; 9; synchronous_mode synchronous_mode_strict
+          a.yml; ttl: 30; KILL; FAILOVER; 0; loop_wait retry_timeout ttl
+          a.yml; ttl: 20; KILL; FAILOVER; 0; ''
+          a.yml; synchronous_mode: on; SLOW_STANDBY; STALLED; 0; synchronous_mode
+          postgresql.conf; hot_standby = on; KILL; MANUAL_FAILOVER; 9; synchronous_standby_names
+          postgresql.conf; synchronous_commit = off; KILL; RESTART; 9; synchronous_commit
+          sentinel.conf; sentinel monitor m a 1 3; KILL; OUTAGE; 0; quorum
+          sentinel.conf; sentinel monitor m a 1 2; KILL; FAILOVER; 9; down-after-milliseconds
+          redis.conf; min-slaves-to-write 1; PARTITION; MANUAL_FAILOVER; 9; min-replicas-max-lag
+          redis.conf; save 60 1; FULL_DISK; OUTAGE; 0; stop-writes-on-bgsave-error
+          redis.conf; appendonly yes; FULL_DISK; OUTAGE; 0; ''
+          """)
+  void onlySettingsThatAffectTheObservedResultAreRecommended(
+      String name, String text, Fault fault, Outcome outcome, int lost, String expected)
+      throws Exception {
+    ClusterConfiguration configuration =
+        ClusterConfiguration.read(List.of(new ConfigurationFile(name, text)), Map.of(), null);
+    FaultResult result = new FaultResult(fault, outcome, 30, 100, lost, null);
+
+    assertThat(
+            Recommendations.of(configuration, List.of(result)).stream()
+                .flatMap(advice -> advice.changes().stream())
+                .map(Advice.Change::name)
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(expected);
+  }
+}

@@ -55,6 +55,12 @@ record RehearsalFolder(Path folder) {
     for (Deployment each : ReadCache.removedFrom(design).deployments()) {
       Configuration configuration =
           BadInputException.unlessInvalid(file + ": ", () -> Configuration.of(each));
+      if (configuration.product() == Product.CLOUDNATIVEPG) {
+        throw new BadInputException(
+            file
+                + ": cannot rehearse CloudNativePG, because a rehearsal does not run Kubernetes."
+                + " Run the acceptance tests in build/README.md on your cluster");
+      }
       if (each.service() != null && configuration.product() != Product.DYNAMODB) {
         throw new BadInputException(
             ("%s: cannot rehearse %s, because it is a managed service that does not run"

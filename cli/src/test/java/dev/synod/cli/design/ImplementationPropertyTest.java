@@ -129,7 +129,9 @@ class ImplementationPropertyTest {
          ops: [{id: get, kind: read, rate: 50}, {id: put, kind: %s, rate: 5}]}
     """
         .formatted(
-            Configuration.BFTSMART.id().equals(engine.id()) ? all : regions,
+            Configuration.BFTSMART.id().equals(engine.id())
+                ? all
+                : regions + (engine.isOnKubernetes() ? "\nplatform: kubernetes" : ""),
             engine.engine(),
             catalogue.stream()
                 .map(EngineConfiguration::engine)

@@ -3,6 +3,7 @@ package dev.synod.deployment;
 import dev.synod.deployment.engine.EngineFamily;
 import dev.synod.deployment.engine.bftsmart.BftsmartFamily;
 import dev.synod.deployment.engine.cassandra.CassandraFamily;
+import dev.synod.deployment.engine.cloudnativepg.CloudNativePgFamily;
 import dev.synod.deployment.engine.cockroachdb.CockroachdbFamily;
 import dev.synod.deployment.engine.cosmosdb.CosmosdbFamily;
 import dev.synod.deployment.engine.dynamodb.DynamodbFamily;
@@ -26,6 +27,7 @@ final class Engines {
   static EngineFamily family(Product product) {
     return switch (product) {
       case POSTGRESQL, PATRONI, MANAGED_POSTGRESQL -> new PostgresqlFamily();
+      case CLOUDNATIVEPG -> new CloudNativePgFamily();
       case MARIADB, MYSQL, MANAGED_MYSQL -> new MariadbFamily();
       case COCKROACHDB -> new CockroachdbFamily();
       case YUGABYTEDB -> new YugabytedbFamily();

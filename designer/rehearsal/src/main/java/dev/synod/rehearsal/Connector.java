@@ -67,6 +67,7 @@ record Connector(
           new SqlAddress(connections).client(password, address, authority);
       case BFTSMART,
           MANAGED_POSTGRESQL,
+          CLOUDNATIVEPG,
           MANAGED_MYSQL,
           MANAGED_REDIS,
           MONGODB_ATLAS,

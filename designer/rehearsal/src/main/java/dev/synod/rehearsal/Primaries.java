@@ -96,6 +96,7 @@ record Primaries(List<NamedMachine> machines, Map<String, List<String>> byEngine
               CASSANDRA,
               BFTSMART,
               MANAGED_POSTGRESQL,
+              CLOUDNATIVEPG,
               MANAGED_MYSQL,
               MANAGED_REDIS,
               MONGODB_ATLAS,

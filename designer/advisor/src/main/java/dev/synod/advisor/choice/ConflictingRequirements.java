@@ -186,7 +186,7 @@ final class ConflictingRequirements {
     String manual = ManualFailover.objection(engines().toList(), data(), keys);
     Integer nodeFailures = ClassRequirements.nodeFailures(data());
     if (sentences.isEmpty()) {
-      sentences.add(isUnrecoverable(core) ? UNRECOVERABLE : together());
+      sentences.add(isUnrecoverable(core) ? unrecoverable() : together());
     } else if (manual != null && keys.size() == 1 && (nodeFailures == null || nodeFailures <= 1)) {
       // The lack of automatic failover is the whole reason.
       sentences.clear();
@@ -317,6 +317,11 @@ final class ConflictingRequirements {
     return way.broken().stream()
         .mapToObj(dataClass.constraints()::get)
         .allMatch(constraint -> Double.isFinite(ways.value(way, constraint)));
+  }
+
+  private String unrecoverable() {
+    return UNRECOVERABLE
+        + (search.preferences().isForKubernetes() ? ". " + NoEngine.KUBERNETES : "");
   }
 
   private static Conflict conflict(

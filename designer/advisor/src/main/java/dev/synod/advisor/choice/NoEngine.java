@@ -17,6 +17,9 @@ final class NoEngine {
   /** How many engines an explanation gives reasons for. */
   private static final int MOST_ENGINES = 3;
 
+  static final String KUBERNETES =
+      "With `platform: kubernetes`, Synod designs only PostgreSQL, in one region";
+
   private NoEngine() {}
 
   /** Begins with the engines that the team runs, and ends with those that it does not want. */
@@ -31,6 +34,10 @@ final class NoEngine {
     }
     Set<String> lacks = new LinkedHashSet<>(search.refusals(dataClass.needs()));
     EngineCatalogue.all().stream()
+        .filter(engine ->
+            preferences.isForKubernetes()
+                ? engine.isOnKubernetes()
+                : !engine.isOnKubernetes() || preferences.excluded(engine) == null)
         .sorted(
             Comparator.comparing(
                     (EngineConfiguration engine) -> preferences.excluded(engine) != null)
@@ -45,7 +52,7 @@ final class NoEngine {
     String none =
         preferences.isForServices()
             ? "`platform: managed` allows only managed services, and none meets the requirements"
-            : "No engine meets the requirements";
+            : preferences.isForKubernetes() ? KUBERNETES : "No engine meets the requirements";
     return Sentences.of(
         Stream.concat(Stream.of(none), lacks.stream().limit(MOST_ENGINES)).toList());
   }

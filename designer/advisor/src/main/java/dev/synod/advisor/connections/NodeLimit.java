@@ -41,7 +41,8 @@ record NodeLimit(int connections, boolean configurable, @Nullable Kind pooler, S
     int mysql = (int) Math.min(10_000, bytes / 12_582_880);
     return Optional.ofNullable(
         switch (configuration.product()) {
-          case POSTGRESQL, PATRONI -> new NodeLimit(postgresql, true, Kind.PGBOUNCER, "");
+          case POSTGRESQL, PATRONI, CLOUDNATIVEPG ->
+              new NodeLimit(postgresql, true, Kind.PGBOUNCER, "");
           case MANAGED_POSTGRESQL -> ofManagedPostgresql(configuration.id(), postgresql);
           case MANAGED_MYSQL -> ofManagedMysql(configuration.id(), mysql, memoryGb);
           case MARIADB, MYSQL -> new NodeLimit(mysql, true, null, "ProxySQL");

@@ -128,6 +128,11 @@ public record EngineConfiguration(
     return managedBy == Provider.NOBODY;
   }
 
+  /** Whether a Kubernetes operator runs it. */
+  public boolean isOnKubernetes() {
+    return id.startsWith("cloudnativepg");
+  }
+
   /** The minimum age of the values that its followers return, in milliseconds. */
   public double oldestMs() {
     return oldReads == null ? 0 : 1e3 * oldReads.seconds();

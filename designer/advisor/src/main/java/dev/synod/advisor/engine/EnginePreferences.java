@@ -74,15 +74,39 @@ public record EnginePreferences(
     return platform == Platform.MANAGED;
   }
 
+  /** Whether only Kubernetes operators may be chosen. */
+  public boolean isForKubernetes() {
+    return platform == Platform.KUBERNETES;
+  }
+
   /** Which key of the requirements excludes an engine; null if none does. */
   public @Nullable String excluded(EngineConfiguration engine) {
     if (avoids(engine)) {
       return "excluded by `engines.avoid`";
     }
+    if (platform == Platform.KUBERNETES) {
+      return engine.isOnKubernetes()
+          ? null
+          : "excluded by `platform: kubernetes`, for which Synod designs only PostgreSQL";
+    }
+    if (engine.isOnKubernetes() && !namesOperator(have) && !namesOperator(pinned)) {
+      return "CloudNativePG requires `platform: kubernetes`";
+    }
     Platform excluding = engine.isSelfHosted() ? Platform.MANAGED : Platform.MACHINES;
     return platform == excluding
         ? "excluded by `platform: %s`".formatted(RecordCodec.word(excluding))
         : null;
+  }
+
+  /**
+   * The name PostgreSQL also stands for the operator's configurations, but does not ask for them.
+   */
+  private static boolean namesOperator(List<EngineConfiguration> named) {
+    return count(named, "cloudnativepg") > count(named, "postgresql");
+  }
+
+  private static long count(List<EngineConfiguration> named, String id) {
+    return named.stream().filter(each -> each.id().equals(id)).count();
   }
 
   /** Avoiding an engine also avoids the services that run it, unless the team uses them. */
@@ -103,6 +127,7 @@ public record EnginePreferences(
         engine.onlyIfRun() == null || pinned.stream().anyMatch(named -> engine.is(named.engine()));
     boolean allowed =
         platform != Platform.MACHINES
+            && platform != Platform.KUBERNETES
             && (familiarity == Familiarity.COMPATIBLE || (platform != null && open));
     return familiarity == Familiarity.RUNS || (allowed && !engine.isSelfHosted());
   }

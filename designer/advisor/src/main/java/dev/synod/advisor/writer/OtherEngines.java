@@ -74,6 +74,7 @@ record OtherEngines(
   /** Those that a team would be offered in its regions, or excludes itself. */
   private Stream<EngineConfiguration> configurations() {
     return EngineCatalogue.all().stream()
+        .filter(engine -> !engine.isOnKubernetes() || preferences().excluded(engine) == null)
         .filter(engine ->
             preferences().isWanted(engine)
                 || (!preferences().isForServices()

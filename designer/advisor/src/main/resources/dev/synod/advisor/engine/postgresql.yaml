@@ -148,3 +148,50 @@ configurations:
               - gap: If a client cancels the wait for a standby, the commit becomes visible to other clients but may be lost in a failover.
                 source: {title: "Patroni: Replication modes", address: "https://patroni.readthedocs.io/en/latest/replication_modes.html"}
                 version: "4.0"
+  # There is no asynchronous configuration, because nothing bounds what its partitioned primary loses.
+  - aliases: [cloudnativepg, cnpg]
+    votersAcrossRegions: false
+    readReplicas: false
+    machinery: [{name: PostgreSQL server with CloudNativePG}]
+    gaps:
+      - gap: Backups need a bucket. The cost includes neither that nor the Kubernetes control plane.
+        source: {title: "CloudNativePG: Backup", address: "https://cloudnative-pg.io/docs/devel/backup/"}
+        version: "1.30"
+    files: {checkedBy: api-server, version: "17", date: "2026-12-27"}
+    configurations:
+      - id: cloudnativepg-single
+        configuration: CloudNativePG with one instance
+        replication: single-server
+        promotion: none
+        synchronous: false
+        voters: {min: 1, max: 1}
+        reads: [latest]
+        knobs: {copies: one instance, reads: one instance, writes: one instance}
+      - id: cloudnativepg
+        configuration: CloudNativePG with a primary and synchronous standbys
+        replication: primary-standby
+        promotion: automatic
+        synchronous: true
+        voters: {min: 3}
+        reads: [latest, replica]
+        failover:
+          seconds: 60
+          basis: Kubernetes detects a lost node in 40 to 55 s, and the promotion is estimated at 5 s; Synod has not measured it
+          source: {title: "CloudNativePG: Automated failover", address: "https://cloudnative-pg.io/docs/devel/failover/"}
+        knobs:
+          copies: instances
+          reads: the service -rw for the primary, or -r for any instance
+          writes: "1 + postgresql.synchronous.number, with dataDurability: required"
+        promises:
+          - guarantee: The operator promotes a standby only if it is known to have all acknowledged commits.
+            when: This requires synchronous replication with failoverQuorum.
+            source: {title: "CloudNativePG: Automated failover", address: "https://cloudnative-pg.io/docs/devel/failover/"}
+            version: "1.30"
+            checkedBy: documentation
+        gaps:
+          - gap: A partitioned primary can serve reads until its liveness probe stops it, after about 30 s. A failover needs the operator and the Kubernetes control plane.
+            source: {title: "CloudNativePG: Automated failover", address: "https://cloudnative-pg.io/docs/devel/failover/"}
+            version: "1.30"
+          - gap: Standbys may show transactions in a different order than the primary (long fork).
+            source: {title: "Jepsen: Amazon RDS for PostgreSQL 17.4", address: "https://jepsen.io/analyses/amazon-rds-for-postgresql-17.4"}
+            version: 13.15 to 17.4

@@ -41,7 +41,6 @@
 - {engine: Supabase, database: true, usualAnswer: "one primary with read replicas and the connection pooler of the service"}
 - {engine: Heroku Postgres, aliases: [heroku postgresql], database: true, usualAnswer: "a Premium plan with a standby, and followers for reads"}
 - {engine: Crunchy Bridge, database: true, usualAnswer: "a cluster with a standby in another zone, and read replicas"}
-- {engine: CloudNativePG, aliases: [cnpg], database: true, usualAnswer: "three instances across three zones, with backups in object storage"}
 - {engine: Percona XtraDB Cluster, aliases: [pxc, percona xtradb], database: true, usualAnswer: "three nodes across three zones, with writes sent to one of them"}
 - {engine: MySQL NDB Cluster, aliases: [ndb, ndb cluster, mysql cluster], database: true, usualAnswer: "node groups of two data nodes in different zones, and an arbitrator in a third"}
 - {engine: MySQL HeatWave, aliases: [heatwave], database: true, usualAnswer: "a highly available DB system with three instances"}

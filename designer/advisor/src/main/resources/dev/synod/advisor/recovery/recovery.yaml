@@ -267,3 +267,6 @@
     priceSource: "estimate, based on the tiered rates in the MongoDB Atlas billing documentation, 2026-12-27"
     sources:
       - {title: "MongoDB Atlas: Copy Snapshots to Other Regions", address: "https://www.mongodb.com/docs/atlas/backup/cloud-backup/snapshot-distribution/"}
+
+# The manifests describe one Kubernetes cluster, and the team chooses where its bucket is.
+- configurations: [cloudnativepg, cloudnativepg-single]

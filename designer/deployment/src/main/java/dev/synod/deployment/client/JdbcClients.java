@@ -122,6 +122,21 @@ public record JdbcClients(Cluster cluster) {
         DevelopmentServer.of(image, cluster.database()));
   }
 
+  /** Returns the settings for the Kubernetes services that CloudNativePG maintains. */
+  public Jdbc cloudNativePg() {
+    String service = cluster.name() + (pooler() == null ? "" : "-pooler");
+    Map<String, String> ca = Map.of("sslrootcert", new Variables(cluster).placeholder("CA_FILE"));
+    return new Jdbc(
+        pool(
+            pgjdbc(service + "-rw", cluster.database(), VERIFIED) + "&targetServerType=primary",
+            ca,
+            poolSize()),
+        hasReadPool()
+            ? pool(pgjdbc(service + "-r", cluster.database(), VERIFIED), ca, readPoolSize())
+            : null,
+        DevelopmentServer.of(Image.POSTGRESQL, cluster.database()));
+  }
+
   /** Returns the settings for a managed service with the given database. */
   public Jdbc managed(String database) {
     ManagedSql sql = ManagedSql.of(cluster);

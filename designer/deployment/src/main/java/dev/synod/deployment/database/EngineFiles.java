@@ -32,7 +32,7 @@ public interface EngineFiles {
     return List.of();
   }
 
-  /** Whether a provider runs the machines, so that nobody copies files to them. */
+  /** Whether a provider or Kubernetes runs the nodes, so that nobody copies files to them. */
   default boolean isManaged() {
     return false;
   }

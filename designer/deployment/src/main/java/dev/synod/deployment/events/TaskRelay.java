@@ -16,7 +16,8 @@ import java.util.Map;
 record TaskRelay(Cluster cluster, List<EventsCode> topics) {
 
   private static final List<Product> POSTGRESQL =
-      List.of(Product.POSTGRESQL, Product.PATRONI, Product.MANAGED_POSTGRESQL);
+      List.of(
+          Product.POSTGRESQL, Product.PATRONI, Product.CLOUDNATIVEPG, Product.MANAGED_POSTGRESQL);
 
   /** Returns the relay of each cluster that has one. */
   static List<TaskRelay> of(List<Cluster> clusters) {

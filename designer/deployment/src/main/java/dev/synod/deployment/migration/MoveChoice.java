@@ -62,6 +62,10 @@ final class MoveChoice {
     return cluster.configuration().product().isPostgresql();
   }
 
+  private static boolean isOnKubernetes(ClusterOutline cluster) {
+    return cluster.configuration().product() == Product.CLOUDNATIVEPG;
+  }
+
   /** Whether the service's calls stay as they are. */
   private static boolean isAlike(PresentDatabase present, ClusterOutline cluster) {
     return present.engine().equals(POSTGRESQL)
@@ -98,6 +102,12 @@ final class MoveChoice {
     boolean postgresql = present.engine().equals(POSTGRESQL);
     if (!postgresql && !present.engine().equals(REDIS)) {
       noPlan(present, to, "Synod plans migrations only from PostgreSQL and Redis.");
+    } else if (isOnKubernetes(to)) {
+      noPlan(
+          present,
+          to,
+          "Synod does not plan migrations to Kubernetes. CloudNativePG can import a database with"
+              + " `bootstrap.initdb.import`.");
     } else if (from.isEmpty() || from.get().database().isEmpty() == postgresql) {
       noPlan(present, to, TEXTS.with("postgresql", postgresql).text("invalid-address"));
     } else if (postgresql) {
@@ -213,7 +223,10 @@ final class MoveChoice {
           Move.note(
               "No separate migration for " + subject,
               "The design places them on the same servers as the other tenants."));
-    } else if (!isPostgresql(to.get()) || to.get().isManaged() || present.managed()) {
+    } else if (!isPostgresql(to.get())
+        || to.get().isManaged()
+        || isOnKubernetes(to.get())
+        || present.managed()) {
       noPlan(subject, "Synod migrates tenants only between self-managed PostgreSQL servers.");
     } else {
       Route route = route(present, from, to.get());

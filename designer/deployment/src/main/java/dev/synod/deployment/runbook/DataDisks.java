@@ -80,7 +80,7 @@ record DataDisks(Cluster cluster) {
         .anyMatch(type -> type.diskGb() > 0 && type.name().equals(some.type()));
   }
 
-  /** Null for a managed service. */
+  /** Null if a provider or Kubernetes attaches the volumes. */
   private @Nullable Directory directory() {
     return switch (cluster.configuration().product()) {
       case POSTGRESQL, PATRONI -> new Directory("/var/lib/postgresql", "");
@@ -94,6 +94,7 @@ record DataDisks(Cluster cluster) {
       case ZOOKEEPER -> new Directory("/var/lib/zookeeper", "");
       case BFTSMART -> new Directory("/var/lib/bftsmart", "");
       case MANAGED_POSTGRESQL,
+          CLOUDNATIVEPG,
           MANAGED_MYSQL,
           SPANNER,
           MONGODB_ATLAS,

@@ -13,6 +13,8 @@ public enum Configuration {
   POSTGRESQL_SYNCHRONOUS(Product.POSTGRESQL),
   PATRONI(Product.PATRONI),
   PATRONI_SYNCHRONOUS(Product.PATRONI),
+  CLOUDNATIVEPG(Product.CLOUDNATIVEPG),
+  CLOUDNATIVEPG_SINGLE(Product.CLOUDNATIVEPG),
   RDS_POSTGRESQL(Product.MANAGED_POSTGRESQL),
   RDS_POSTGRESQL_SINGLE(Product.MANAGED_POSTGRESQL),
   RDS_POSTGRESQL_CLUSTER(Product.MANAGED_POSTGRESQL),
@@ -75,6 +77,7 @@ public enum Configuration {
   public enum Product {
     POSTGRESQL,
     PATRONI,
+    CLOUDNATIVEPG,
     MANAGED_POSTGRESQL,
     MARIADB,
     MYSQL,
@@ -95,7 +98,10 @@ public enum Configuration {
 
     /** Whether it is PostgreSQL itself, whoever runs it. */
     public boolean isPostgresql() {
-      return this == POSTGRESQL || this == PATRONI || this == MANAGED_POSTGRESQL;
+      return this == POSTGRESQL
+          || this == PATRONI
+          || this == CLOUDNATIVEPG
+          || this == MANAGED_POSTGRESQL;
     }
   }
 

@@ -24,7 +24,7 @@ public record EventRelay(Source kind, String name) {
   /** Returns the connector for a configuration, or nothing if Synod knows none for its engine. */
   public static Optional<EventRelay> of(Configuration configuration) {
     return switch (configuration.product()) {
-      case POSTGRESQL, PATRONI, MANAGED_POSTGRESQL, MARIADB, MYSQL, MANAGED_MYSQL ->
+      case POSTGRESQL, PATRONI, CLOUDNATIVEPG, MANAGED_POSTGRESQL, MARIADB, MYSQL, MANAGED_MYSQL ->
           Optional.of(new EventRelay(Source.OUTBOX, DEBEZIUM));
       case COCKROACHDB -> changes("a CockroachDB changefeed");
       case YUGABYTEDB -> changes("YugabyteDB change data capture");

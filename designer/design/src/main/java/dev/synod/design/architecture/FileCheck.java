@@ -15,7 +15,9 @@ public record FileCheck(CheckedBy checkedBy, String version, String date) {
     /** The engine's parser or an emulator took them. */
     PARSER,
     /** They were compared with the engine's documents. */
-    DOCUMENTATION
+    DOCUMENTATION,
+    /** A Kubernetes API server accepted the manifests, but no operator ran them. */
+    API_SERVER
   }
 
   /** A sentence for people. */
@@ -26,6 +28,10 @@ public record FileCheck(CheckedBy checkedBy, String version, String date) {
           case PARSER ->
               "The templates for these statements were checked with a parser or emulator for %s"
                   + " (%s). The commands were checked against the documentation only.";
+          case API_SERVER ->
+              "The manifest templates for %s were checked with a Kubernetes API server and"
+                  + " scheduler (%s), but have not been run. The commands follow the"
+                  + " documentation.";
           case DOCUMENTATION ->
               "The templates for these files and commands were checked against the %s"
                   + " documentation (%s), but have not been run.";

@@ -319,6 +319,8 @@ public record Requirements(
     MANAGED,
     /** The team, on machines. */
     MACHINES,
-    EITHER
+    EITHER,
+    /** The team, with an operator in one Kubernetes cluster. */
+    KUBERNETES
   }
 }

@@ -36,15 +36,26 @@ final class NextSteps {
   /** The kinds of cluster that the name of the engine does not convey. */
   private static final Map<Configuration, String> KINDS =
       Map.of(
-          Configuration.PATRONI, "Patroni",
-          Configuration.PATRONI_SYNCHRONOUS, "Patroni",
-          Configuration.MARIADB_GALERA, "Galera Cluster",
-          Configuration.MARIADB_SEMISYNCHRONOUS, "semi-synchronous replication",
-          Configuration.MYSQL_INNODB_CLUSTER, "InnoDB Cluster",
-          Configuration.MYSQL_SEMISYNCHRONOUS, "semi-synchronous replication",
-          Configuration.REDIS_SENTINEL, "Sentinel",
-          Configuration.REDIS_CLUSTER, "cluster mode",
-          Configuration.MONGODB_SHARDED, "sharding");
+          Configuration.PATRONI,
+          "Patroni",
+          Configuration.PATRONI_SYNCHRONOUS,
+          "Patroni",
+          Configuration.CLOUDNATIVEPG,
+          "CloudNativePG",
+          Configuration.MARIADB_GALERA,
+          "Galera Cluster",
+          Configuration.MARIADB_SEMISYNCHRONOUS,
+          "semi-synchronous replication",
+          Configuration.MYSQL_INNODB_CLUSTER,
+          "InnoDB Cluster",
+          Configuration.MYSQL_SEMISYNCHRONOUS,
+          "semi-synchronous replication",
+          Configuration.REDIS_SENTINEL,
+          "Sentinel",
+          Configuration.REDIS_CLUSTER,
+          "cluster mode",
+          Configuration.MONGODB_SHARDED,
+          "sharding");
 
   private NextSteps() {}
 

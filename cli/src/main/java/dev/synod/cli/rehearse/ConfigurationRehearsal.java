@@ -97,6 +97,9 @@ record ConfigurationRehearsal(FailoverRehearsal rehearsal, Path folder, Terminal
 
   int run(Path work) {
     terminal.error("rehearsing " + cluster());
+    if (rehearsal.configuration().replicas() == 0) {
+      terminal.error("if this server has replicas, add --replicas N to rehearse a failover");
+    }
     terminal.error(RehearseCommand.PREPARING);
     rehearsal.machines(RehearseCommand.IMAGES, work);
     return ExistingSystemProcess.run(rehearsal, work, folder, FailoverResult.class, this::show);

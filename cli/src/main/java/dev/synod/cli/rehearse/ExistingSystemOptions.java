@@ -88,6 +88,10 @@ final class ExistingSystemOptions {
     if (text.isBlank()) {
       throw new BadInputException(schema + ": the file is empty");
     }
+    if (text.lines().anyMatch(line -> line.startsWith("\\connect ") || line.startsWith("\\c "))) {
+      throw new BadInputException(
+          schema + ": the script switches databases; dump one database, without --create");
+    }
     return text;
   }
 }

@@ -20,6 +20,13 @@ final class Caveats {
     if (adaptations.stream().anyMatch(each -> each.reason() == Adaptation.Reason.INCLUDE)) {
       caveats.add("Includes are not followed. Pass the included files as further arguments.");
     }
+    for (String name : List.of("fsync", "full_page_writes", "innodb_flush_log_at_trx_commit")) {
+      if (written.text(name, "on").matches("off|false|no|0|2")) {
+        caveats.add(
+            "With your value of %s, a power failure can lose data, whatever the verdict."
+                .formatted(name));
+      }
+    }
     caveats.add(
         "A killed node keeps its page cache, so writes that only a power failure would lose (fsync"
             + " disabled or delayed) are not counted.");

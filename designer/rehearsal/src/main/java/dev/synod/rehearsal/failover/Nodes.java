@@ -15,6 +15,17 @@ record Nodes(List<Machine> all, int replicaCount) {
 
   private static final Duration STARTUP = Duration.ofMinutes(3);
 
+  /**
+   * Redis quotes an invalid directive with its arguments, which may be secret, and with a line
+   * number that is not the one in the user's file.
+   */
+  private static final String LAST_MESSAGES =
+      """
+      journalctl -u 'rehearsal-*' -o cat |
+        sed -E "/rehearsal-.*service|^Reading the config/d; s/^>>> '([^ ]*) .*/>>> \\1/" |
+        awk '!seen[$0]++' | tail -n 8
+      """;
+
   List<Machine> data() {
     return all.subList(0, replicaCount + 1);
   }
@@ -64,8 +75,7 @@ record Nodes(List<Machine> all, int replicaCount) {
         """
             .formatted(condition.strip());
     if (!node.type(loop, STARTUP).succeeded()) {
-      String log =
-          node.type("journalctl -u 'rehearsal-*' -T systemd -o cat -n 8", STARTUP).output();
+      String log = node.type(LAST_MESSAGES, STARTUP).output();
       throw new MachineException(
           "with this configuration, %s did not %s. Its log ends with:\n%s"
               .formatted(node.name(), goal, log.strip()));

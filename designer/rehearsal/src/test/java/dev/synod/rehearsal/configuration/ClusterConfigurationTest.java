@@ -124,6 +124,12 @@ class ClusterConfigurationTest {
   }
 
   @Test
+  void aRiskThatNoFaultRevealsIsNamed() throws Exception {
+    assertThat(read(file("postgresql.conf", "fsync = off")).caveats())
+        .anyMatch(caveat -> caveat.startsWith("With your value of fsync"));
+  }
+
+  @Test
   void namedStandbysBecomeNodes() throws Exception {
     ClusterConfiguration configuration =
         read(file("postgresql.conf", "synchronous_standby_names = 'ANY 2 (a, \"b-1\", c)'"));

@@ -4,6 +4,8 @@ import dev.synod.cli.terminal.BadInputException;
 import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.inspection.server.InspectionException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,18 @@ public record DatabaseAddress(String url) {
   /** A parameter for a password, or one behind the user's name. */
   private static final Pattern PASSWORD =
       Pattern.compile(
-          "(?i)[?&;][^=&;]*(password|pwd)[^=&;]*=|//[^/?@]*:(?!\\d+[/,])[^?]*@|_TOKEN(:|%3A)");
+          "(?i)[?&;][^=&;]*(password|pwd)[^=&;]*=|_TOKEN(:|%3A)"
+              + "|(password|pwd)\\s*=|//[^/?@\\[]*:(?!\\d+[/,?]).*@|//[^/?@]*:[^?]*@");
+
+  /** A path keeps only one of the slashes after a scheme. */
+  private static final Pattern RESEMBLING =
+      Pattern.compile(
+          "jdbc:|[a-z][a-z+]+:/|(.*\\s)?(host|hostaddr|port|dbname|user|password)\\s*=");
+
+  /** Whether an argument is meant as an address, or as a part of one, and not as a file. */
+  public static boolean resembles(String argument) {
+    return RESEMBLING.matcher(argument).lookingAt();
+  }
 
   /**
    * Checks an address.
@@ -41,12 +54,16 @@ public record DatabaseAddress(String url) {
                   .formatted(where, Engine.of(url).orElse(Engine.POSTGRESQL).variable)
               + " enter the password at the prompt");
     }
+    if (LibpqAddress.matches(url)) {
+      return new DatabaseAddress(new LibpqAddress(where).jdbcUrl(url));
+    }
     if (Engine.of(url).isEmpty()) {
+      // A text of an unknown form may have a password anywhere, so it is not repeated.
       throw new BadInputException(
-          "%s: found \"%s\", expected a URL such as jdbc:postgresql://server/shop?user=synod."
-                  .formatted(where, url)
-              + " Other supported schemes: jdbc:mariadb, jdbc:mysql, redis, mongodb, etcd,"
-              + " cassandra");
+          where
+              + ": expected a URL such as postgresql://synod@server/shop, or a libpq connection"
+              + " string. Other supported schemes: jdbc:postgresql, jdbc:mariadb, jdbc:mysql,"
+              + " redis, mongodb, etcd, cassandra");
     }
     return new DatabaseAddress(url);
   }
@@ -88,7 +105,10 @@ public record DatabaseAddress(String url) {
   String user(Map<String, String> environment) {
     Matcher matcher = USER.matcher(url);
     if (matcher.find()) {
-      return matcher.group(1);
+      String user = matcher.group(1);
+      return user.matches("([^%]|%\\p{XDigit}{2})*+")
+          ? URLDecoder.decode(user.replace("+", "%2B"), StandardCharsets.UTF_8)
+          : user;
     }
     Matcher beforeServer = USER_OF_SERVER.matcher(url);
     if (beforeServer.find()) {

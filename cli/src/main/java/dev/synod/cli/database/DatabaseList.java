@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** The file beside the requirements that lists the databases of the present system. */
 public final class DatabaseList {
 
-  private static final String FILE = "databases.txt";
+  public static final String FILE = "databases.txt";
 
   private DatabaseList() {}
 
@@ -37,7 +37,10 @@ public final class DatabaseList {
 
   /** A URL in place of the folder is cut off where its credentials may begin. */
   private static String withoutSecrets(Path folder) {
-    return folder.toString().replaceFirst("(?s)^((?:jdbc:)?\\w{2,}:)(?=.*[@?;]).*", "$1...");
+    return folder
+        .toString()
+        .replaceFirst("(?s)^((?:jdbc:)?\\w{2,}:)(?=.*[@?;]).*", "$1...")
+        .replaceFirst("(?is)(password\\s*=).*", "$1...");
   }
 
   /** Reads the list. */
@@ -54,7 +57,7 @@ public final class DatabaseList {
     try {
       List<DatabaseAddress> addresses =
           Files.readAllLines(file).stream()
-              .map(String::strip)
+              .map(line -> line.replace("\uFEFF", "").strip())
               .filter(line -> !line.isEmpty() && !line.startsWith("#"))
               .map(line -> DatabaseAddress.of(file.toString(), line))
               .toList();

@@ -84,8 +84,9 @@ public final class InitCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "URL",
       description =
-          "Database to inspect: a PostgreSQL, MariaDB or MySQL JDBC URL, or a redis://, mongodb://,"
-              + " etcd:// or cassandra:// URL. Must not contain a password. May be repeated.")
+          "Database to inspect: a libpq connection string, a PostgreSQL, MariaDB or MySQL JDBC URL,"
+              + " or a postgresql://, redis://, mongodb://, etcd:// or cassandra:// URL. Must not"
+              + " contain a password. May be repeated.")
   private List<String> from = List.of();
 
   @Option(
@@ -102,6 +103,11 @@ public final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (DatabaseAddress.resembles(folder.toString())) {
+      throw new BadInputException(
+          "init: DIR looks like a database address. Pass the address to --from, in quotes and"
+              + " without a password");
+    }
     Path file = folder.resolve(FILE);
     OutputFiles.requireNone(file);
     String quoted = Terminal.printable(DesignText.quoted(file)).replace("\n", "\\u000a");
@@ -136,17 +142,21 @@ public final class InitCommand implements Callable<Integer> {
     if (observed == null) {
       return ExitStatus.INTERRUPTED;
     }
-    List<Observation> observations = ObservedDatabase.merged(observed);
-    RequirementsText.Promises promises = present.promises(observations, places);
+    PresentSystem.Answers answers = present.ask(observed, places);
+    List<Observation> observations = ObservedDatabase.merged(answers.databases());
     if (interrupt.requested()) {
       return ExitStatus.INTERRUPTED;
     }
-    write(RequirementsText.of("./synod design " + file, system, observations, promises));
+    write(RequirementsText.of("./synod design " + file, system, observations, answers.promises()));
     DatabaseList.write(folder, addresses, terminal);
-    OutputFiles.write(folder, PresentFile.NAME, ObservedDatabase.file(observed).text(), terminal);
+    OutputFiles.write(
+        folder, PresentFile.NAME, ObservedDatabase.file(answers.databases()).text(), terminal);
     terminal.line("Next steps:");
     terminal.line("  1. Review the assumptions at the top of %s".formatted(file));
-    terminal.line("  2. Run ./synod design %s".formatted(file));
+    terminal.line(
+        "  2. Run ./synod review %s to find what needs repair"
+            .formatted(DesignText.quoted(folder.toString().isEmpty() ? Path.of(".") : folder)));
+    terminal.line("  3. Run ./synod design %s".formatted(file));
     return ExitStatus.DONE;
   }
 

@@ -8,13 +8,12 @@ import dev.synod.cli.terminal.Questions;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.workload.Meaning;
 import dev.synod.inspection.workload.Observation;
 import dev.synod.inspection.workload.RequirementsText;
 import dev.synod.inspection.workload.RequirementsText.Promises;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +69,13 @@ final class PresentSystem {
     return interrupt.waitUntil(System.nanoTime() + seconds * 1_000_000_000L / looks);
   }
 
+  /** The databases with their disposable tables marked, and the other answers. */
+  record Answers(List<ObservedDatabase> databases, Promises promises) {}
+
   /** Asks the user for requirements that counters do not show, if the terminal is interactive. */
-  Promises promises(List<Observation> observations, List<String> regions) throws IOException {
+  Answers ask(List<ObservedDatabase> observed, List<String> regions) throws IOException {
     if (!terminal.interactive()) {
-      return new Promises(regions, 0, Set.of());
+      return new Answers(observed, new Promises(regions, 0, Set.of(), Meaning.UNASKED));
     }
     Questions questions = new Questions(terminal, interrupt);
     List<String> places =
@@ -84,14 +86,25 @@ final class PresentSystem {
     double peak =
         questions.ask(
             "Peak load, as a multiple of the current load:", UNKNOWN, PresentSystem::times);
-    List<String> classes = RequirementsText.classes(observations);
+    MeaningQuestions tables =
+        new MeaningQuestions(
+            questions,
+            ObservedDatabase.merged(observed).stream().map(Observation::schema).toList());
+    Set<String> disposable = tables.disposable();
+    List<ObservedDatabase> marked =
+        observed.stream()
+            .map(each ->
+                new ObservedDatabase(
+                    each.address(), each.observation().withDisposable(disposable), each.replicas()))
+            .toList();
+    List<String> classes = RequirementsText.classes(ObservedDatabase.merged(marked));
     Set<String> losable =
         questions.ask(
             "Which data classes may lose up to a minute of writes when a node fails (%s)?"
                 .formatted(String.join(", ", classes)),
             NONE,
-            answer -> some(answer, classes));
-    return new Promises(places, peak, losable);
+            answer -> MeaningQuestions.some(answer, classes));
+    return new Answers(marked, new Promises(places, peak, losable, tables.meaning(places)));
   }
 
   private static List<String> regions(String answer) {
@@ -111,19 +124,5 @@ final class PresentSystem {
           "found \"%s\", expected a number of at least 1, such as 3".formatted(answer));
     }
     return Double.parseDouble(answer);
-  }
-
-  private static Set<String> some(String answer, List<String> classes) {
-    if (answer.equals(NONE)) {
-      return Set.of();
-    }
-    Set<String> chosen = new LinkedHashSet<>(Arrays.asList(answer.split(" *, *| +")));
-    for (String each : chosen) {
-      if (!classes.contains(each)) {
-        throw new BadInputException(
-            "found \"%s\", expected one or more of %s".formatted(each, String.join(", ", classes)));
-      }
-    }
-    return chosen;
   }
 }

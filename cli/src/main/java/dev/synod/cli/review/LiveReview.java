@@ -159,14 +159,14 @@ final class LiveReview {
   }
 
   private void print(Review review) {
+    print(review, "Failing now or soon", review.failing());
     print(review, "Violated requirements", review.violations());
     print(review, "Other findings", review.others(Outcome.FOUND));
     print(review, "Inconclusive checks", review.others(Outcome.UNKNOWN));
     List<Entry> none = review.others(Outcome.NONE);
     if (!none.isEmpty()) {
       terminal.line("");
-      terminal.heading("Passed checks");
-      terminal.table("", causes(review, none));
+      terminal.line("Passed checks: " + none.size());
     }
     terminal.line("");
   }

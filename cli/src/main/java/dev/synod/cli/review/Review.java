@@ -8,8 +8,10 @@ import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.workload.TableNames;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -87,13 +89,15 @@ record Review(int classes, List<Entry> entries) {
   private static Entry unknown(Finding finding, String reason, List<DataClass> classes) {
     return new Entry(
         new Finding(
+            finding.check(),
             finding.cause(),
             finding.danger(),
             Outcome.UNKNOWN,
             finding.measured() + "; " + reason,
             finding.threshold(),
             finding.mend(),
-            finding.detail()),
+            finding.detail(),
+            finding.urgency()),
         ids(classes));
   }
 
@@ -148,16 +152,26 @@ record Review(int classes, List<Entry> entries) {
   /** The entries with an outcome that violate nothing. */
   List<Entry> others(Outcome outcome) {
     return entries.stream()
-        .filter(entry -> entry.finding().outcome() == outcome && !entry.isViolation())
+        .filter(entry ->
+            entry.finding().outcome() == outcome
+                && !entry.isViolation()
+                && !entry.finding().urgency().critical())
         .toList();
   }
 
   int status() {
-    if (!violations().isEmpty()) {
+    if (!violations().isEmpty() || !failing().isEmpty()) {
       return ExitStatus.VIOLATED;
     }
     return others(Outcome.UNKNOWN).stream().anyMatch(entry -> !entry.classes().isEmpty())
         ? ExitStatus.UNKNOWN
         : ExitStatus.DONE;
+  }
+
+  List<Entry> failing() {
+    return entries.stream()
+        .filter(entry -> entry.finding().urgency().critical())
+        .sorted(Comparator.comparing(entry -> entry.finding().urgency(), Urgency.MOST_URGENT_FIRST))
+        .toList();
   }
 }

@@ -72,7 +72,9 @@ public final class ErrorMessage {
   }
 
   private static String unmatched(CommandSpec command, List<String> unmatched) {
-    String found = unmatched.getFirst();
+    // A misplaced database address may contain a password.
+    String found =
+        unmatched.getFirst().replaceFirst("(?is)(://(?=.*@)|(password|pwd)\\s*=).*", "$1...");
     if (command.subcommands().isEmpty()) {
       return found.startsWith("-")
           ? command.name() + ": " + unknown("option", found, options(command))

@@ -20,6 +20,11 @@ class DatabaseAddressTest {
         "jdbc:postgresql://ann:secret@db/shop",
         "jdbc:mysql://db/shop?user=ann&Password=secret",
         "redis://:secret@db:6379",
+        "postgresql://ann:secret@db/shop",
+        "postgres://ann:1/secret@db/shop",
+        "jdbc:postgresql://ann:secret?x@db/shop",
+        "host=db password = 'my secret'",
+        "password=secret host=db",
         "mongodb+srv://ann:se/secret@db/shop",
         "mongodb://db/shop?authMechanismProperties=AWS_SESSION_TOKEN:secret",
         "etcd://db?user=ann&password=secret"
@@ -66,5 +71,40 @@ class DatabaseAddressTest {
 
     assertThat(address.user(environment)).isEqualTo(user);
     assertThat(address.password(environment)).isEqualTo(password);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "postgresql://ann@db/shop | db/shop?user=ann",
+        "postgres://a%40b@[::1]:5433/a+b?sslmode=require |"
+            + " [::1]:5433/a%2Bb?user=a%40b&sslmode=require",
+        "postgres://a:1,b:2/s?target_session_attrs=read-write | a:1,b:2/s?targetServerType=primary",
+        "postgresql:///shop?host=db&port=6 | db:6/shop",
+        "host=a,b port = 6 dbname='my shop' user=ann | a:6,b:6/my%20shop?user=ann",
+        "host=::1 user=a&b connect_timeout=3 | [::1]/a%26b?user=a%26b"
+      })
+  void libpqStringsBecomeJdbcUrls(String given, String url) {
+    assertThat(DatabaseAddress.of("--from", given).url()).isEqualTo("jdbc:postgresql://" + url);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ann:secret@db/shop",
+        "host=db pasword=secret",
+        "host=db secret",
+        "host='secret",
+        "host=/run/secret",
+        "postgres://ann:secret/shop",
+        "postgres://ann:1?secret@db",
+        "postgres://db/%secret"
+      })
+  void anInvalidAddressIsNotRepeated(String given) {
+    assertThatThrownBy(() -> DatabaseAddress.of("--from", given))
+        .isInstanceOf(BadInputException.class)
+        .hasMessageNotContaining("secret");
   }
 }

@@ -17,6 +17,7 @@ import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Snapshot;
+import dev.synod.inspection.workload.Meaning;
 import dev.synod.inspection.workload.Observation;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.inspection.workload.RequirementsText;
@@ -264,7 +265,7 @@ class CassandraTest {
             "",
             "shop",
             List.of(observation),
-            new RequirementsText.Promises(List.of(), 0, Set.of()));
+            new RequirementsText.Promises(List.of(), 0, Set.of(), Meaning.UNASKED));
     assertThat(text).contains("key: \"shop,id\"", "kind: write");
     Path file = Files.writeString(folder.resolve("requirements.yaml"), text);
     Synod.Outcome design = Synod.run("design", "" + file, "-o", "" + folder.resolve("out"));

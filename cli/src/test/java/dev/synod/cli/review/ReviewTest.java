@@ -10,6 +10,7 @@ import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Schema;
+import dev.synod.inspection.server.Urgency;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -60,7 +61,17 @@ class ReviewTest {
   @Test
   void aServerIsJudgedByItsOwnDataAndByThoseOfNoServer() throws Exception {
     List<Finding> loses =
-        List.of(new Finding("", Danger.ALL_WRITES, Outcome.FOUND, "", "", "", Detail.NONE));
+        List.of(
+            new Finding(
+                "check",
+                "",
+                Danger.ALL_WRITES,
+                Outcome.FOUND,
+                "",
+                "",
+                "",
+                Detail.NONE,
+                Urgency.RISK));
     ReviewedServer database = new ReviewedServer("", "a", schema("orders"), loses);
     ReviewedServer cache = new ReviewedServer("", "b", schema("carts"), loses);
     List<ReviewedServer> all = List.of(database, cache);
@@ -73,13 +84,23 @@ class ReviewTest {
 
   private static Review review(Danger danger, Detail detail) throws Exception {
     return Review.of(
-        List.of(new Finding("", danger, Outcome.FOUND, "", "", "", detail)), dataClasses());
+        List.of(new Finding("check", "", danger, Outcome.FOUND, "", "", "", detail, Urgency.RISK)),
+        dataClasses());
   }
 
   @Test
   void aStandbyLeavesToItsPrimaryWhatOnlyThatKnows() throws Exception {
     Finding unknown =
-        new Finding("", Danger.OUTAGE, Outcome.UNKNOWN, "", "", "", new Detail.KnownToPrimary());
+        new Finding(
+            "check",
+            "",
+            Danger.OUTAGE,
+            Outcome.UNKNOWN,
+            "",
+            "",
+            "",
+            new Detail.KnownToPrimary(),
+            Urgency.RISK);
     ReviewedServer standby = new ReviewedServer("", "a", schema("carts"), List.of(unknown));
     ReviewedServer primary = new ReviewedServer("", "a", schema("carts"), List.of());
     ReviewedServer other = new ReviewedServer("", "b", schema("carts"), List.of());
@@ -112,7 +133,8 @@ class ReviewTest {
   void nodeFailuresAndLossesOfUnknownLengthCountInOneZoneToo(
       String keys, Danger danger, Outcome outcome, int status) throws Exception {
     List<DataClass> classes = requirements("[{id: here, zones: [a]}]", keys).dataClasses();
-    Finding finding = new Finding("", danger, outcome, "", "", "", Detail.NONE);
+    Finding finding =
+        new Finding("check", "", danger, outcome, "", "", "", Detail.NONE, Urgency.RISK);
 
     assertThat(Review.of(List.of(finding), classes).status()).isEqualTo(status);
   }
@@ -152,7 +174,16 @@ class ReviewTest {
   void aFindingConcernsTheDataThatForbidIt(
       Danger danger, Outcome outcome, String classes, int status) throws Exception {
     Finding finding =
-        new Finding("cause", danger, outcome, "measured", "threshold", "mend", Detail.NONE);
+        new Finding(
+            "check",
+            "cause",
+            danger,
+            outcome,
+            "measured",
+            "threshold",
+            "mend",
+            Detail.NONE,
+            Urgency.RISK);
 
     Review review = Review.of(List.of(finding), dataClasses());
 

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
+import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.inspection.postgres.PostgresServer;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -141,7 +147,7 @@ class RunningDatabaseTest {
     assertThat(init("jdbc:postgresql://synod:right@127.0.0.1/shop").err())
         .contains("--from: the URL must not contain a password")
         .doesNotContain("right");
-    assertThat(init("postgres://127.0.0.1/shop").err()).contains("expected a URL such as");
+    assertThat(init("oracle://127.0.0.1/shop").err()).contains("expected a URL such as");
     assertThat(init(server.url("none")).err()).contains("database \"none\" does not exist");
     assertThat(folder.resolve("my")).doesNotExist();
     assertThat(Synod.run("review", folder.toString()).err())
@@ -155,5 +161,70 @@ class RunningDatabaseTest {
     assertThat(Synod.run(Map.of(), Interrupt.when(() -> true), init).status())
         .isEqualTo(ExitStatus.INTERRUPTED);
     assertThat(folder.resolve("my")).doesNotExist();
+  }
+
+  @Test
+  void aPasswordInAMisplacedArgumentIsNotRepeated() {
+    for (String words :
+        List.of(
+            "init --from host=127.0.0.1 password=secret",
+            "init my --from host=127.0.0.1 password=secret",
+            "init my postgres://a:secret@127.0.0.1/b",
+            "init postgres://a:secret@127.0.0.1/b",
+            "review postgres://a:secret@127.0.0.1/b",
+            "review password=secret")) {
+      Synod.Outcome outcome = Synod.run(words.split(" "));
+
+      assertThat(outcome.status()).as(words).isEqualTo(ExitStatus.BAD_INPUT);
+      assertThat(outcome.out() + outcome.err()).doesNotContain("secret");
+    }
+  }
+
+  private static String staffDatabase(String name) {
+    server.create(
+        name,
+        "create table staff (id serial primary key, email text, birth_date date)",
+        "create table jobs (id serial primary key, person int references staff, valid_to date)",
+        "create table sessions (id text primary key)",
+        "create table readings (id serial primary key, person int references staff, measured_at"
+            + " timestamptz)");
+    return "host=127.0.0.1 port=%d dbname=%s user=synod".formatted(server.port(), name);
+  }
+
+  @Test
+  void withoutATerminalTheQuestionsAreInTheFile() {
+    init(staffDatabase("unasked"));
+
+    assertThat(folder.resolve("my/requirements.yaml"))
+        .content()
+        .contains(
+            "personal data (staff.birth_date, staff.email)?",
+            "may sessions be lost?",
+            "missing (jobs has at most one current row for each person)?",
+            "key: \"person,measured_at\" # readings looks like a time series");
+  }
+
+  @Test
+  void answersAboutTheDataBecomeRequirements() throws Exception {
+    String address = staffDatabase("asked");
+    InputStream keyboard = System.in;
+    System.setIn(
+        new ByteArrayInputStream(
+            "\n\ntypo\nsessions\n\n\neu\nno\nyes\n".getBytes(StandardCharsets.UTF_8)));
+    try {
+      assertThat(
+              Synod.runOn(100, "init", folder.toString(), "--from", address, "--seconds=1").err())
+          .contains("found \"typo\"");
+    } finally {
+      System.setIn(keyboard);
+    }
+
+    Map<String, DataClass> classes =
+        RequirementsReader.read(folder.resolve("requirements.yaml")).dataClasses().stream()
+            .collect(Collectors.toMap(DataClass::id, each -> each));
+    assertThat(classes.get("sessions").durability()).isNull();
+    assertThat(classes.get("staff").residency().mustStayIn()).containsExactly("EU");
+    assertThat(classes.get("staff").invariants()).isEmpty();
+    assertThat(Synod.runOn(300, "review", folder.toString()).out()).contains("jobs.jobs_person");
   }
 }

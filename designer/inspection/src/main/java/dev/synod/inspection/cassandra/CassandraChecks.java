@@ -3,6 +3,7 @@ package dev.synod.inspection.cassandra;
 import dev.synod.inspection.cassandra.Keyspace.Place;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -19,6 +20,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> ONE_COPY =
       new Check<>(
+          "replicas",
           "Data loss on node failure",
           Danger.ALL_WRITES,
           "a single replica",
@@ -28,6 +30,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> NO_QUORUM =
       new Check<>(
+          "quorum",
           "Loss of quorum on node failure",
           Danger.OUTAGE,
           "no spare replica in a data center",
@@ -36,6 +39,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> ONE_RACK =
       new Check<>(
+          "racks",
           "Loss of quorum on zone failure",
           Danger.OUTAGE,
           "SimpleStrategy, or a rack whose loss leaves no quorum",
@@ -44,6 +48,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> NO_LOG =
       new Check<>(
+          "durable-writes",
           "Loss of all writes since the last flush on a crash",
           Danger.ALL_WRITES,
           "durable_writes is false",
@@ -53,6 +58,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> PERIODIC =
       new Check<>(
+          "commit-flush",
           "Loss of the last seconds of writes if the replicas lose power",
           Danger.LAST_WRITES,
           "commitlog_sync is periodic",
@@ -61,6 +67,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> LEVEL =
       new Check<>(
+          "consistency-levels",
           "Loss of writes that only one replica acknowledged",
           Danger.LAST_WRITES,
           "writes at ONE, LOCAL_ONE or ANY",
@@ -69,6 +76,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> LOGINS =
       new Check<>(
+          "auth-replicas",
           "Failed logins on node failure",
           Danger.OUTAGE,
           "password authentication, and no spare replica of system_auth",
@@ -78,6 +86,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> DOWN =
       new Check<>(
+          "node-health",
           "Unresponsive node",
           Danger.LIMIT,
           "any node",
@@ -86,6 +95,7 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static final Check<CassandraChecks> LARGE =
       new Check<>(
+          "partition-size",
           "Large partition, which slows reads and repairs",
           Danger.LIMIT,
           "over 100 MB",
@@ -106,6 +116,19 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
         : judgement;
   }
 
+  /** Several data centers may be zones or regions, which the cluster does not tell. */
+  Redundancy redundancy() {
+    if (data.places().size() != 1) {
+      return Redundancy.UNKNOWN;
+    }
+    Place place = data.places().getFirst();
+    // The weakest level that remains is TWO.
+    return new Redundancy(
+        Math.max(1, place.copies() - place.down()),
+        LEVEL.ask(this).outcome() == Finding.Outcome.NONE ? 2 : null,
+        place.quorum());
+  }
+
   private Judgement periodic() {
     List<String> modes = setting("commitlog_sync");
     if (modes.contains("") && !modes.contains("periodic")) {
@@ -116,18 +139,21 @@ record CassandraChecks(Nodes cluster, String keyspace, Keyspace data) {
 
   static Judgement quorum(Keyspace data) {
     return Judgement.of(
-        data.places().isEmpty()
-            || data.places().stream()
-                .anyMatch(place -> place.copies() - place.down() <= place.quorum()),
-        data.places().stream()
-            .map(place ->
-                "%d of %d replicas in %s, %d needed"
-                    .formatted(
-                        Math.max(0, place.copies() - place.down()),
-                        place.factor(),
-                        place.name(),
-                        place.quorum()))
-            .collect(Collectors.joining("; ")));
+            data.places().isEmpty()
+                || data.places().stream()
+                    .anyMatch(place -> place.copies() - place.down() <= place.quorum()),
+            data.places().stream()
+                .map(place ->
+                    "%d of %d replicas in %s, %d needed"
+                        .formatted(
+                            Math.max(0, place.copies() - place.down()),
+                            place.factor(),
+                            place.name(),
+                            place.quorum()))
+                .collect(Collectors.joining("; ")))
+        .failingNowIf(
+            data.places().stream()
+                .anyMatch(place -> place.copies() - place.down() < place.quorum()));
   }
 
   /** Copies go to different racks as long as there are some; any rack can get the rest. */

@@ -4,6 +4,7 @@ import dev.synod.inspection.address.ServerUrl;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
@@ -152,7 +153,16 @@ public final class CassandraInspection implements Inspection {
 
   @Override
   public List<Finding> findings() {
-    return new CassandraChecks(cluster, keyspace, Keyspace.read(cluster, keyspace)).findings();
+    return checks().findings();
+  }
+
+  private CassandraChecks checks() {
+    return new CassandraChecks(cluster, keyspace, Keyspace.read(cluster, keyspace));
+  }
+
+  @Override
+  public Redundancy redundancy() {
+    return checks().redundancy();
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.synod.inspection.etcd;
 
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.SyncTimer;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -25,6 +27,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> ONE_COPY =
       new Check<>(
+          "replicas",
           "Loss of all writes since the last backup on server failure",
           Danger.ALL_WRITES,
           "a single voting member",
@@ -33,6 +36,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> NO_MAJORITY =
       new Check<>(
+          "quorum",
           "Loss of quorum on member failure",
           Danger.OUTAGE,
           "no spare voting member is connected",
@@ -41,6 +45,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> NO_LEADER =
       new Check<>(
+          "leader",
           "Rejected writes because this member has no leader",
           Danger.OUTAGE,
           "no leader",
@@ -49,6 +54,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> QUOTA =
       new Check<>(
+          "quota",
           "Rejected writes when the space quota is reached",
           Danger.LIMIT,
           "80% of quota-backend-bytes",
@@ -57,6 +63,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> ALARM =
       new Check<>(
+          "alarms",
           "Active alarm blocking writes",
           Danger.OUTAGE,
           "any alarm",
@@ -66,6 +73,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> NO_COMPACTION =
       new Check<>(
+          "compaction",
           "Unbounded growth of the revision history",
           Danger.LIMIT,
           "over 100,000 revisions and no compaction",
@@ -74,6 +82,7 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   static final Check<EtcdChecks> SLOW_DISK =
       new Check<>(
+          "fsync-latency",
           "Slow disk, which delays writes and can trigger elections",
           Danger.LIMIT,
           "fsync p99 over 10 ms",
@@ -94,8 +103,10 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
 
   private Judgement leader() {
     return Judgement.of(
-        metrics.count("etcd_server_has_leader") == 0,
-        "leader changes since startup: " + metrics.count("etcd_server_leader_changes_seen_total"));
+            metrics.count("etcd_server_has_leader") == 0,
+            "leader changes since startup: "
+                + metrics.count("etcd_server_leader_changes_seen_total"))
+        .failing(Urgency.NOW);
   }
 
   /** Their ids, in hexadecimal as in the metrics. */
@@ -109,15 +120,27 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
         .toList();
   }
 
-  private Judgement majority() {
-    List<String> voters = voters();
+  private int connected(List<String> voters) {
     String own = metrics.one("etcd_server_id").label("server_id");
     List<String> peers =
         metrics.named("etcd_network_active_peers").stream()
             .filter(peer -> peer.value() > 0)
             .map(peer -> peer.label("Remote"))
             .toList();
-    long connected = voters.stream().filter(id -> id.equals(own) || peers.contains(id)).count();
+    return (int) voters.stream().filter(id -> id.equals(own) || peers.contains(id)).count();
+  }
+
+  Redundancy redundancy() {
+    List<String> voters = voters();
+    int majority = voters.size() / 2 + 1;
+    return voters.isEmpty()
+        ? Redundancy.UNKNOWN
+        : new Redundancy(connected(voters), majority, majority);
+  }
+
+  private Judgement majority() {
+    List<String> voters = voters();
+    int connected = connected(voters);
     int needed = voters.size() / 2 + 1;
     return Judgement.of(
         connected <= needed,
@@ -133,7 +156,8 @@ record EtcdChecks(Metrics metrics, Supplier<JsonNode> members, Supplier<JsonNode
             .map(alarm -> alarm.path("alarm").asString(""))
             .distinct()
             .toList();
-    return Judgement.of(!raised.isEmpty(), raised.isEmpty() ? "none" : String.join(", ", raised));
+    return Judgement.of(!raised.isEmpty(), raised.isEmpty() ? "none" : String.join(", ", raised))
+        .failing(Urgency.NOW);
   }
 
   private Judgement quota() {

@@ -4,6 +4,7 @@ import dev.synod.inspection.address.ServerUrl;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
@@ -198,19 +199,27 @@ public final class EtcdInspection implements Inspection {
 
   @Override
   public List<Finding> findings() {
+    return checks().findings();
+  }
+
+  private EtcdChecks checks() {
     Metrics metrics = metrics();
     // Alarms go through the log, and would wait in vain without a leader.
     boolean led = metrics.count("etcd_server_has_leader") == 1;
     return new EtcdChecks(
-            metrics,
-            this::members,
-            () -> {
-              if (!led) {
-                throw new InspectionException("the cluster has no leader");
-              }
-              return ask("maintenance/alarm", Map.of("action", "GET"));
-            })
-        .findings();
+        metrics,
+        this::members,
+        () -> {
+          if (!led) {
+            throw new InspectionException("the cluster has no leader");
+          }
+          return ask("maintenance/alarm", Map.of("action", "GET"));
+        });
+  }
+
+  @Override
+  public Redundancy redundancy() {
+    return checks().redundancy();
   }
 
   @Override

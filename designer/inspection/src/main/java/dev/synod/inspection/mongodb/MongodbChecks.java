@@ -6,6 +6,7 @@ import static dev.synod.inspection.mongodb.Commands.documents;
 
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -37,6 +38,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> NO_FAILOVER =
       new Check<>(
+          "quorum",
           "Write outage on server failure",
           Danger.OUTAGE,
           "no spare healthy voting member, or no other electable member",
@@ -45,6 +47,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> ACKNOWLEDGED_EARLY =
       new Check<>(
+          "write-concern",
           "Loss of acknowledged writes on server failure",
           Danger.LAST_WRITES,
           "a single data-bearing member, or a default write concern below majority",
@@ -54,6 +57,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> MAJORITY_HANGS =
       new Check<>(
+          "spare-member",
           "Blocked majority writes on failure of a data-bearing member",
           Danger.OUTAGE,
           "no spare data-bearing voting member",
@@ -62,6 +66,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> NO_JOURNAL =
       new Check<>(
+          "journal",
           "Loss of majority-acknowledged writes on power failure",
           Danger.LAST_WRITES,
           "writeConcernMajorityJournalDefault is false",
@@ -70,6 +75,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> MEMBER =
       new Check<>(
+          "replica-health",
           "Unhealthy or lagging member",
           Danger.LIMIT,
           "unhealthy, or over 60 s behind beyond its configured delay",
@@ -78,6 +84,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> NOT_ENFORCED =
       new Check<>(
+          "constraints",
           "Unenforced constraint",
           Danger.RULE,
           "a validator that is off or only warns",
@@ -87,6 +94,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> CONNECTIONS =
       new Check<>(
+          "connections",
           "Connection exhaustion",
           Danger.LIMIT,
           "80% of the connection limit",
@@ -95,6 +103,7 @@ record MongodbChecks(
 
   static final Check<MongodbChecks> DISK =
       new Check<>(
+          "disk-space",
           "Outage when the disk is full",
           Danger.LIMIT,
           "80% of the file system",
@@ -178,9 +187,33 @@ record MongodbChecks(
     long leaders = healthy.stream().filter(Member::canLead).count();
     int needed = voters.size() / 2 + 1;
     return Judgement.of(
-        healthy.size() <= needed || leaders < 2,
-        "%d of %d voting members healthy, %d needed, %d electable"
-            .formatted(healthy.size(), voters.size(), needed, leaders));
+            healthy.size() <= needed || leaders < 2,
+            "%d of %d voting members healthy, %d needed, %d electable"
+                .formatted(healthy.size(), voters.size(), needed, leaders))
+        .failingNowIf(healthy.size() < needed || leaders == 0);
+  }
+
+  Redundancy redundancy() {
+    if (router || at(status, "repl", "setName") == null) {
+      return router ? Redundancy.UNKNOWN : Redundancy.SINGLE;
+    }
+    List<Member> voters = voters();
+    List<Member> healthy = voters.stream().filter(Member::isHealthy).toList();
+    int nodes = (int) healthy.stream().filter(Member::hasData).count();
+    int unelectable = nodes - (int) healthy.stream().filter(Member::canLead).count();
+    Integer acknowledgments =
+        switch (concern().outcome()) {
+          case NONE -> (int) copiesOfAMajority(voters);
+          case FOUND -> 1;
+          case UNKNOWN -> null;
+        };
+    // Arbiters help to elect a primary, but not to acknowledge its writes.
+    int electing = Math.max(voters.size() / 2 + 1 - (healthy.size() - nodes), unelectable + 1);
+    int writing =
+        defaultConcern() instanceof Number fixed
+            ? fixed.intValue()
+            : (int) copiesOfAMajority(voters);
+    return new Redundancy(nodes, acknowledgments, Math.max(electing, writing));
   }
 
   private Object defaultConcern() {
@@ -213,14 +246,16 @@ record MongodbChecks(
     long healthy = members().stream().filter(each -> each.hasData() && each.isHealthy()).count();
     if (defaultConcern() instanceof Number fixed
         && fixed.longValue() > Math.max(copiesOfAMajority(voters), healthy - 1)) {
-      return Judgement.of(true, "%d data-bearing, default w: %s".formatted(healthy, fixed));
+      return Judgement.of(true, "%d data-bearing, default w: %s".formatted(healthy, fixed))
+          .failingNowIf(healthy < fixed.longValue());
     }
     if (voters.stream().allMatch(Member::hasData)) {
       return Judgement.of(false, "no arbiter");
     }
     long there = voters.stream().filter(each -> each.hasData() && each.isHealthy()).count();
     long needed = copiesOfAMajority(voters);
-    return Judgement.of(there <= needed, "%d data-bearing, %d needed".formatted(there, needed));
+    return Judgement.of(there <= needed, "%d data-bearing, %d needed".formatted(there, needed))
+        .failingNowIf(there < needed);
   }
 
   private Judgement journal() {

@@ -6,6 +6,7 @@ import static dev.synod.inspection.mongodb.Commands.count;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.Snapshot.Counters;
@@ -149,13 +150,21 @@ public final class MongodbInspection implements Inspection {
 
   @Override
   public List<Finding> findings() {
+    return checks().findings();
+  }
+
+  private MongodbChecks checks() {
     return new MongodbChecks(
-            commands::admin,
-            () -> MongodbCatalogue.collections(commands),
-            () -> commands.run(commands.database(), new Document("dbStats", 1)),
-            status(),
-            router)
-        .findings();
+        commands::admin,
+        () -> MongodbCatalogue.collections(commands),
+        () -> commands.run(commands.database(), new Document("dbStats", 1)),
+        status(),
+        router);
+  }
+
+  @Override
+  public Redundancy redundancy() {
+    return checks().redundancy();
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.synod.inspection.server.Schema.Rule;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Schema.Unique;
 import dev.synod.inspection.sql.CheckConstraint;
-import dev.synod.inspection.sql.LikelyRules;
+import dev.synod.inspection.sql.NotableColumns;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.util.ArrayList;
@@ -49,12 +49,12 @@ final class MysqlCatalogue {
       where table_schema = database() and extra like '%auto_increment%'
       """;
 
-  private static final String LIKELY_RULES =
+  private static final String NOTABLE =
       """
       select table_name as tab, column_name as col from information_schema.columns
       where table_schema = database() and lower(column_name) regexp '%s' order by 1, 2
       """
-          .formatted(LikelyRules.COLUMNS);
+          .formatted(NotableColumns.regex());
 
   private static final String REFERENCES =
       """
@@ -81,6 +81,12 @@ final class MysqlCatalogue {
       from information_schema.check_constraints where constraint_schema = database()
       """;
 
+  private static final String LOCKS_RECORDED =
+      """
+      select name from performance_schema.setup_instruments
+      where name = 'wait/lock/metadata/sql/mdl' and enabled = 'YES'
+      """;
+
   private final ReadingSession session;
   private final boolean mariadb;
   private final List<String> unknown = new ArrayList<>();
@@ -91,6 +97,11 @@ final class MysqlCatalogue {
     if (!counts) {
       unknown.add(
           "per-table rates, because performance_schema is off; all tables form one data class");
+    } else if (session.askIfPossible(LOCKS_RECORDED).isEmpty()) {
+      unknown.add(
+          "which tables a transaction writes together, because the performance_schema instrument"
+              + " wait/lock/metadata/sql/mdl is off. Enable it and sample again, or merge those"
+              + " data classes");
     }
   }
 
@@ -125,11 +136,10 @@ final class MysqlCatalogue {
                     !row.text("engine").equals("MEMORY")))
             .toList();
     List<Rule> rules = rules(keys);
-    likelyRules(tables, rules);
-    return new Schema(tables, rules, references(keys), unknown);
+    return new Schema(tables, rules, references(keys), unknown, columns(tables, rules));
   }
 
-  private void likelyRules(List<Table> tables, List<Rule> rules) {
+  private List<Schema.Column> columns(List<Table> tables, List<Rule> rules) {
     Set<String> names = tables.stream().map(Table::name).collect(Collectors.toSet());
     Set<String> ruled = new HashSet<>();
     for (Rule rule : rules) {
@@ -140,12 +150,11 @@ final class MysqlCatalogue {
           };
       columns.forEach(column -> ruled.add(rule.table() + "." + column));
     }
-    unknown.addAll(
-        LikelyRules.unknown(
-            session.askIfPossible(LIKELY_RULES).stream()
-                .filter(row -> names.contains(row.text("tab")) && !ruled.contains(column(row)))
-                .map(MysqlCatalogue::column)
-                .toList()));
+    return session.askIfPossible(NOTABLE).stream()
+        .filter(row -> names.contains(row.text("tab")))
+        .map(
+            row -> new Schema.Column(row.text("tab"), row.text("col"), ruled.contains(column(row))))
+        .toList();
   }
 
   private static List<String> primary(Map<String, Map<String, List<String>>> keys, String table) {

@@ -3,6 +3,7 @@ package dev.synod.inspection.mysql;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -18,12 +19,14 @@ final class MysqlChecks {
 
   private static final double FULL_CONNECTIONS = 0.8;
   private static final double MOST_PERCENT_OF_IDS = 70;
+  private static final double CRITICAL_PERCENT_OF_IDS = 95;
   private static final long MOST_SECONDS_BEHIND = 60;
 
   private MysqlChecks() {}
 
   static final Check<ReadingSession> COMMITS =
       Check.ofRow(
+          "commit-flush",
           "Loss of recent commits on a crash",
           Danger.LAST_WRITES,
           "innodb_flush_log_at_trx_commit or sync_binlog is not 1",
@@ -46,6 +49,7 @@ final class MysqlChecks {
   /** RDS turns the buffer off where its storage writes a page atomically. */
   static final Check<ReadingSession> TORN_PAGES =
       Check.ofRow(
+          "torn-pages",
           "Data corruption on power failure",
           Danger.ALL_WRITES,
           "innodb_doublewrite is OFF or DETECT_ONLY",
@@ -61,6 +65,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> BACKUPS =
       Check.ofRows(
+          "backups",
           "No evidence of backups",
           Danger.LIMIT,
           "no binary log",
@@ -74,6 +79,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> NO_REPLICA =
       new Check<>(
+          "replicas",
           "Outage on server failure, until a backup is restored",
           Danger.OUTAGE,
           "no replica",
@@ -82,6 +88,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> NO_SYNCHRONOUS =
       new Check<>(
+          "synchronous-replication",
           "Loss of acknowledged writes on server failure",
           Danger.LAST_WRITES,
           "no semi-synchronous replica, or a timeout of less than a day",
@@ -103,14 +110,26 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> FILTERED =
       new Check<>(
+          "replication-filters",
           "Database or tables excluded from replication",
           Danger.ALL_WRITES,
           "a binary log filter or a replication filter",
           "remove the filter and resynchronize the replica",
           session -> ReplicationFilters.read(session).judge());
 
+  static final Check<ReadingSession> HANGING =
+      new Check<>(
+          "blocked-commits",
+          "Write outage: commits wait for missing replicas",
+          Danger.LIMIT,
+          "too few semi-synchronous replicas and a timeout over a minute, or no Galera quorum",
+          "start the missing replicas. Disabling semi-synchronous replication also resumes writes,"
+              + " at the risk of losing them",
+          session -> MysqlReplication.read(session).hanging());
+
   static final Check<ReadingSession> FELL_BACK =
       new Check<>(
+          "semi-sync-fallback",
           "Fallback from semi-synchronous to asynchronous replication",
           Danger.LAST_WRITES,
           "semi-synchronous replication is off after a timeout",
@@ -133,6 +152,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> REPLICA =
       Check.ofRows(
+          "replica-health",
           "Stopped or lagging replication on this replica",
           Danger.LIMIT,
           "not running, or over 60 s behind beyond its configured delay",
@@ -172,6 +192,7 @@ final class MysqlChecks {
 
   /** A check of all tables, which cannot pass while privileges may hide some of them. */
   private static Check<ReadingSession> ofAllTables(
+      String id,
       String cause,
       Danger danger,
       String threshold,
@@ -179,6 +200,7 @@ final class MysqlChecks {
       String query,
       Function<List<Row>, Judgement> judge) {
     return new Check<>(
+        id,
         cause,
         danger,
         threshold,
@@ -191,7 +213,11 @@ final class MysqlChecks {
           String hidden = "not checked: " + MysqlCatalogue.HIDDEN_TABLES;
           return visible.outcome() == Outcome.FOUND
               ? new Judgement(
-                  Outcome.FOUND, visible.measured() + "; " + hidden, partial(visible.detail()))
+                  Outcome.FOUND,
+                  visible.measured() + "; " + hidden,
+                  partial(visible.detail()),
+                  visible.urgency(),
+                  visible.remedy())
               : Judgement.unknown(hidden);
         });
   }
@@ -204,6 +230,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> WRITABLE =
       new Check<>(
+          "read-only-replica",
           "Accidental writes to this replica",
           Danger.RULE,
           "read_only is off",
@@ -218,6 +245,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> ENGINES =
       ofAllTables(
+          "storage-engines",
           "Non-transactional table that a crash can corrupt",
           Danger.ALL_WRITES,
           "a storage engine other than InnoDB",
@@ -231,6 +259,7 @@ final class MysqlChecks {
 
   static final Check<ReadingSession> NO_KEY =
       ofAllTables(
+          "primary-keys",
           "Slow replication of multi-row changes",
           Danger.LIMIT,
           "a table without a primary key",
@@ -246,13 +275,14 @@ final class MysqlChecks {
   /** Without distinct, MariaDB compares each table with each column, which takes minutes. */
   static final Check<ReadingSession> IDS =
       ofAllTables(
+          "auto-increment",
           "AUTO_INCREMENT exhaustion",
           Danger.LIMIT,
           "70% of the column's range",
           "change the column to BIGINT UNSIGNED",
           """
           select concat(c.table_name, '.', c.column_name) as name,
-                 100 * t.auto_increment / case c.data_type when 'tinyint' then 127
+                 100e0 * t.auto_increment / case c.data_type when 'tinyint' then 127
                    when 'smallint' then 32767 when 'mediumint' then 8388607
                    when 'int' then 2147483647 else 9223372036854775807 end
                    / case when c.column_type like '%unsigned%' then 2 else 1 end as percent
@@ -268,15 +298,24 @@ final class MysqlChecks {
                 rows.stream().filter(row -> row.number("percent") >= MOST_PERCENT_OF_IDS).toList();
             List<Row> shown = full.isEmpty() ? rows.stream().limit(1).toList() : full;
             return Judgement.of(
-                !full.isEmpty(),
-                shown.isEmpty()
-                    ? "no generated IDs"
-                    : "%s: %.0f%% used"
-                        .formatted(Names.list(shown), shown.getFirst().number("percent")));
+                    !full.isEmpty(),
+                    shown.isEmpty()
+                        ? "no generated IDs"
+                        : "%s: %.0f%% used"
+                            .formatted(Names.list(shown), shown.getFirst().number("percent")))
+                .failing(exhaustion(full));
           });
+
+  private static Urgency exhaustion(List<Row> columns) {
+    double percent = columns.isEmpty() ? 0 : columns.getFirst().number("percent");
+    return percent >= 100
+        ? Urgency.NOW
+        : Urgency.Soon.exhausted(null, percent >= CRITICAL_PERCENT_OF_IDS);
+  }
 
   static final Check<ReadingSession> CONNECTIONS =
       new Check<>(
+          "connections",
           "Connection exhaustion",
           Danger.LIMIT,
           "80% of max_connections",
@@ -299,6 +338,7 @@ final class MysqlChecks {
   /** InnoDB reports the start in the time zone of the system, not in that of the session. */
   static final Check<ReadingSession> OLD_TRANSACTION =
       Check.ofRows(
+          "long-transactions",
           "Long-running transaction blocking purge",
           Danger.LIMIT,
           "open for over 1 h",
@@ -320,6 +360,7 @@ final class MysqlChecks {
 
   static final List<Check<ReadingSession>> ALL =
       List.of(
+          HANGING,
           COMMITS,
           TORN_PAGES,
           NO_REPLICA,

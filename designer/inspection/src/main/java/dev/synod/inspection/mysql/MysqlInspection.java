@@ -3,6 +3,7 @@ package dev.synod.inspection.mysql;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Replicas;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
@@ -162,7 +163,14 @@ public final class MysqlInspection implements Inspection, Committable {
     }
     boolean checked = session.ask(CLOCK).stream().anyMatch(row -> row.text("value").equals("OFF"));
     // After a restart, the counters are lower than before.
-    return new Snapshot(now, "", now - uptime, checked, tables);
+    return new Snapshot(
+        now,
+        "",
+        now - uptime,
+        checked,
+        tables,
+        null,
+        counts ? sum(status(TOTALS), "Com_select") : null);
   }
 
   /** An update counts as a statement here, and not as a search before it. */
@@ -218,6 +226,11 @@ public final class MysqlInspection implements Inspection, Committable {
   @Override
   public Replicas replicas() {
     return MysqlReplication.read(session).summary();
+  }
+
+  @Override
+  public Redundancy redundancy() {
+    return MysqlReplication.read(session).redundancy();
   }
 
   @Override

@@ -1,7 +1,10 @@
 package dev.synod.inspection.mysql;
 
+import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Replicas;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
 import dev.synod.inspection.sql.ReadingSession;
@@ -29,7 +32,8 @@ record MysqlReplication(Map<String, String> values, IntSupplier replicas) {
   private static final String NAMES =
       """
        where variable_name like 'rpl_semi_sync_%' or variable_name in ('wsrep_cluster_size',
-        'slaves_connected', 'basedir', 'aurora_version', 'version', 'group_replication_group_name')
+        'slaves_connected', 'basedir', 'aurora_version', 'version', 'group_replication_group_name',
+        'wsrep_cluster_status')
       """;
 
   /** A replica of MySQL names its program when it connects, which needs no privilege to read. */
@@ -184,5 +188,38 @@ record MysqlReplication(Map<String, String> values, IntSupplier replicas) {
         times == 0 && !off
             ? "no fallbacks"
             : "%s, now %s".formatted(Names.count(times, "fallback"), off ? "off" : "on"));
+  }
+
+  Judgement hanging() {
+    if (value("wsrep_cluster_status").equalsIgnoreCase("non-Primary")) {
+      return Judgement.of(true, "wsrep_cluster_status non-Primary")
+          .failing(Urgency.NOW)
+          .withRemedy("reconnect a majority of the Galera nodes");
+    }
+    boolean waits =
+        value(SEMI + "status").equals("ON")
+            && !value(SEMI + "wait_no_replica").equals("OFF")
+            && number(SEMI + "timeout").doubleValue() > 60_000;
+    int needed = waits ? Math.max(1, number(SEMI + "wait_for_replica_count").intValue()) : 0;
+    int clients = number(SEMI + "clients").intValue();
+    return Judgement.of(
+            clients < needed,
+            "%s waiting; %s required, %d connected"
+                .formatted(
+                    Names.count(number(SEMI + "wait_sessions").longValue(), "commit"),
+                    Names.count(needed, "replica"),
+                    clients))
+        .failing(Urgency.NOW);
+  }
+
+  Redundancy redundancy() {
+    if (isClustered()) {
+      return new Redundancy(nodes(), nodes() / 2 + 1, nodes() / 2 + 1);
+    }
+    requireVisibleReplicas();
+    int count = replicas.getAsInt();
+    int readers = Math.max(0, number(SEMI + "clients").intValue() - count);
+    int awaited = Math.max(1, number(SEMI + "wait_for_replica_count").intValue()) - readers;
+    return new Redundancy(count + 1, loss().outcome() == Outcome.NONE ? awaited + 1 : 1, null);
   }
 }

@@ -82,6 +82,7 @@ final class MysqlTiming {
 
   private static final Check<ReadingSession> WAITS_FOR_OTHERS =
       Check.ofRows(
+          "waits-for-others",
           "Commits wait for other servers, which masks the disk latency",
           Danger.LIMIT,
           "any",

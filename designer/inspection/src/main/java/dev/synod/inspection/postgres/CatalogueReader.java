@@ -7,7 +7,7 @@ import dev.synod.inspection.server.Schema.Rule;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Schema.Unique;
 import dev.synod.inspection.sql.CheckConstraint;
-import dev.synod.inspection.sql.LikelyRules;
+import dev.synod.inspection.sql.NotableColumns;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import java.util.ArrayList;
@@ -55,8 +55,9 @@ final class CatalogueReader {
       with keys as (
         select conrelid as tab, conname::text as name, contype::text as kind, conkey as columns,
                confrelid as parent, confkey as parent_columns, confdeltype = 'c' as cascades
-        from pg_constraint
-        where conrelid > 0 and conparentid = 0 and convalidated
+        from pg_constraint k
+        where conrelid > 0 and conparentid = 0
+          and (convalidated or to_jsonb(k) ->> 'conenforced' is distinct from 'false')
           and contype in ('p', 'u', 'f', 'x')
         union all
         select i.indrelid, c.relname, 'u', i.indkey::int2[], 0, null, false
@@ -95,8 +96,9 @@ final class CatalogueReader {
   private static final String CONDITIONS =
       """
       select conrelid::int8 as id, conname::text as name, pg_get_constraintdef(oid) as definition
-      from pg_constraint
-      where conrelid > 0 and conislocal and convalidated and contype = 'c'
+      from pg_constraint k
+      where conrelid > 0 and conislocal and contype = 'c'
+        and (convalidated or to_jsonb(k) ->> 'conenforced' is distinct from 'false')
         and conrelid not in (select relation from pg_locks
                              where relation is not null and mode = 'AccessExclusiveLock')
       order by 1, 2
@@ -119,20 +121,22 @@ final class CatalogueReader {
       select parent, max(zipf) as zipf from z group by 1
       """;
 
-  /** Columns that no unique index and no constraint is about, also not by an expression. */
-  private static final String WITHOUT_RULE =
+  /** A constraint can also refer to a column in an expression or a predicate. */
+  private static final String NOTABLE =
       """
-      select a.attrelid::int8 as id, a.attname::text as col from pg_attribute a
-      where a.attrelid >= 16384 and a.attnum > 0 and a.attname ~* '%s'
-        and not exists (
+      select a.attrelid::int8 as id, a.attname::text as col, exists (
           select from pg_depend d
           left join pg_index i on d.classid = 'pg_class'::regclass and i.indexrelid = d.objid
           left join pg_constraint k on d.classid = 'pg_constraint'::regclass and k.oid = d.objid
           where d.refclassid = 'pg_class'::regclass and d.refobjid = a.attrelid
-            and d.refobjsubid = a.attnum and (i.indisunique or k.contype in ('p', 'u', 'c', 'x')))
+            and d.refobjsubid = a.attnum and (i.indisunique or k.contype in ('p', 'u', 'x')
+            or k.contype = 'c' and t.typcategory = 'N')) as constrained
+      from pg_attribute a join pg_type t on t.oid = a.atttypid
+      join pg_class c on c.oid = a.attrelid and c.relkind in ('r', 'p') and not c.relispartition
+      where a.attrelid >= 16384 and a.attnum > 0 and a.attname ~* '%s'
       order by 1, 2
       """
-          .formatted(LikelyRules.COLUMNS);
+          .formatted(NotableColumns.regex());
 
   private static final String MAY_SEE_STATISTICS =
       """
@@ -172,18 +176,14 @@ final class CatalogueReader {
               new Table(
                   name, size.rows, measured ? size.bytes : null, key, skew.get(name), size.kept));
         });
-    likelyRules();
-    return new Schema(found, rules(constraints), references(constraints, keys), unknown);
+    return new Schema(found, rules(constraints), references(constraints, keys), unknown, columns());
   }
 
-  private void likelyRules() {
-    unknown.addAll(
-        LikelyRules.unknown(
-            session.askIfPossible(WITHOUT_RULE).stream()
-                .filter(row -> !table(row, "id").isEmpty())
-                .map(row -> table(row, "id") + "." + row.text("col"))
-                .distinct()
-                .toList()));
+  private List<Schema.Column> columns() {
+    return session.askIfPossible(NOTABLE).stream()
+        .filter(row -> !table(row, "id").isEmpty())
+        .map(row -> new Schema.Column(table(row, "id"), row.text("col"), row.is("constrained")))
+        .toList();
   }
 
   private record Size(long rows, long bytes, boolean kept) {

@@ -3,6 +3,7 @@ package dev.synod.inspection.postgres;
 import static dev.synod.inspection.postgres.PostgresChecks.MANAGED;
 
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -22,6 +23,7 @@ final class DurabilityChecks {
 
   static final Check<ReadingSession> DAMAGE =
       Check.ofRows(
+          "torn-pages",
           "Data corruption on power failure",
           Danger.ALL_WRITES,
           "fsync or full_page_writes is off",
@@ -40,6 +42,7 @@ final class DurabilityChecks {
   /** The setting of the server, and those of roles and databases. */
   static final Check<ReadingSession> ACKNOWLEDGED_EARLY =
       new Check<>(
+          "commit-flush",
           "Loss of recent commits on a crash",
           Danger.LAST_WRITES,
           "synchronous_commit is off",
@@ -59,6 +62,7 @@ final class DurabilityChecks {
 
   static final Check<ReadingSession> ARCHIVE =
       Check.ofRow(
+          "wal-archiving",
           "Failing WAL archiving",
           Danger.LIMIT,
           "the latest attempt failed",
@@ -76,23 +80,42 @@ final class DurabilityChecks {
             String last = archive.has("archived") ? archive.text("archived") : "never";
             return archive.is("fails")
                 ? Judgement.of(
-                    true, "failed at %s, last success: %s".formatted(archive.text("failed"), last))
+                        true,
+                        "failed at %s, last success: %s".formatted(archive.text("failed"), last))
+                    .failing(Urgency.NOW)
                 : Judgement.of(false, "last success: " + last);
           });
 
+  /**
+   * The command can contain a password, so the server examines it. Some archivers find the files
+   * themselves, so only known no-ops count.
+   */
+  private static final String DISCARDS =
+      """
+      (select setting ~ '^ *((/usr)?(/bin/)?true|:|exit 0|cd [.])( [^;&|]*)?;? *$'
+          or setting ~ '^ *(cp|cat) +"?%p"?[ >]+/dev/null *$'
+        from pg_settings where name = 'archive_command') as discards,
+      """;
+
   static final Check<ReadingSession> BACKUPS =
       Check.ofRow(
+          "backups",
           "No evidence of backups",
           Danger.LIMIT,
           "no WAL archiving",
           "confirm that backups are taken, and test a restore",
           "select current_setting('archive_mode') as mode, archived_count as archived, "
+              + DISCARDS
               + MANAGED
               + " from pg_stat_archiver",
           archive -> {
             if (archive.is("managed")) {
               return Judgement.unknown(
                   "backups are managed by the cloud provider; check its console");
+            }
+            if (archive.is("discards")) {
+              return Judgement.of(true, "archive_command discards the WAL")
+                  .withRemedy("archive the WAL with a tool such as pgBackRest, and test a restore");
             }
             boolean works = !archive.text("mode").equals("off") && archive.count("archived") > 0;
             return Judgement.of(
@@ -105,6 +128,7 @@ final class DurabilityChecks {
 
   static final Check<ReadingSession> UNLOGGED =
       Check.ofRows(
+          "unlogged-tables",
           "Table truncated on a crash",
           Danger.ALL_WRITES,
           "an unlogged table",
@@ -117,6 +141,7 @@ final class DurabilityChecks {
 
   static final Check<ReadingSession> CHECKSUMS =
       Check.ofRows(
+          "checksums",
           "Undetected page corruption",
           Danger.LIMIT,
           "data_checksums is off",

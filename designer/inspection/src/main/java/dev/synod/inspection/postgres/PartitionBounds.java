@@ -1,13 +1,17 @@
 package dev.synod.inspection.postgres;
 
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
 import dev.synod.inspection.sql.Row;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +31,9 @@ final class PartitionBounds {
                   "\\{PARTITIONRANGEDATUM :kind 0 :value \\{CONST :consttype (\\d+).*?"
                       + ":constvalue \\d+ \\[ ([-\\d ]+) \\]"));
 
+  private static final Pattern UP_TO_MAXVALUE =
+      Pattern.compile(":upperdatums \\(\\{PARTITIONRANGEDATUM :kind 1");
+
   private static final Pattern BYTES = Pattern.compile(" ");
 
   /** The numbers of the types date, timestamp, and timestamp with time zone. */
@@ -45,9 +52,17 @@ final class PartitionBounds {
   static Judgement judge(List<Row> partitions) {
     Map<String, Period> last = new TreeMap<>();
     List<String> found = new ArrayList<>();
+    Set<String> unbounded = new HashSet<>();
+    List<Urgency> urgencies = new ArrayList<>(List.of(Urgency.RISK));
     for (Row partition : partitions) {
       String table = partition.text("name");
       Period period = period(partition.text("bound"));
+      // Later rows of a nested table go to one of its siblings.
+      if (partition.is("nested")
+          || partition.is("fallback")
+          || UP_TO_MAXVALUE.matcher(partition.text("bound")).find()) {
+        unbounded.add(table);
+      }
       if (partition.is("fallback") && partition.count("rows") > 0) {
         found.add("%s has rows in its default partition".formatted(table));
       } else if (period != null) {
@@ -59,13 +74,17 @@ final class PartitionBounds {
       long length = ChronoUnit.DAYS.between(period.from, period.to);
       if (ChronoUnit.DAYS.between(today, period.to) < PERIODS_AHEAD * length) {
         found.add("the last partition of %s ends on %s".formatted(table, period.to));
+        if (!unbounded.contains(table)) {
+          urgencies.add(urgency(ChronoUnit.DAYS.between(today, period.to), length));
+        }
       }
     });
     return Judgement.of(
-        !found.isEmpty(),
-        found.isEmpty()
-            ? Names.count(last.size(), "table") + " partitioned by date"
-            : String.join(", ", found));
+            !found.isEmpty(),
+            found.isEmpty()
+                ? Names.count(last.size(), "table") + " partitioned by date"
+                : String.join(", ", found))
+        .failing(Collections.min(urgencies, Urgency.MOST_URGENT_FIRST));
   }
 
   /**
@@ -93,5 +112,16 @@ final class PartitionBounds {
     return TIMESTAMPS.contains(type)
         ? FIRST_DAY.plusDays(Math.floorDiv(value, MICROS_OF_A_DAY))
         : null;
+  }
+
+  /**
+   * A job may still create the next partition in time, and a table that ended long ago is probably
+   * an archive. Neither is critical. The bound may be at any hour of its last day.
+   */
+  private static Urgency urgency(long daysLeft, long periodDays) {
+    if (daysLeft >= 0) {
+      return new Urgency.Soon((double) daysLeft, false);
+    }
+    return -daysLeft <= Math.clamp(periodDays, 7, 31) ? Urgency.NOW : Urgency.RISK;
   }
 }

@@ -140,7 +140,12 @@ public final class PostgresInspection implements Inspection, Committable {
         counters.merge(
             table,
             new Snapshot.Counters(
-                row.count("scans"), row.count("ins"), row.count("upd"), row.count("del")),
+                row.count("scans"),
+                row.count("ins"),
+                row.count("upd"),
+                row.count("del"),
+                row.count("fetched"),
+                row.count("rechecks")),
             Snapshot.Counters::plus);
       }
     }
@@ -151,7 +156,9 @@ public final class PostgresInspection implements Inspection, Committable {
             server.text("epoch"),
             server.has("since") ? server.number("since") : null,
             true,
-            counters);
+            counters,
+            server.count("xid"),
+            null);
   }
 
   /**
@@ -165,12 +172,16 @@ public final class PostgresInspection implements Inspection, Committable {
         select extract(epoch from clock_timestamp())::float8 as at,
                extract(epoch from
                  coalesce(d.stats_reset, least(a.stats_reset, b.stats_reset)))::float8 as since,
-               concat(d.stats_reset, pg_postmaster_start_time()) as epoch
+               concat(d.stats_reset, pg_postmaster_start_time()) as epoch,
+          txid_snapshot_xmax(txid_current_snapshot()) as xid
         from pg_stat_database d, pg_stat_archiver a, pg_stat_bgwriter b
         where d.datname = current_database())
       select server.*, relid::int8 as id, seq_scan + coalesce(idx_scan, 0) as scans,
-             n_tup_ins as ins, n_tup_upd as upd, n_tup_del as del
+             n_tup_ins as ins, n_tup_upd as upd, n_tup_del as del,
+        seq_tup_read + coalesce(idx_tup_fetch, 0) as fetched, n_tup_del * k.keys as rechecks
       from server left join pg_stat_user_tables on true
+      left join (select tgrelid, count(*) as keys from pg_trigger
+        where tgfoid = '"RI_FKey_noaction_del"'::regproc group by 1) k on k.tgrelid = relid
       """;
 
   @Override

@@ -142,6 +142,7 @@ final class PostgresTiming {
 
   private static final Check<ReadingSession> STANDBY_MISSING =
       Check.ofRow(
+          "standby-missing",
           "A synchronous standby is missing, so commits would hang",
           Danger.OUTAGE,
           "fewer than required",

@@ -3,11 +3,14 @@ package dev.synod.inspection.postgres;
 import static dev.synod.inspection.postgres.PostgresChecks.MANAGED;
 
 import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.Replicas;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
+import dev.synod.inspection.sql.Names;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
 import dev.synod.stores.postgres.PostgresReplication;
@@ -26,7 +29,7 @@ final class ReplicationChecks {
   private ReplicationChecks() {}
 
   static List<Check<ReadingSession>> all() {
-    return List.of(NO_STANDBY, NO_SYNCHRONOUS, BLOCKING, NOT_APPLIED, PAUSED);
+    return List.of(NO_STANDBY, NO_SYNCHRONOUS, BLOCKING, NOT_APPLIED, PAUSED, HANGING);
   }
 
   /** Without privileges, the rows are there, but their states are empty. */
@@ -35,6 +38,7 @@ final class ReplicationChecks {
       with senders as (select *, standby and state = 'streaming' as streams from (%s) s)
       select count(*) as senders, count(state) as visible,
              count(*) filter (where streams) as standbys,
+        count(*) filter (where sync_state in ('sync', 'quorum')) as acknowledging,
              array(select name from senders where streams) as standby_names,
              array(select name from senders where not standby) as reader_names,
              coalesce(min(coalesce(extract(epoch from flush_lag), 0)) filter (where streams),
@@ -46,13 +50,72 @@ final class ReplicationChecks {
                 and current_setting('archive_mode') <> 'off'
                 and last_archived_time > coalesce(last_failed_time, '-infinity')) as archived,
              current_setting('synchronous_standby_names') as required,
-             pg_is_in_recovery() as standby, %s
+             (select count(*) from pg_stat_activity where wait_event = 'SyncRep') as committing,
+        pg_is_in_recovery() as standby, %s
       from senders
       """
           .formatted(PostgresReplication.senders(), MANAGED);
 
+  static final Check<ReadingSession> HANGING =
+      new Check<>(
+          "blocked-commits",
+          "Write outage: commits hang on a synchronous standby",
+          Danger.LIMIT,
+          "fewer standbys than synchronous_standby_names requires, or none that acknowledges",
+          "start or repair the standby. To resume writes without it, at the risk of losing them,"
+              + " run ALTER SYSTEM SET synchronous_standby_names = '' and SELECT pg_reload_conf()",
+          session -> hanging(session, session.ask(STANDBYS).getFirst()));
+
+  /**
+   * A frozen standby stays connected until wal_sender_timeout. A long statement also waits briefly
+   * at its end, so only the silence of the standby shows that the wait is long. A healthy standby
+   * replies every 10 s by default.
+   */
+  private static final String STALLED =
+      """
+      select application_name as name from pg_stat_replication
+      where sync_state in ('sync', 'quorum') and flush_lsn < pg_current_wal_flush_lsn()
+        and reply_time < now() - interval '20 s'
+        and exists (select from pg_stat_activity
+          where wait_event = 'SyncRep' and query_start < now() - interval '10 s')
+      """;
+
+  private static Judgement hanging(ReadingSession session, Row row) {
+    PostgresReplication replication = replication(row);
+    if (row.is("standby") || replication.required() == 0) {
+      return Judgement.of(false, "commits wait for no standby");
+    }
+    if (row.count("visible") < row.count("senders")) {
+      return Judgement.unknown("the role lacks pg_monitor");
+    }
+    int connected = replication.synchronousStandbys() + replication.synchronousReaders();
+    String state =
+        "%s waiting; synchronous_standby_names = '%s' requires %d, %d connected"
+            .formatted(
+                Names.count(row.count("committing"), "commit"),
+                row.text("required"),
+                replication.required(),
+                connected);
+    if (connected >= replication.required()) {
+      List<Row> stalled = session.ask(STALLED);
+      return stalled.isEmpty()
+              || row.count("acknowledging") - stalled.size() >= replication.required()
+          ? Judgement.of(false, state)
+          : Judgement.of(true, state + ", no reply from " + Names.list(stalled))
+              .failing(Urgency.NOW);
+    }
+    Outcome waits =
+        row.count("committing") > 0
+            ? Outcome.FOUND
+            : CommitSettings.read(session)
+                .judge(value -> !value.matches("local|off|false|no|0"))
+                .outcome();
+    return new Judgement(waits, state, Detail.NONE).failing(Urgency.NOW);
+  }
+
   static final Check<ReadingSession> NO_STANDBY =
       Check.ofRow(
+          "replicas",
           "Outage on server failure, until a backup is restored",
           Danger.OUTAGE,
           "no standby",
@@ -62,6 +125,7 @@ final class ReplicationChecks {
 
   static final Check<ReadingSession> NO_SYNCHRONOUS =
       new Check<>(
+          "synchronous-replication",
           "Loss of acknowledged writes on server failure",
           Danger.LAST_WRITES,
           "commits do not wait for a standby",
@@ -83,7 +147,12 @@ final class ReplicationChecks {
 
   private static Judgement synchronous(ReadingSession session, Row row) {
     if (row.count("standbys") == 0) {
-      return Judgement.of(true, "no standby: all writes since the last backup are at risk");
+      return Judgement.of(true, "no standby: all writes since the last backup are at risk")
+          .withRemedy(
+              replication(row).required() > 0
+                  ? "start the standby that synchronous_standby_names lists"
+                  : "clone a standby with pg_basebackup, and once it streams, list it in"
+                        + " synchronous_standby_names");
     }
     PostgresReplication replication = replication(row);
     if (replication.synchronousStandbys() == 0) {
@@ -100,7 +169,10 @@ final class ReplicationChecks {
     Judgement commits =
         CommitSettings.read(session).judge(value -> !PostgresReplication.waitsForStandbys(value));
     return new Judgement(
-        commits.outcome(), count(row) + ", " + commits.measured(), commits.detail());
+        commits.outcome(),
+        "%s, %d synchronous, %s"
+            .formatted(count(row), replication.synchronousStandbys(), commits.measured()),
+        commits.detail());
   }
 
   /** The standbys of a primary, and for how many of them every commit waits. */
@@ -126,6 +198,7 @@ final class ReplicationChecks {
 
   static final Check<ReadingSession> BLOCKING =
       Check.ofRow(
+          "spare-standby",
           "Blocked writes on standby failure",
           Danger.OUTAGE,
           "no spare synchronous standby",
@@ -143,6 +216,7 @@ final class ReplicationChecks {
 
   static final Check<ReadingSession> NOT_APPLIED =
       Check.ofRow(
+          "replay-lag",
           "WAL replay lag on a standby",
           Danger.LIMIT,
           "over 16 MB received but not replayed",
@@ -156,6 +230,7 @@ final class ReplicationChecks {
 
   static final Check<ReadingSession> PAUSED =
       Check.ofRow(
+          "replay-paused",
           "Paused WAL replay on this standby",
           Danger.LIMIT,
           "replay is paused",

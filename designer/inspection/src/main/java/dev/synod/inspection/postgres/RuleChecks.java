@@ -23,13 +23,16 @@ final class RuleChecks {
 
   static final Check<ReadingSession> NOT_ENFORCED =
       Check.ofRows(
-          "Unenforced constraint",
+          "constraints",
+          "Rows that may violate a constraint",
           Danger.RULE,
           "a NOT VALID constraint, an invalid unique index, or a disabled trigger",
           "fix the rows, then validate the constraint or rebuild the index",
           """
-          select 'constraint ' || conname || ' of ' || conrelid::regclass as name
-          from pg_constraint where not convalidated and conrelid > 0
+          select 'constraint ' || conname || ' of ' || conrelid::regclass
+            || case when to_jsonb(k) ->> 'conenforced' = 'false' then ' (NOT ENFORCED)'
+              else ' (NOT VALID: only new rows are checked)' end as name
+          from pg_constraint k where not convalidated and conrelid > 0
           union all
           select 'index ' || indexrelid::regclass from pg_index where not indisvalid and indisunique
           union all
@@ -41,6 +44,7 @@ final class RuleChecks {
 
   static final Check<ReadingSession> NO_KEY =
       Check.ofRows(
+          "primary-keys",
           "Failing updates under logical replication",
           Danger.LIMIT,
           "a table without a primary key",
@@ -67,6 +71,7 @@ final class RuleChecks {
 
   static final Check<ReadingSession> SORT_ORDER =
       Check.ofRows(
+          "collations",
           "Collation version mismatch (unique indexes can miss duplicates)",
           Danger.RULE,
           "the recorded version differs from the system library's",
@@ -84,6 +89,7 @@ final class RuleChecks {
   /** Before version 15, PostgreSQL records no version for the default collation of a database. */
   static final Check<ReadingSession> SORT_ORDER_WITHOUT_VERSIONS =
       new Check<>(
+          "collations",
           SORT_ORDER.cause(),
           SORT_ORDER.danger(),
           SORT_ORDER.threshold(),

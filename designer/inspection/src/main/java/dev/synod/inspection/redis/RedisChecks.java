@@ -2,6 +2,7 @@ package dev.synod.inspection.redis;
 
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.Replicas;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Check.Judgement;
 import dev.synod.inspection.sql.Names;
@@ -20,6 +21,7 @@ final class RedisChecks {
 
   static final Check<Row> RESTART =
       new Check<>(
+          "persistence",
           "Data loss on restart",
           Danger.ALL_WRITES,
           "no append-only file (AOF)",
@@ -37,6 +39,7 @@ final class RedisChecks {
 
   static final Check<Row> LAST_SECOND =
       new Check<>(
+          "commit-flush",
           "Loss of the last second of writes on a crash",
           Danger.LAST_WRITES,
           "appendfsync is not always",
@@ -57,6 +60,7 @@ final class RedisChecks {
 
   static final Check<Row> NO_REPLICA =
       new Check<>(
+          "replicas",
           "Outage on server failure, until the server recovers",
           Danger.OUTAGE,
           "no replica",
@@ -68,10 +72,12 @@ final class RedisChecks {
 
   static final Check<Row> FAILOVER =
       new Check<>(
+          "synchronous-replication",
           "Loss of acknowledged writes on failover",
           Danger.LAST_WRITES,
           "always reported, because Redis replication is asynchronous",
-          "store data that must not be lost in another database",
+          "use a replica with Sentinel to limit the loss, and store data that must not be lost in"
+              + " another database",
           row ->
               Judgement.of(
                       true,
@@ -83,6 +89,7 @@ final class RedisChecks {
 
   static final Check<Row> UNBOUNDED =
       new Check<>(
+          "min-replicas",
           "Unbounded data loss on failover",
           Danger.ALL_WRITES,
           "no replica, or min-replicas-to-write is 0",
@@ -125,12 +132,13 @@ final class RedisChecks {
 
   static Replicas replicas(Row info) {
     return info.text("role").equals("master")
-        ? new Replicas(false, usable(info), null)
+        ? new Replicas(false, usable(info), 0)
         : Replicas.UNKNOWN;
   }
 
   static final Check<Row> EVICTION =
       new Check<>(
+          "eviction",
           "Eviction of persistent keys when memory is full",
           Danger.ALL_WRITES,
           "an allkeys eviction policy, and keys without a TTL",
@@ -150,6 +158,7 @@ final class RedisChecks {
 
   static final Check<Row> FULL =
       new Check<>(
+          "memory",
           "Rejected writes when memory is full",
           Danger.LIMIT,
           "80% of maxmemory with the noeviction policy",
@@ -161,14 +170,44 @@ final class RedisChecks {
             double most = Double.parseDouble(row.text("maxmemory"));
             double used = Double.parseDouble(row.text("used_memory"));
             return Judgement.of(
-                most > 0
-                    && used > FULL_MEMORY * most
-                    && row.text("maxmemory_policy").equals("noeviction"),
-                most == 0
-                    ? "%,.0f MB used, no limit".formatted(used / 1e6)
-                    : "%,.0f of %,.0f MB".formatted(used / 1e6, most / 1e6));
+                    most > 0
+                        && used > FULL_MEMORY * most
+                        && row.text("maxmemory_policy").equals("noeviction"),
+                    most == 0
+                        ? "%,.0f MB used, no limit".formatted(used / 1e6)
+                        : "%,.0f of %,.0f MB".formatted(used / 1e6, most / 1e6))
+                .failingNowIf(used >= most);
           });
 
+  static final Check<Row> REJECTING =
+      new Check<>(
+          "rejected-writes",
+          "Write outage: the server rejects writes",
+          Danger.LIMIT,
+          "fewer replicas than min-replicas-to-write, or a failed write to disk",
+          "start the missing replicas, or repair the disk",
+          row -> rejecting(row).failing(Urgency.NOW));
+
+  private static Judgement rejecting(Row info) {
+    if (info.text("aof_last_write_status").equals("err")
+        || (info.text("rdb_last_bgsave_status").equals("err")
+            && info.text("stop-writes-on-bgsave-error").equals("yes")
+            && !info.text("save").isEmpty())) {
+      return Judgement.of(true, "the last write to disk failed")
+          .withRemedy("free disk space, and check the server log");
+    }
+    if (!info.has(LEAST)) {
+      return Judgement.unknown("the user lacks permission to run CONFIG GET");
+    }
+    String good = info.text("min_slaves_good_slaves");
+    return info.text("role").equals("master")
+            && !good.isEmpty()
+            && Long.parseLong(good) < Long.parseLong(info.text(LEAST))
+        ? Judgement.of(true, "%s %s, %s in sync".formatted(LEAST, info.text(LEAST), good))
+            .withRemedy("start the missing replicas, or lower " + LEAST)
+        : Judgement.of(false, "no replica is missing, and no write to disk failed");
+  }
+
   static final List<Check<Row>> ALL =
-      List.of(RESTART, LAST_SECOND, NO_REPLICA, FAILOVER, UNBOUNDED, EVICTION, FULL);
+      List.of(RESTART, LAST_SECOND, NO_REPLICA, FAILOVER, UNBOUNDED, EVICTION, FULL, REJECTING);
 }

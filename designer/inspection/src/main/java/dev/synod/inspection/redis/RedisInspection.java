@@ -104,7 +104,13 @@ public final class RedisInspection implements Inspection {
       }
     }
     values.put("lasting", lasting);
-    for (String setting : List.of("appendfsync", "min-replicas-to-write", "min-replicas-max-lag")) {
+    for (String setting :
+        List.of(
+            "appendfsync",
+            "min-replicas-to-write",
+            "min-replicas-max-lag",
+            "save",
+            "stop-writes-on-bgsave-error")) {
       try {
         if (connection.ask("CONFIG", "GET", setting) instanceof List<?> pair && pair.size() == 2) {
           values.put(setting, pair.getLast());

@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * The answer to the question whether something endangers a database.
  *
+ * @param check the name of the check, which is unique for an engine and never changes
  * @param cause what is asked for, as a sentence that is true if it was found
  * @param outcome the answer
  * @param measured the values that led to it, or why it is unknown
@@ -13,13 +14,15 @@ import java.util.List;
  * @param detail what a review needs besides the outcome
  */
 public record Finding(
+    String check,
     String cause,
     Danger danger,
     Outcome outcome,
     String measured,
     String threshold,
     String mend,
-    Detail detail) {
+    Detail detail,
+    Urgency urgency) {
 
   /** What a review needs to know about a finding, besides its outcome. */
   public sealed interface Detail {

@@ -48,6 +48,15 @@ public interface Inspection extends AutoCloseable {
     return Replicas.UNKNOWN;
   }
 
+  /**
+   * The servers that hold the data.
+   *
+   * @throws InspectionException if they cannot be read
+   */
+  default Redundancy redundancy() {
+    return Redundancy.of(replicas());
+  }
+
   /** The server's own timer of the fsyncs of its log. */
   SyncTimer syncTimer();
 

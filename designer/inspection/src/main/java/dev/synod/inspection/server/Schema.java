@@ -1,22 +1,68 @@
 package dev.synod.inspection.server;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of a database and the rules that it enforces.
  *
  * @param unknown what could not be read, with the reason, a sentence each
+ * @param columns only those whose names suggest a meaning
  */
 public record Schema(
-    List<Table> tables, List<Rule> rules, List<Reference> references, List<String> unknown) {
+    List<Table> tables,
+    List<Rule> rules,
+    List<Reference> references,
+    List<String> unknown,
+    List<Column> columns) {
 
   public Schema {
     tables = List.copyOf(tables);
     rules = List.copyOf(rules);
     references = List.copyOf(references);
     unknown = List.copyOf(unknown);
+    columns = List.copyOf(columns);
   }
+
+  /** The schema of an engine whose columns are not read. */
+  public Schema(
+      List<Table> tables, List<Rule> rules, List<Reference> references, List<String> unknown) {
+    this(tables, rules, references, unknown, List.of());
+  }
+
+  public Schema withUnknown(List<String> more) {
+    return new Schema(
+        tables,
+        rules,
+        references,
+        Stream.concat(unknown.stream(), more.stream()).toList(),
+        columns);
+  }
+
+  /** The same schema, in which these tables need not survive a failure. */
+  public Schema withDisposable(Set<String> names) {
+    List<Table> marked =
+        tables.stream()
+            .map(each ->
+                new Table(
+                    each.name,
+                    each.rows,
+                    each.bytes,
+                    each.key,
+                    each.skew,
+                    each.kept && !names.contains(each.name)))
+            .toList();
+    return new Schema(marked, rules, references, unknown, columns);
+  }
+
+  /**
+   * A column.
+   *
+   * @param constrained whether a unique index or a constraint on its values refers to it
+   */
+  public record Column(String table, String name, boolean constrained) {}
 
   /**
    * A table; its partitions are part of it.

@@ -12,7 +12,13 @@ public final class Obstacles {
   /** A cause that is found if the query gives any row, which its column {@code name} names. */
   public static Check<ReadingSession> any(String cause, String mend, String query) {
     return Check.ofRows(
-        cause, Finding.Danger.LIMIT, "any", mend, query, rows -> Names.none(rows, "none"));
+        "obstacle",
+        cause,
+        Finding.Danger.LIMIT,
+        "any",
+        mend,
+        query,
+        rows -> Names.none(rows, "none"));
   }
 
   /** A line for each cause of trouble that is found, or that cannot be ruled out. */

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A row of an answer: texts, numbers, truth values, lists of texts, or nothing, by column. */
 public record Row(Map<String, @Nullable Object> values) {
 
-  public Row {
-    values = Collections.unmodifiableMap(new TreeMap<>(values));
+  public Row(Map<String, @Nullable Object> values) {
+    this.values = Collections.unmodifiableMap(new TreeMap<>(values));
   }
 
   public boolean has(String column) {

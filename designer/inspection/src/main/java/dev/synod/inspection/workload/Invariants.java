@@ -37,8 +37,18 @@ final class Invariants {
   }
 
   /** A line for each rule that an operation could break. */
-  static List<String> of(Schema schema, List<Table> tables, List<Operation> operations) {
+  static List<String> of(
+      Schema schema, List<Table> tables, List<Operation> operations, List<LikelyRule> confirmed) {
     Invariants invariants = new Invariants(schema, tables, operations);
+    confirmed.stream()
+        .filter(rule -> invariants.tables.contains(rule.table()))
+        .forEach(rule ->
+            invariants.add(
+                rule.table(),
+                rule.table() + "_" + rule.column(),
+                rule.expression(),
+                rule.type(),
+                List.of(Kind.INSERT, Kind.UPDATE)));
     Set<List<?>> keys =
         tables.stream()
             .map(table -> List.of(table.name(), table.key()))

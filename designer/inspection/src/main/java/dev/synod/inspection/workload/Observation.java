@@ -72,7 +72,8 @@ public record Observation(
       Snapshot first,
       Snapshot second,
       List<Set<String>> together) {
-    Map<String, Rates> rates = Rates.between(schema, first, second);
+    Activity activity = Activity.between(schema, first, second);
+    Map<String, Rates> rates = activity.rates();
     Map<String, Rates> means = Map.of();
     Double since = second.since();
     if (since != null && second.seconds() - since >= LEAST_SECONDS_OF_A_MEAN) {
@@ -83,7 +84,7 @@ public record Observation(
         inspection.system(),
         inspection.engine(),
         inspection.version(),
-        schema,
+        schema.withUnknown(activity.unknown()),
         Instant.ofEpochSecond((long) second.seconds()),
         second.seconds() - first.seconds(),
         rates.values().stream().anyMatch(each -> each.all() > 0) ? rates : Map.of(),
@@ -124,6 +125,20 @@ public record Observation(
     Map<String, Rates> sum = new TreeMap<>(one);
     other.forEach((table, rates) -> sum.merge(table, rates, Rates::withReplica));
     return sum;
+  }
+
+  /** The same observation, in which these tables need not survive a failure. */
+  public Observation withDisposable(Set<String> tables) {
+    return new Observation(
+        system,
+        engine,
+        version,
+        schema.withDisposable(tables),
+        at,
+        seconds,
+        rates,
+        means,
+        together);
   }
 
   /** The time of the observation, for people. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -48,7 +49,7 @@ public final class RequirementsText {
    * @param peak how many times the observed load the highest is; 0 if unknown
    * @param losable the classes of data that may lose their last writes
    */
-  public record Promises(List<String> regions, double peak, Set<String> losable) {
+  public record Promises(List<String> regions, double peak, Set<String> losable, Meaning meaning) {
     public Promises {
       regions = List.copyOf(regions);
     }
@@ -73,7 +74,7 @@ public final class RequirementsText {
   /** The classes of data that the file would have. */
   public static List<String> classes(List<Observation> observations) {
     RequirementsText file =
-        new RequirementsText(observations, new Promises(List.of(), 0, Set.of()));
+        new RequirementsText(observations, new Promises(List.of(), 0, Set.of(), Meaning.UNASKED));
     observations.forEach(file::classes);
     return file.classes;
   }
@@ -106,6 +107,12 @@ public final class RequirementsText {
     }
     line(
         "#  - never: decide which data must never be lost, stale, or down for more than a minute.");
+    if (promises.meaning().personal() == null) {
+      line(
+          "#  - meaning: is any of this personal data, may a table be lost, and does a rule lack"
+              + " a");
+      line("#    constraint? Where a name suggests so, a comment below begins with \"Question\".");
+    }
     unknown().forEach(each -> line("#  - unknown: " + comment(each)));
     line("");
   }
@@ -126,9 +133,11 @@ public final class RequirementsText {
 
   private void system(String system) {
     line("system: " + quoted(system));
+    String area = promises.meaning().jurisdiction();
     line(
         promises.regions().isEmpty()
-            ? "regions: [{id: here, zones: [a, b, c]}]"
+            ? "regions: [{id: here, zones: [a, b, c]%s}]"
+                .formatted(area == null ? "" : ", residency: [%s]".formatted(YamlText.name(area)))
             : "regions: [%s]".formatted(String.join(", ", promises.regions())));
     String engines =
         observations.stream().map(Observation::engine).distinct().collect(Collectors.joining(", "));
@@ -209,25 +218,39 @@ public final class RequirementsText {
     } else if (tables.stream().anyMatch(Table::kept)) {
       line("    never: [lost]");
     } else {
-      line("    # Assumed to tolerate data loss, because it does not currently survive a crash.");
+      line("    # May be lost: declared disposable, or emptied by a crash already.");
     }
+    promises.meaning().lines(observation.schema(), tables).forEach(each -> line("    " + each));
     if (observation.isLastWriteWins()) {
       line("    conflict: {semantics: lww} # last write wins, as in the current database");
     }
     size(tables, observation);
-    List<String> key = tables.getFirst().key();
-    if (!key.isEmpty()) {
-      line(
-          "    key: %s # key of %s"
-              .formatted(YamlText.name(String.join(",", key)), comment(tables.getFirst().name())));
-    }
+    key(tables, observation);
     List<Operation> operations = Operation.of(tables, observation);
     line("    ops:");
     operations.forEach(this::operation);
-    List<String> rules = Invariants.of(observation.schema(), tables, operations);
+    List<String> rules =
+        Invariants.of(
+            observation.schema(),
+            tables,
+            operations,
+            promises.meaning().confirmed(observation.schema()));
     if (!rules.isEmpty()) {
       line("    invariants: # named after the constraints and indexes");
       rules.forEach(rule -> line("      " + rule));
+    }
+  }
+
+  private void key(List<Table> tables, Observation observation) {
+    Optional<TimeSeries> series = TimeSeries.among(tables, observation);
+    List<String> key = series.map(TimeSeries::key).orElse(tables.getFirst().key());
+    String source =
+        series
+            .map(each ->
+                each.table() + " looks like a time series; set expiresAfter to its retention")
+            .orElse("key of " + tables.getFirst().name());
+    if (!key.isEmpty()) {
+      line("    key: %s # %s".formatted(YamlText.name(String.join(",", key)), comment(source)));
     }
   }
 

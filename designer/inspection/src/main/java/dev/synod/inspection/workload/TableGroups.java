@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Makes a few groups of many tables. Tables that one transaction writes are a group, and so are
@@ -153,12 +154,25 @@ final class TableGroups {
         .toList();
   }
 
+  /** Tables that may be lost must not inherit the requirements of their neighbors. */
+  private List<List<Table>> setDisposableApart() {
+    List<String> disposable =
+        sorted().stream()
+            .filter(group -> group.stream().noneMatch(Table::kept))
+            .map(group -> group.getFirst().name())
+            .toList();
+    disposable.forEach(table -> join(disposable.getFirst(), table));
+    return sorted().stream().filter(group -> group.stream().anyMatch(Table::kept)).toList();
+  }
+
   private void joinNearest() {
-    List<List<Table>> groups = sorted();
+    List<List<Table>> groups = setDisposableApart();
     if (groups.size() <= MOST) {
       return;
     }
     Map<String, List<String>> neighbours = neighbours();
+    Set<String> kept =
+        groups.stream().map(group -> leader(group.getFirst().name())).collect(Collectors.toSet());
     Map<String, String> nearest = new LinkedHashMap<>();
     groups.stream()
         .limit(MOST)
@@ -168,15 +182,22 @@ final class TableGroups {
     while (!reached.isEmpty()) {
       String group = reached.remove();
       for (String neighbour : neighbours.getOrDefault(group, List.of())) {
-        if (nearest.putIfAbsent(neighbour, nearest.getOrDefault(group, group)) == null) {
+        if (kept.contains(neighbour)
+            && nearest.putIfAbsent(neighbour, nearest.getOrDefault(group, group)) == null) {
           reached.add(neighbour);
         }
       }
     }
-    List<String> alone =
+    List<List<Table>> unrelated =
         groups.stream()
+            .filter(group -> !nearest.containsKey(leader(group.getFirst().name())))
+            .toList();
+    // Size says nothing about the importance of an empty table, so a few of them stay apart.
+    List<String> alone =
+        unrelated.stream()
+            .filter(group ->
+                unrelated.size() > MOST || group.stream().anyMatch(table -> table.rows() > 0))
             .map(group -> leader(group.getFirst().name()))
-            .filter(leader -> !nearest.containsKey(leader))
             .toList();
     nearest.forEach((group, into) -> join(into, group));
     alone.forEach(group -> join(alone.getFirst(), group));

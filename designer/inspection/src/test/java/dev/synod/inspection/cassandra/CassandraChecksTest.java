@@ -5,6 +5,7 @@ import static dev.synod.inspection.server.Finding.Outcome.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.Row;
 import java.util.List;
@@ -104,5 +105,14 @@ class CassandraChecksTest {
         new Keyspace(false, true, List.of(new Keyspace.Place("west", factor, nodes, 3, down)));
 
     assertThat(CassandraChecks.quorum(keyspace).outcome()).isEqualTo(outcome);
+  }
+
+  @Test
+  void acknowledgmentsAreKnownOnlyIfWeakLevelsAreRejected() {
+    GivenNodes nodes = new GivenNodes();
+    CassandraChecks checks = new CassandraChecks(nodes, "shop", SAFE);
+    assertThat(checks.redundancy()).isEqualTo(new Redundancy(3, 2, 2));
+    nodes.settings.clear();
+    assertThat(checks.redundancy()).isEqualTo(new Redundancy(3, null, 2));
   }
 }

@@ -8,9 +8,11 @@ import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.LocalServer;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.server.SyncTimer;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.workload.Rates;
@@ -131,6 +133,7 @@ class EtcdInspectionTest {
     await(url(1), EtcdChecks.ALARM, Outcome.NONE);
     try (Inspection one = EtcdInspection.open(url(0), "", null);
         Inspection other = EtcdInspection.open(url(1), "", null)) {
+      assertThat(one.redundancy()).isEqualTo(new Redundancy(3, 2, 2));
       assertThat(one.system()).isEqualTo(other.system()).isNotEmpty();
     }
 
@@ -138,7 +141,7 @@ class EtcdInspectionTest {
     assertThat(await(url(0), EtcdChecks.NO_MAJORITY, Outcome.FOUND).measured())
         .endsWith(" of 3 connected, 2 needed");
     members.get(1).close();
-    await(url(0), EtcdChecks.NO_LEADER, Outcome.FOUND);
+    assertThat(await(url(0), EtcdChecks.NO_LEADER, Outcome.FOUND).urgency()).isEqualTo(Urgency.NOW);
     assertThatThrownBy(() -> EtcdInspection.open(url(1), "", null))
         .hasMessage("cannot connect to the server");
   }

@@ -5,6 +5,8 @@ import static dev.synod.inspection.server.Finding.Outcome.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Redundancy;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import java.util.List;
 import org.bson.Document;
@@ -28,16 +30,17 @@ class MongodbChecksTest {
       """;
 
   private static Outcome outcome(Check<MongodbChecks> check, String responses) {
+    return check.ask(server(responses)).outcome();
+  }
+
+  private static MongodbChecks server(String responses) {
     Document all = Document.parse(responses);
-    return check
-        .ask(
-            new MongodbChecks(
-                command -> all.get(command, Document.class),
-                () -> List.of(all.get("collection", Document.class)),
-                () -> all.get("dbStats", Document.class),
-                all.get("serverStatus", Document.class),
-                false))
-        .outcome();
+    return new MongodbChecks(
+        command -> all.get(command, Document.class),
+        () -> List.of(all.get("collection", Document.class)),
+        () -> all.get("dbStats", Document.class),
+        all.get("serverStatus", Document.class),
+        false);
   }
 
   private static void assertTurns(
@@ -62,5 +65,14 @@ class MongodbChecksTest {
   void limitsThatTheServerDoesNotReportAreUnknown() {
     assertTurns(MongodbChecks.CONNECTIONS, UNKNOWN, "connections", "other");
     assertTurns(MongodbChecks.DISK, UNKNOWN, "fsTotalSize", "other");
+  }
+
+  @Test
+  void anArbiterHoldsNoDataAndALostMajorityFailsNow() {
+    assertThat(server(SOUND).redundancy()).isEqualTo(new Redundancy(3, 2, 2));
+    assertThat(server(SOUND.replace("Only: false", "Only: true")).redundancy())
+        .isEqualTo(new Redundancy(2, 2, 2));
+    assertThat(MongodbChecks.NO_FAILOVER.ask(server(SOUND.replace("SECONDARY", "DOWN"))).urgency())
+        .isEqualTo(Urgency.NOW);
   }
 }

@@ -7,6 +7,7 @@ import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Bound;
 import dev.synod.inspection.server.Schema.Reference;
@@ -115,7 +116,9 @@ class MysqlInspectionTest {
                   "orders", List.of("customer"), "customers", List.of("id"), false, "who"),
               new Reference(
                   "orders", List.of("article"), "articles", List.of("code"), false, "what"));
-      assertThat(schema.unknown()).isEmpty();
+      assertThat(schema.unknown())
+          .hasSize(server == servers.getFirst() ? 1 : 0)
+          .allMatch(line -> line.startsWith("which tables a transaction writes together"));
     }
   }
 
@@ -381,13 +384,19 @@ class MysqlInspectionTest {
               .formatted(server.port()),
           "set global rpl_semi_sync_slave_enabled = on");
       server.execute("", "set global rpl_semi_sync_master_enabled = on");
+      server.execute("", "set global rpl_semi_sync_master_timeout = 86400000");
+      assertFound(server, MysqlChecks.HANGING, "1 replica required, 0 connected");
       server.execute("", "set global rpl_semi_sync_master_timeout = 100");
+      assertNone(server, MysqlChecks.HANGING);
       replica.execute("", "set global gtid_slave_pos = ''");
       replica.execute("", "start slave io_thread");
       server.await(() -> ask(server, MysqlChecks.NO_REPLICA).outcome() == Outcome.NONE);
       assertFound(server, MysqlChecks.NO_SYNCHRONOUS, "");
       server.execute("", "set global rpl_semi_sync_master_timeout = 86400000");
       server.await(() -> ask(server, MysqlChecks.NO_SYNCHRONOUS).outcome() == Outcome.NONE);
+      try (Inspection inspection = open(server)) {
+        assertThat(inspection.redundancy()).isEqualTo(new Redundancy(2, 2, null));
+      }
       server.execute("", "set global rpl_semi_sync_master_timeout = 100");
       assertFound(server, MysqlChecks.NO_SYNCHRONOUS, "falls back to asynchronous after 100 ms");
 
@@ -418,6 +427,12 @@ class MysqlInspectionTest {
   @MethodSource("servers")
   void serversThatRefuseSayWhy(MysqlServer server) {
     server.execute("", "create user locked identified by 'right'");
+    if (server != servers.getFirst()) {
+      assertThatThrownBy(() ->
+              MysqlInspection.open(
+                  server.url("shop").replace("=true", "=false"), "locked", "right"))
+          .hasMessageContaining("Add sslMode=verify-full");
+    }
     assertThatThrownBy(() -> MysqlInspection.open(server.url("shop"), "locked", null))
         .isInstanceOfSatisfying(
             InspectionException.class, failure -> assertThat(failure.isPasswordMissing()).isTrue());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.inspection.sql.Row;
@@ -101,6 +102,10 @@ class PostgresFindingsTest {
     server.execute("postgres", log);
     server.await(() -> server.value("postgres", archived).equals("t"));
     assertNone(DurabilityChecks.ARCHIVE);
+    assertFound(DurabilityChecks.BACKUPS, "discards");
+    set(server, "archive_command = '/bin/true'");
+    assertFound(DurabilityChecks.BACKUPS, "discards");
+    set(server, "archive_command = 'cp %p ../%f'");
     assertNone(DurabilityChecks.BACKUPS);
 
     set(server, "archive_command = 'false'");
@@ -141,10 +146,29 @@ class PostgresFindingsTest {
 
   @Test
   void transactionIdsThatRunOut() {
-    assertNone(LimitChecks.TRANSACTION_IDS);
+    assertNone(Wraparound.CHECK);
     try (PostgresServer old =
-        PostgresServer.start(1_200_000_000L, "autovacuum_freeze_max_age=2000000000")) {
-      assertFound(old, LimitChecks.TRANSACTION_IDS, "1,199 million");
+        PostgresServer.start(
+            1_600_000_000L,
+            "autovacuum_freeze_max_age=2000000000",
+            "autovacuum=off",
+            "max_prepared_transactions=1")) {
+      assertFound(old, Wraparound.CHECK, "1,599 million");
+      assertFound(old, Wraparound.AUTOVACUUM, "autovacuum off");
+      assertThat(ask(old, "postgres", Wraparound.CHECK).urgency().critical()).isTrue();
+
+      old.addRoleTwoHoursAhead();
+      old.execute(
+          "postgres",
+          "begin",
+          "prepare transaction 'transfer'",
+          "set synchronous_commit = off",
+          "do $$ begin for n in 1..20000 loop perform txid_current(); commit; end loop; end $$");
+      Finding finding = ask(old, "later", Wraparound.CHECK);
+      assertThat(finding.mend())
+          .containsSubsequence("ROLLBACK PREPARED", "transfer", "autovacuum on", "vacuumdb");
+      // The remaining 544 million last that long at 20,000 in two hours.
+      assertThat(((Urgency.Soon) finding.urgency()).days()).isBetween(2_200.0, 2_400.0);
     }
   }
 
@@ -174,6 +198,20 @@ class PostgresFindingsTest {
     assertFound(GeneratedIds.CHECK, "films.id: 92% used");
     server.execute(
         "postgres", "drop table films", "drop sequence numbers", "drop schema many cascade");
+  }
+
+  @Test
+  void aForeignKeyThatIsNarrowerThanItsIdFailsNow() {
+    server.execute(
+        "postgres",
+        "create table p (id bigserial primary key)",
+        "create table r (p integer references p)",
+        "select setval('p_id_seq', 2147483650)");
+    Finding finding = ask(server, "postgres", GeneratedIds.CHECK);
+    server.execute("postgres", "drop table r, p");
+
+    assertThat(finding.measured()).isEqualTo("r.p: 100% used");
+    assertThat(finding.urgency()).isEqualTo(Urgency.NOW);
   }
 
   @Test
@@ -207,13 +245,7 @@ class PostgresFindingsTest {
   /** The role {@code later} asks the same server, but finds a clock that is two hours ahead. */
   @Test
   void transactionsThatNobodyEnds() throws SQLException {
-    server.execute(
-        "postgres",
-        "create schema ahead",
-        "create function ahead.now() returns timestamptz language sql"
-            + " as $$ select pg_catalog.now() + '2 h' $$",
-        "create role later login superuser",
-        "alter role later set search_path = ahead, pg_catalog");
+    server.addRoleTwoHoursAhead();
     try (Connection connection = server.connect("postgres");
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
@@ -230,6 +262,8 @@ class PostgresFindingsTest {
           .extracting(Finding::measured)
           .asString()
           .contains("prepared transaction transfer", session, "for 12");
+      assertThat(ask(server, "later", LimitChecks.OLD_TRANSACTION).mend())
+          .contains("ROLLBACK PREPARED");
     }
     server.execute("postgres", "rollback prepared 'transfer'");
   }
@@ -246,6 +280,8 @@ class PostgresFindingsTest {
         end $$
         """);
     assertFound(LimitChecks.PARTITIONS, "events ends on 2");
+    assertThat(ask(server, "postgres", LimitChecks.PARTITIONS).urgency())
+        .isInstanceOf(Urgency.Soon.class);
     server.execute(
         "postgres",
         """
@@ -265,6 +301,23 @@ class PostgresFindingsTest {
   }
 
   @Test
+  void aLastPartitionThatHasEndedFailsNowUnlessAnotherTakesTheRows() {
+    server.execute(
+        "postgres",
+        "create table log (at date) partition by range (at)",
+        "create table log_1 partition of log for values from (current_date - 9) to (current_date -"
+            + " 3)");
+    Urgency ended = ask(server, "postgres", LimitChecks.PARTITIONS).urgency();
+    server.execute(
+        "postgres",
+        "create table log_2 partition of log for values from (current_date - 2) to (maxvalue)");
+    Urgency open = ask(server, "postgres", LimitChecks.PARTITIONS).urgency();
+    server.execute("postgres", "drop table log");
+
+    assertThat(List.of(ended, open)).containsExactly(Urgency.NOW, Urgency.RISK);
+  }
+
+  @Test
   void rulesThatAreNotEnforced() {
     assertNone(RuleChecks.NOT_ENFORCED);
     server.execute(
@@ -272,7 +325,7 @@ class PostgresFindingsTest {
         "create table stock (id int primary key, pieces int)",
         "insert into stock values (1, -1)",
         "alter table stock add constraint enough check (pieces >= 0) not valid");
-    assertFound(RuleChecks.NOT_ENFORCED, "constraint enough of stock");
+    assertFound(RuleChecks.NOT_ENFORCED, "constraint enough of stock (NOT VALID: only new rows");
     server.execute("postgres", "drop table stock");
   }
 

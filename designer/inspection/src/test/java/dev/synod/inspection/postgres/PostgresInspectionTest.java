@@ -11,12 +11,14 @@ import dev.synod.inspection.server.Schema.Reference;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Schema.Unique;
 import dev.synod.inspection.server.Snapshot;
+import dev.synod.inspection.workload.LikelyRule;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,7 +124,9 @@ class PostgresInspectionTest {
           .containsExactlyInAnyOrder(
               new Unique("users", List.of("tenant", "username"), "one_name"),
               new Unique("rooms", List.of("booked"), "free"));
-      assertThat(schema.unknown()).anyMatch(line -> line.endsWith("non-negative: tenants.email"));
+      assertThat(LikelyRule.of(schema))
+          .extracting(LikelyRule::statement)
+          .containsExactly("tenants.email is unique");
     }
   }
 
@@ -149,6 +153,39 @@ class PostgresInspectionTest {
 
       double rate = 20 / (second.seconds() - first.seconds());
       assertThat(articles).isEqualTo(new Rates(rate, 0, rate, 0));
+    }
+  }
+
+  @Test
+  void bulkUpdatesHideNoReadsAndForeignKeyChecksInventNone() {
+    server.create(
+        "bulk",
+        "create table t (id int primary key, n int)",
+        "create table parent (id int primary key)",
+        "create table child (parent int)",
+        "alter table child add foreign key (parent) references parent not valid",
+        "insert into parent select generate_series(1, 20)",
+        "insert into t select generate_series(1, 10000), 0");
+    try (Inspection inspection = open("bulk")) {
+      Schema schema = inspection.schema();
+      server.await(() -> inspection.counters().tables().get("t").inserts() > 0);
+      Snapshot first = inspection.counters();
+      server.execute(
+          "bulk",
+          "select n from t where id = 5000;".repeat(100)
+              + "update t set n = 1 where id <= 200; insert into child select 1 from"
+              + " generate_series(1, 41); delete from parent where id = 2");
+      server.await(() ->
+          inspection.counters().tables().values().stream()
+              .allMatch(each -> each.inserts() == 41 || each.updates() + each.deletes() > 0));
+      Snapshot second = inspection.counters();
+
+      Map<String, Rates> rates = Rates.between(schema, first, second);
+
+      assertThat(rates.get("t").reads() * (second.seconds() - first.seconds()))
+          .isBetween(99.0, 102.0);
+      assertThat(rates.get("parent").reads()).isZero();
+      assertThat(rates.get("child").reads()).isZero();
     }
   }
 

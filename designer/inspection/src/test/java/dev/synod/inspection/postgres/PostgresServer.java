@@ -59,7 +59,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** The same, after so many transactions. */
-  static PostgresServer start(long transactions, String... settings) {
+  public static PostgresServer start(long transactions, String... settings) {
     try {
       Path folder = Files.createTempDirectory("synod-postgres");
       run(
@@ -184,6 +184,17 @@ public final class PostgresServer implements AutoCloseable {
     } catch (SQLException failure) {
       throw new AssertionError(failure);
     }
+  }
+
+  /** Creates the superuser {@code later}, for whom {@code now()} is two hours ahead. */
+  void addRoleTwoHoursAhead() {
+    execute(
+        "postgres",
+        "create schema ahead",
+        "create function ahead.now() returns timestamptz language sql"
+            + " as $$ select pg_catalog.now() + '2 h' $$",
+        "create role later login superuser",
+        "alter role later set search_path = ahead, pg_catalog");
   }
 
   /** The first value of an answer. */

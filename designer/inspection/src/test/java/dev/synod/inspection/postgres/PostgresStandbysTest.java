@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Replicas;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.stores.postgres.PostgresReplication;
 import dev.synod.testing.RequiresTool;
@@ -60,7 +62,8 @@ class PostgresStandbysTest {
     try (PostgresServer primary = PostgresServer.start()) {
       // No standby, none synchronous, none that blocks, none that lags, none that is paused.
       assertThat(outcomes(primary))
-          .containsExactly(Outcome.FOUND, Outcome.FOUND, Outcome.NONE, Outcome.NONE, Outcome.NONE);
+          .containsExactly(
+              Outcome.FOUND, Outcome.FOUND, Outcome.NONE, Outcome.NONE, Outcome.NONE, Outcome.NONE);
       assertThat(outcome(primary, ReplicationChecks.NO_STANDBY)).isEqualTo(Outcome.FOUND);
       assertThat(outcome(primary, DurabilityChecks.BACKUPS)).isEqualTo(Outcome.FOUND);
 
@@ -92,6 +95,49 @@ class PostgresStandbysTest {
           assertThat(outcomes(two).subList(0, 4)).containsOnly(Outcome.UNKNOWN);
         }
       }
+    }
+  }
+
+  @Test
+  void commitsThatWaitForAFrozenOrMissingStandbyAreAnOutageNow(@TempDir Path directory)
+      throws IOException {
+    try (PostgresServer primary = PostgresServer.start()) {
+      primary.addRoleTwoHoursAhead();
+      try (PostgresServer one = primary.standby("one")) {
+        primary.execute(
+            "postgres",
+            "alter system set synchronous_standby_names = 'one'",
+            "select pg_reload_conf()");
+        awaitStandbys(primary, "sync", 1);
+        assertThat(outcome(primary, ReplicationChecks.HANGING)).isEqualTo(Outcome.NONE);
+        assertThat(findings(primary).get(ReplicationChecks.NO_SYNCHRONOUS.cause()).measured())
+            .startsWith("1 standby, 1 synchronous");
+
+        String receiver = one.value("postgres", "select pid from pg_stat_wal_receiver");
+        LocalServer.run(directory, "kill -STOP " + receiver);
+        try (LocalServer client =
+                new LocalServer(
+                    directory,
+                    PostgresServer.command(
+                        "psql",
+                        primary.url("postgres").substring("jdbc:".length()),
+                        "-c",
+                        "create table t ()"));
+            Inspection later = PostgresInspection.open(primary.url("postgres"), "later", null)) {
+          client.await(() ->
+              later.findings().stream()
+                  .anyMatch(each ->
+                      each.urgency().equals(Urgency.NOW)
+                          && each.measured().endsWith("no reply from one")));
+        } finally {
+          LocalServer.run(directory, "kill -KILL " + receiver);
+        }
+      }
+      awaitStandbys(primary, "sync", 0);
+
+      assertThat(findings(primary).get(ReplicationChecks.HANGING.cause()))
+          .returns(Outcome.FOUND, Finding::outcome)
+          .returns(Urgency.NOW, Finding::urgency);
     }
   }
 

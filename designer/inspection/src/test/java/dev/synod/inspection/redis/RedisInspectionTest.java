@@ -11,6 +11,7 @@ import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
+import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.RequiresTool;
@@ -183,5 +184,16 @@ class RedisInspectionTest {
     assertThatThrownBy(() -> RedisInspection.open(url, "default", "wrong"))
         .hasMessageStartingWith("WRONGPASS");
     RedisInspection.open(url, "default", "right").close();
+  }
+
+  @Test
+  void writesThatLackAReplicaFailNow() throws Exception {
+    assertThat(ask(RedisChecks.REJECTING).outcome()).isEqualTo(Outcome.NONE);
+    set("min-replicas-to-write", "1");
+
+    assertThatThrownBy(() -> client.ask("SET", "a", "b")).hasMessageStartingWith("NOREPLICAS");
+    assertThat(ask(RedisChecks.REJECTING))
+        .returns(Outcome.FOUND, Finding::outcome)
+        .returns(Urgency.NOW, Finding::urgency);
   }
 }

@@ -7,6 +7,8 @@ import dev.synod.inspection.server.Snapshot.Counters;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RatesTest {
 
@@ -58,5 +60,52 @@ class RatesTest {
             Rates.between(Shop.SCHEMA, first, at(20, "a", Map.of("log", new Counters(1, 9, 9, 9)))))
         .isEmpty();
     assertThat(Rates.between(Shop.SCHEMA, first, at(10, "a", first.tables()))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a bulk update, 101, 200, 300, 1, 100, true",
+    "a bulk update on a busy server, 101, 200, 300, 900, 100, true",
+    "more reads than updated rows, 301, 200, 500, 1, 300, true",
+    "only a bulk update, 1, 200, 200, 1, 0, false",
+    "single updates in one transaction, 300, 200, 300, 1, 100, false",
+    "single updates and long reads, 110, 100, 600, 100, 10, true"
+  })
+  void changedRowsAreNotTakenForStatements(
+      String load,
+      long scans,
+      long updates,
+      long fetched,
+      long transactions,
+      double reads,
+      boolean uncertain) {
+    Activity activity =
+        Activity.between(
+            Shop.SCHEMA,
+            at(0, "", Map.of()),
+            new Snapshot(
+                1,
+                "",
+                null,
+                true,
+                Map.of("log", new Counters(scans, 0, updates, 0, fetched, 0)),
+                transactions,
+                null));
+
+    assertThat(activity.rates().get("log").reads()).as(load).isEqualTo(reads);
+    assertThat(activity.unknown()).hasSize(uncertain ? 1 : 0);
+  }
+
+  @Test
+  void theRowsOfALongQueryAreNotAsManyReads() {
+    Activity activity =
+        Activity.between(
+            Shop.SCHEMA,
+            at(0, "", Map.of()),
+            new Snapshot(
+                1, "", null, false, Map.of("log", new Counters(50_000, 0, 0, 0)), null, 5L));
+
+    assertThat(activity.rates().get("log").reads()).isEqualTo(5);
+    assertThat(activity.unknown()).singleElement().asString().endsWith("log 0 to 5");
   }
 }

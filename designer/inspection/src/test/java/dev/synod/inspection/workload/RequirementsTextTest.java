@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class RequirementsTextTest {
 
-  private static final Promises UNKNOWN = new Promises(List.of(), 0, Set.of());
+  private static final Promises UNKNOWN = new Promises(List.of(), 0, Set.of(), Meaning.UNASKED);
 
   private static String text(Observation observation, Promises promises) {
     return RequirementsText.of("./synod design x.yaml", "shop", List.of(observation), promises);
@@ -132,7 +132,7 @@ class RequirementsTextTest {
     String text =
         text(
             Shop.observed(Shop.SCHEMA, rates, List.of()),
-            new Promises(List.of("eu-west-1"), 3, Set.of("log")));
+            new Promises(List.of("eu-west-1"), 3, Set.of("log"), Meaning.UNASKED));
 
     DataClass log = read(text).dataClasses().getFirst();
 

@@ -8,6 +8,7 @@ import dev.synod.inspection.server.Schema.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TableGroupsTest {
@@ -91,5 +92,15 @@ class TableGroupsTest {
     assertThat(TableGroups.of(schema, Table::rows, List.of()))
         .extracting(TableGroups.Group::name)
         .contains("t1", "others");
+  }
+
+  @Test
+  void aFewEmptyTablesAreNotLumpedTogether() {
+    List<Table> tables =
+        IntStream.range(0, 9)
+            .mapToObj(number -> new Table("t" + number, 0, 0L, List.of(), null, true))
+            .toList();
+
+    assertThat(groups(new Schema(tables, List.of(), List.of(), List.of()), List.of())).hasSize(9);
   }
 }

@@ -195,7 +195,12 @@ public final class DesignCommand implements Callable<Integer> {
 
   private void printNextSteps(Design design) {
     if (explain.isEmpty()) {
-      new DesignText(design, terminal).printNextSteps(file, results(), prove);
+      new DesignText(design, terminal)
+          .printNextSteps(
+              file,
+              results(),
+              prove,
+              migrationText == null ? List.of() : migrationText.nextSteps());
     }
   }
 

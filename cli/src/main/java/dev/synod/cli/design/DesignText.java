@@ -142,11 +142,16 @@ final class DesignText {
    * @param file the requirements
    * @param proven whether the design has been simulated
    */
-  void printNextSteps(Path file, DesignFolder results, boolean proven) {
+  void printNextSteps(Path file, DesignFolder results, boolean proven, List<String> repairs) {
     print("Assumptions that affect the design:", decisiveAssumptions(), AssumptionWords::sentence);
     terminal.line("");
     terminal.line("Next steps:");
-    terminal.numbered(summary.nextSteps());
+    List<String> steps = new ArrayList<>(repairs);
+    steps.addAll(
+        repairs.isEmpty()
+            ? summary.nextSteps()
+            : List.of("Only for the complete design: " + String.join(" ", summary.nextSteps())));
+    terminal.numbered(steps);
     terminal.line("");
     printFiles(results);
     boolean usual = results.folder().equals(DesignFolder.DEFAULT);

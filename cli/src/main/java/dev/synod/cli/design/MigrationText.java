@@ -34,7 +34,8 @@ record MigrationText(Migration migration, Path page) {
     terminal.line("");
     terminal.paragraph("", "Migration from the current system (see %s):".formatted(page));
     List<String> moves = new ArrayList<>();
-    boolean begun = false;
+    // After a repair, the first step of a migration is not what to do next.
+    boolean begun = !migration.repairs().isEmpty();
     for (Migration.Part part : migration.parts()) {
       String text = part.title();
       if (!part.steps().isEmpty()) {
@@ -47,9 +48,27 @@ record MigrationText(Migration migration, Path page) {
     terminal.numbered(moves);
   }
 
+  /** The repairs, which come before anything that the design needs. */
+  List<String> nextSteps() {
+    return migration.repairs().stream()
+        .map(each ->
+            "%s%s. %s"
+                .formatted(
+                    each.title(),
+                    each.steps().isEmpty()
+                        ? ""
+                        : ": %s in %s"
+                            .formatted(
+                                Formatting.count(each.steps().size(), "step"),
+                                page.resolveSibling(Migration.REPAIR_PAGE)),
+                    each.remaining()))
+        .toList();
+  }
+
   ObjectNode json() {
     ObjectNode node = Json.object();
     node.put("plan", page.toString());
+    node.set("repairs", Json.of(migration.repairs()));
     node.set("moves", Json.of(migration.parts()));
     return node;
   }

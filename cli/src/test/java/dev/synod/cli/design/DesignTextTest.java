@@ -72,7 +72,8 @@ class DesignTextTest {
               text.printNextSteps(
                   Path.of("a folder/requirements.yaml"),
                   new DesignFolder(Path.of("out"), terminal),
-                  false);
+                  false,
+                  List.of());
             }));
   }
 
@@ -93,7 +94,10 @@ class DesignTextTest {
             terminal ->
                 new DesignText(design, terminal)
                     .printNextSteps(
-                        Path.of("r.yaml"), new DesignFolder(Path.of("out"), terminal), false));
+                        Path.of("r.yaml"),
+                        new DesignFolder(Path.of("out"), terminal),
+                        false,
+                        List.of()));
 
     assertThat(printed.contains("sudo ./synod rehearse")).isEqualTo(offered);
   }

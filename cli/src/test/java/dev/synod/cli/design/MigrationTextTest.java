@@ -87,9 +87,11 @@ class MigrationTextTest {
         .containsSubsequence(
             "Migration from the current system (see " + folder.resolve("out/build/migration.md"),
             "1. Migrate shop on 127.0.0.1 to PostgreSQL 17",
-            "First step: Install",
             "2. Partition the table orders",
-            "3. Migrate bills on 127.0.0.1");
+            "3. Migrate bills on 127.0.0.1",
+            "Next steps:",
+            "1. Turn on synchronous replication in shop on 127.0.0.1",
+            "1 step in " + folder.resolve("out/build/repair.md"));
     assertThat(folder.resolve("out/build/migration.md")).content().contains("`visits`");
   }
 

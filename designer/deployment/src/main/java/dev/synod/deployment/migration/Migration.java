@@ -10,13 +10,29 @@ import java.util.Optional;
 /**
  * The way from the databases of today to those of a design.
  *
+ * @param repairs what to do first, without a migration
  * @param parts in their order
  * @param files the page first, then the scripts; they lie among those of {@code BuildFiles}
  */
-public record Migration(List<Part> parts, List<BuildFile> files) {
+public record Migration(List<FirstStep> repairs, List<Part> parts, List<BuildFile> files) {
 
   /** The name of the page. */
   public static final String PAGE = "migration.md";
+
+  /** The name of the page with the repairs. */
+  public static final String REPAIR_PAGE = "repair.md";
+
+  /**
+   * The smallest repair of a database.
+   *
+   * @param steps their titles; empty if nothing is to be done or Synod has no procedure
+   * @param remaining what is left to the migration afterward, as a sentence
+   */
+  public record FirstStep(String title, List<String> steps, String remaining) {
+    public FirstStep {
+      steps = List.copyOf(steps);
+    }
+  }
 
   /**
    * A move; without steps, that there is none or no plan.
@@ -30,6 +46,7 @@ public record Migration(List<Part> parts, List<BuildFile> files) {
   }
 
   public Migration {
+    repairs = List.copyOf(repairs);
     parts = List.copyOf(parts);
     files = List.copyOf(files);
   }
@@ -49,6 +66,20 @@ public record Migration(List<Part> parts, List<BuildFile> files) {
         moves.stream()
             .map(move -> new Part(move.title(), move.steps().stream().map(Step::title).toList()))
             .toList();
-    return Optional.of(new Migration(parts, files));
+    List<Repair> repairs = Repair.of(present, requirements);
+    if (!repairs.isEmpty()) {
+      files.add(
+          new BuildFile(
+              REPAIR_PAGE,
+              MigrationPage.repairs(design, repairs.stream().map(Repair::move).toList())));
+    }
+    return Optional.of(
+        new Migration(repairs.stream().map(Migration::summary).toList(), parts, files));
+  }
+
+  private static FirstStep summary(Repair repair) {
+    Move move = repair.move();
+    return new FirstStep(
+        move.title(), move.steps().stream().map(Step::title).toList(), repair.remaining());
   }
 }

@@ -44,6 +44,17 @@ record MigrationPage(Design design, List<PresentDatabase> databases, List<Move> 
     return String.join("\n\n", parts) + "\n";
   }
 
+  /** The page with the repairs that precede a migration, or make it unnecessary. */
+  static String repairs(Design design, List<Move> repairs) {
+    List<String> parts = new ArrayList<>();
+    parts.add("# %s repair plan".formatted(Escape.markdown(design.design().system())));
+    parts.add(TEXTS.text("repair-instructions"));
+    for (int index = 0; index < repairs.size(); index++) {
+      parts.addAll(move(index + 1, repairs.get(index)));
+    }
+    return String.join("\n\n", parts) + "\n";
+  }
+
   private static String row(PresentDatabase present) {
     return "| %s | %s | %s | %s | %s | %s |"
         .formatted(

@@ -121,3 +121,13 @@ redis-tested: >-
 local-address: >-
   **Before you begin:** the new servers cannot reach the old server at `{{host}}`. Set `address` in
   `present.yaml` to a host name that they can reach, and rerun `synod design`.
+
+repair-instructions: >-
+  These are the smallest changes that protect the data against a node or zone failure. They keep the
+  version and the address of each server. Run the commands in order in `bash -e`, as the operating
+  system user `postgres`. Afterward, run `synod review`, which also checks backups and the other
+  settings. [migration.md](migration.md) leads to the complete design.
+
+repair-failover: >-
+  Failover is manual: stop the old primary, run `SELECT pg_promote()` on the standby that has
+  received the most WAL, and point the application at it. The commands are tested on PostgreSQL 15.

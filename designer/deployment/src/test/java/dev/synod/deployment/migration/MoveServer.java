@@ -53,12 +53,22 @@ record MoveServer(Path programs, int port, Program program) implements AutoClose
     String prefix = AS_OWNER + programs + "/";
     Output created = Output.of(directory, prefix + create);
     assertThat(created.status()).as(created.text()).isZero();
+    return serve(directory, "data", programs);
+  }
+
+  /** Starts a server on an existing data directory. */
+  static MoveServer of(Path data) throws IOException {
+    return serve(data.resolveSibling(""), data.toString(), programs("old"));
+  }
+
+  private static MoveServer serve(Path directory, String data, Path programs) throws IOException {
+    String prefix = AS_OWNER + programs + "/";
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
     String serve =
-        "exec %spostgres -D data -k '' -h 127.0.0.1 -p %d %s".formatted(prefix, port, SETTINGS);
+        "exec %spostgres -D %s -k '' -h 127.0.0.1 -p %d %s".formatted(prefix, data, port, SETTINGS);
     MoveServer server =
         new MoveServer(
             programs, port, Program.start(directory, Map.of(), List.of("sh", "-c", serve)));

@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-review</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-cli</artifactId>
     </dependency>
     <dependency>

@@ -30,7 +30,10 @@ record DynamoDb(Plan plan, AwsBackup awsBackup) {
               Loss.NONE,
               "a write reaches a second region before it is acknowledged",
               GLOBAL_TABLES),
-          Fact.of(Downtime.FAILOVER, "the other regions continue to accept writes"));
+          Fact.of(
+              Downtime.FAILOVER.lasting(30),
+              "the other regions accept writes, and Synod estimates 30 seconds to redirect"
+                  + " clients"));
 
   Stream<DataStore> stores() {
     return plan.all("aws_dynamodb_table").map(this::store);
@@ -51,7 +54,7 @@ record DynamoDb(Plan plan, AwsBackup awsBackup) {
         "Set point_in_time_recovery.enabled = true.");
     store
         .builder()
-        .failover(Fact.of(Downtime.FAILOVER))
+        .failover(ManagedStore.ESTIMATED_FAILOVER)
         .addFallback(SYSTEM_BACKUP.when(continuous, Recovery.DELETION));
     Value replicas = table.get("replica");
     Fact<Boolean> global =

@@ -114,7 +114,10 @@ record ElastiCache(Plan plan) {
         .builder()
         .replicas(nodes)
         .zones(zones(group, multiAz))
-        .failover(automatic.map(on -> on ? Downtime.FAILOVER : Downtime.MANUAL));
+        .failover(
+            Facts.is(automatic, true)
+                ? ManagedStore.ESTIMATED_FAILOVER
+                : automatic.map(on -> on ? Downtime.FAILOVER : Downtime.MANUAL));
     List<String> settings = new ArrayList<>();
     if (nodes.possible().contains(1)) {
       settings.add(
@@ -133,7 +136,7 @@ record ElastiCache(Plan plan) {
               changed
                   .replicas(nodes.map(n -> Math.max(2, n)))
                   .zones(Fact.of(2))
-                  .failover(Fact.of(Downtime.FAILOVER)));
+                  .failover(ManagedStore.ESTIMATED_FAILOVER));
     }
     secondaries(group)
         .forEach(link ->

@@ -20,6 +20,10 @@ import java.util.stream.Stream;
  */
 final class ManagedStore {
 
+  /** The estimate that designs use for a service that documents no failover time. */
+  static final Fact<Downtime> ESTIMATED_FAILOVER =
+      Fact.of(Downtime.FAILOVER.lasting(30), "Synod estimates 30 seconds for the failover");
+
   private static final List<String> ALIASES =
       List.of(
           "db_name",
@@ -57,8 +61,12 @@ final class ManagedStore {
             resource, engine, platform, Fact.of(Storage.EPHEMERAL, "the data is in memory"));
     store
         .builder
-        .lag(Fact.documented(Loss.RECENT, "replication is asynchronous", source))
-        .failover(Fact.of(Downtime.FAILOVER));
+        .lag(
+            Fact.documented(
+                Loss.typically(5),
+                "replication is asynchronous, and Synod estimates a lag of 5 seconds",
+                source))
+        .failover(ESTIMATED_FAILOVER);
     return store;
   }
 

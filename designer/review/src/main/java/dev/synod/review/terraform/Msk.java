@@ -2,7 +2,6 @@ package dev.synod.review.terraform;
 
 import dev.synod.deployment.topology.DataStore;
 import dev.synod.deployment.topology.DataStore.Storage;
-import dev.synod.deployment.topology.Downtime;
 import dev.synod.deployment.topology.Fact;
 import dev.synod.deployment.topology.Failure;
 import dev.synod.deployment.topology.Loss;
@@ -50,10 +49,7 @@ record Msk(Plan plan) {
                     "the brokers were not found in this file"));
     store
         .builder()
-        .failover(
-            Fact.of(
-                Downtime.FAILOVER.lasting(30),
-                "Synod estimates 30 seconds to elect new partition leaders"))
+        .failover(ManagedStore.ESTIMATED_FAILOVER)
         .unflushed(Fact.of(Loss.RECENT, "Kafka acknowledges writes without fsync"));
     if (resource.type().equals("aws_msk_serverless_cluster")) {
       store.threeZones(

@@ -50,8 +50,7 @@ final class RdsClusters {
             .add(new Plan.Link(cluster, true));
         continue;
       }
-      // The argument is computed, so behind a local value it may well be null.
-      boolean traced = !sourceOf(cluster).isEmpty() || !identifier.origins().resources().isEmpty();
+
       for (Plan.Link global :
           sourceOf(cluster).isEmpty() ? plan.targets(identifier, GLOBAL) : sourceOf(cluster)) {
         Value name = global.resource().get("global_cluster_identifier");
@@ -59,7 +58,7 @@ final class RdsClusters {
             .computeIfAbsent(
                 name.isSet() ? name.text() : global.resource().address(),
                 absent -> new ArrayList<>())
-            .add(new Plan.Link(cluster, traced && global.certain()));
+            .add(new Plan.Link(cluster, global.certain()));
       }
     }
     databases.values().forEach(this::globalDatabase);
@@ -183,7 +182,10 @@ final class RdsClusters {
                       "the cluster volume spans three zones of one region",
                       AVAILABILITY),
                   commits.unflushed(),
-                  Fact.of(Downtime.MANUAL, "an operator must create an instance in another zone")));
+                  Fact.of(
+                      Downtime.MANUAL.lasting(1800),
+                      "Synod estimates 30 minutes for an operator to create an instance in another"
+                          + " zone")));
       store.nodes(
           count(instances),
           zones(instances),

@@ -32,7 +32,7 @@ record Recovery(Fact<Loss> loss, Fact<Downtime> downtime) {
     return new Recovery(
         Fact.documented(
             Loss.typically(lagSeconds),
-            "replication is asynchronous, with no bound on the lag",
+            "replication is asynchronous, and the lag is an estimate",
             source),
         Fact.of(
             Downtime.MANUAL.lasting(minutes * 60),

@@ -226,6 +226,11 @@
       <version>2.4.0</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The databases that the tests simulate. -->
     <dependency>
       <groupId>com.zaxxer</groupId>

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
  *     those with faults; for code that has neither, of thread switches
  * @param allInterleavings how many orders of statements and calls there are without faults, if all
  *     of them were tried
+ * @param requests the number of requests in all runs
+ * @param succeeded how many of them returned normally
  * @param faults how often each kind of fault was injected
  * @param caveats what the simulation did not check, a sentence each
  */
@@ -24,6 +26,8 @@ public record Coverage(
     int seeds,
     int interleavings,
     OptionalInt allInterleavings,
+    int requests,
+    int succeeded,
     Map<Fault, Integer> faults,
     List<String> caveats) {
 
@@ -49,6 +53,10 @@ public record Coverage(
             : faults.entrySet().stream()
                 .map(each -> count(each.getValue(), each.getKey().description()))
                 .collect(Collectors.joining(", ")));
+    if (requests > 0) {
+      text.append(
+          String.format(Locale.ROOT, "\n  requests: %,d of %,d succeeded", succeeded, requests));
+    }
     caveats.forEach(caveat -> text.append("\n  not checked: ").append(caveat));
     return text.toString();
   }

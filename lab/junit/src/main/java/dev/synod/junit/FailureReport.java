@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Writes the messages and traces of a test's failing runs.
@@ -23,13 +24,15 @@ record FailureReport(String name, Path directory, boolean annotated) {
     SeedRun.Failure failure = Objects.requireNonNull(run.failure());
     List<Trace.Line> lines =
         trace.lines().stream().takeWhile(line -> line.nanos() <= failure.untilNanos()).toList();
+    Optional<String> table = Explanation.of(lines);
+    String headline = "seed " + seed + " failed: " + failure.text().apply(title(seed));
     return new AssertionError(
-        "seed %d failed: %s%s%sto replay: %s-D%s=%d"
+        "%s%s%sto replay: %s-D%s=%d"
             .formatted(
-                seed,
-                failure.text().apply(title(seed)),
-                Explanation.of(lines).orElseGet(() -> lastEvents(Repetitions.collapse(lines))),
-                writeTrace(seed, trace),
+                headline,
+                table.orElseGet(() -> lastEvents(Repetitions.collapse(lines))),
+                writeTrace(
+                    seed, trace, table.map(text -> headline + text + "\nall events:\n").orElse("")),
                 annotated ? "" : "Simulation.replay(" + seed + "), or ",
                 Simulation.SEED_PROPERTY,
                 seed),
@@ -54,11 +57,11 @@ record FailureReport(String name, Path directory, boolean annotated) {
   }
 
   /** Returns a line with the path, or with the reason why nothing could be written. */
-  String writeTrace(long seed, Trace trace) {
+  String writeTrace(long seed, Trace trace, String heading) {
     Path file = FailurePage.file(directory, title(seed) + ".txt");
     try {
       Files.createDirectories(directory);
-      Files.writeString(file, Trace.table(trace.lines()));
+      Files.writeString(file, heading + Trace.table(trace.lines()));
     } catch (IOException unwritable) {
       return "could not write the full trace: " + unwritable + "\n";
     }

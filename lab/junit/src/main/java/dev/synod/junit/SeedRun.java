@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
+import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.RunSummary;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.TestScope;
@@ -75,6 +76,11 @@ record SeedRun(
     }
     if (scope.watch().found() != null) {
       return new SeedRun(threads.summary(), List.of(), List.of(), List.of(), null);
+    }
+    for (Fault fault : threads.faults().possible()) {
+      scope.caveatUnless(
+          threads.faults().counts().containsKey(fault),
+          "a " + fault.description() + ", which no seed drew; use more seeds");
     }
     if (trace != null) {
       histories.addTo(trace);

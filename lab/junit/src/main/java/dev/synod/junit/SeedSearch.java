@@ -37,11 +37,14 @@ final class SeedSearch {
   private final FailureReport report;
   private final ReachableCode code;
   private final Tally tally = new Tally();
+  private final OneTimeWrites oneTimeWrites = new OneTimeWrites();
+  private final Progress progress;
 
   SeedSearch(Simulation.Test test, TestScope scope, FailureReport report) {
     this.test = test;
     this.scope = scope;
     this.report = report;
+    this.progress = new Progress(report.name(), System::nanoTime, System.out::println);
     this.code = new ReachableCode(scope.own());
   }
 
@@ -66,6 +69,7 @@ final class SeedSearch {
       tally.add(run);
       orders.observe(run.summary());
     }
+    oneTimeWrites.requireNone(null);
     tally.requireSubstance();
     OptionalInt all = orders.tryAll(seeds);
     return tally.coverage(seeds, all, scope.caveats());
@@ -92,7 +96,8 @@ final class SeedSearch {
     if (run.failure() != null) {
       throw explain(seed, run, decider);
     }
-    report.writeTrace(seed, trace);
+    oneTimeWrites.requireNone(null);
+    report.writeTrace(seed, trace, "");
     tally.add(run);
     return tally.coverage(1, OptionalInt.empty(), scope.caveats());
   }
@@ -120,6 +125,7 @@ final class SeedSearch {
 
   /** Confirms that a failure can be replayed, and shrinks it. */
   private AssertionError explain(long seed, SeedRun found, Supplier<Decider> decider) {
+    progress.failed();
     Trace trace = new Trace(scope.own());
     SeedRun failed = run(seed, decider.get(), trace);
     boolean cold = scope.needsWarmUp() && failed.failure() != null && !failed.isLike(found);
@@ -135,9 +141,12 @@ final class SeedSearch {
             Math.clamp(affordable, FEWEST_SHRINKING_RUNS, MOST_SHRINKING_RUNS));
     Trace shorter = new Trace(scope.own());
     SeedRun shrunk = run(seed, new PlannedDecider(plan), shorter);
-    return failed.failsLike(shrunk)
-        ? report.of(seed, shrunk, shorter)
-        : report.of(seed, failed, trace);
+    AssertionError failure =
+        failed.failsLike(shrunk)
+            ? report.of(seed, shrunk, shorter)
+            : report.of(seed, failed, trace);
+    oneTimeWrites.requireNone(failure);
+    return failure;
   }
 
   private Decider random(long seed) {
@@ -148,8 +157,10 @@ final class SeedSearch {
     if (Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("the simulation was interrupted before seed " + seed);
     }
+    progress.runs(seed);
     // All orders see the same random numbers, or they would not be orders of the same steps.
     SeedRun run = SeedRun.of(test, seed < 0 ? 1 : seed, decider, scope, trace);
+    oneTimeWrites.add(run.summary().steps());
     boolean scanned = trace != null && !scope.settings().instrumented();
     List<String> escapes = trace != null && scanned ? code.escapesFrom(trace.methods()) : List.of();
     if (!escapes.isEmpty()) {
@@ -161,7 +172,7 @@ final class SeedSearch {
     }
     if (scope.watch().found() != null) {
       throw new IllegalStateException(
-          "seed " + seed + " escaped the simulation: " + scope.watch().found());
+          "seed " + seed + " could not be simulated: " + scope.watch().found());
     }
     return run;
   }

@@ -21,6 +21,8 @@ final class Tally {
   private final SortedMap<Integer, Optional<String>> vacuities = new TreeMap<>();
   private final Set<String> succeeded = new HashSet<>();
   private final Map<String, Exception> failures = new LinkedHashMap<>();
+  private int requests;
+  private int successes;
   private boolean interleaved;
   private boolean stepped;
   private boolean steppedConcurrently;
@@ -36,7 +38,9 @@ final class Tally {
       vacuities.merge(at, run.vacuities().get(at), (one, next) -> one.isEmpty() ? one : next);
     }
     for (RequestOutcome request : run.requests()) {
+      requests++;
       if (request.succeeded()) {
+        successes++;
         succeeded.add(request.name());
       } else if (request.ownFailure() != null) {
         failures.putIfAbsent(request.name(), request.ownFailure());
@@ -77,7 +81,7 @@ final class Tally {
         all.add(describe(name, failure) + ", and never succeeded");
       }
     });
-    return new Coverage(seeds, orders.size(), allInterleavings, faults, all);
+    return new Coverage(seeds, orders.size(), allInterleavings, requests, successes, faults, all);
   }
 
   private static String describe(String request, Exception failure) {

@@ -152,6 +152,9 @@ final class Lease {
 
   private void note(Sql sql, boolean writes, boolean calls) {
     wrote |= writes;
+    if (sql.writes()) {
+      threads.steps().write(sql.text());
+    }
     session.changed |= sql.changesSession();
     session.locked |= calls || sql.locksSession();
     if (writes || sql.defines()) {

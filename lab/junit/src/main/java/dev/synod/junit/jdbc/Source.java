@@ -102,6 +102,9 @@ final class Source {
               + Worker.limit()
               + ". A pool other than HikariCP needs one more connection than the test uses.");
     }
+    if (job.failure != null) {
+      throw unreachable(job.failure);
+    }
     return (Opened) Objects.requireNonNull(job.get());
   }
 
@@ -129,5 +132,18 @@ final class Source {
     if (copy != null) {
       Reflection.call(copy, "close");
     }
+  }
+
+  /** Drivers and pools hide the reason in the last cause. The URL is shown without credentials. */
+  private UncontrolledException unreachable(Throwable failure) {
+    Throwable reason = failure;
+    while (reason.getCause() != null) {
+      reason = reason.getCause();
+    }
+    String place =
+        copy != null && Reflection.call(copy, "getJdbcUrl") instanceof String url
+            ? url.replaceFirst("//[^/]*@", "//").replaceFirst("[?;(].*", "")
+            : "the database";
+    return new UncontrolledException("Could not connect to " + place, reason);
   }
 }

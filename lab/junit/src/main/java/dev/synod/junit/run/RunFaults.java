@@ -2,6 +2,7 @@ package dev.synod.junit.run;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision;
 import dev.synod.junit.search.Decision.Kind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +37,7 @@ public final class RunFaults {
   private final Set<Fault> enabled;
   private final long pauseSteps;
   private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
+  private final Set<Fault> possible = EnumSet.noneOf(Fault.class);
   private boolean stopped;
 
   RunFaults(RunThreads threads, Decider decider, RunSettings settings) {
@@ -54,7 +57,6 @@ public final class RunFaults {
    *
    * @return the fault, or null for none
    */
-  @SuppressWarnings("EnumOrdinal") // decisions are never stored
   public @Nullable Fault draw(Fault... candidates) {
     Runner me = threads.me();
     if (stopped || me.role == Runner.Role.TEST) {
@@ -62,9 +64,10 @@ public final class RunFaults {
     }
     long key = me.nextKey(Kind.FAULT);
     List<Fault> offered = Arrays.stream(candidates).filter(enabled::contains).toList();
+    possible.addAll(offered);
     long[] options = new long[offered.size() + 1];
     for (int at = 0; at < offered.size(); at++) {
-      options[at + 1] = offered.get(at).ordinal() + 1L;
+      options[at + 1] = Decision.optionOf(offered.get(at));
     }
     int index = offered.isEmpty() ? 0 : decider.select(Kind.FAULT, key, options);
     if (index == 0) {
@@ -88,6 +91,11 @@ public final class RunFaults {
   /** Returns how often each fault has been injected. */
   public Map<Fault, Integer> counts() {
     return Collections.unmodifiableMap(counts);
+  }
+
+  /** Returns the kinds of fault that could have been drawn. */
+  public Set<Fault> possible() {
+    return Collections.unmodifiableSet(possible);
   }
 
   /** Draws no more faults in this run. */

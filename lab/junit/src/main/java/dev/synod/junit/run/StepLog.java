@@ -9,6 +9,7 @@ public final class StepLog {
 
   private final Set<Long> concurrent = new HashSet<>();
   private final Set<Node> active = new HashSet<>();
+  private final Set<String> writes = new HashSet<>();
   private long hash;
   private int count;
   private boolean timed;
@@ -28,6 +29,16 @@ public final class StepLog {
   public void effect(Runner runner) {
     hash = Prng.mix(hash - runner.id);
     delayedEffects = true;
+  }
+
+  /** Records the text of a SQL statement that may write. */
+  public void write(String sql) {
+    writes.add(sql);
+  }
+
+  /** Returns these statements. */
+  public Set<String> writes() {
+    return Set.copyOf(writes);
   }
 
   /** Returns whether no thread took a step. */

@@ -1,5 +1,7 @@
 package dev.synod.junit.search;
 
+import dev.synod.junit.fault.Fault;
+
 /**
  * A deviation from the default.
  *
@@ -24,5 +26,11 @@ public record Decision(Kind kind, long key, long value) {
     NUMBER,
     /** Which thread takes the next step. */
     ORDER
+  }
+
+  /** Returns the option that stands for a fault. */
+  @SuppressWarnings("EnumOrdinal") // decisions are never stored
+  public static long optionOf(Fault fault) {
+    return fault.ordinal() + 1L;
   }
 }

@@ -1,5 +1,6 @@
 package dev.synod.junit.search;
 
+import dev.synod.junit.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,38 @@ public final class PlanShrinker {
     do {
       shrinker.removeDecisions();
     } while (shrinker.replacesFault());
+    shrinker.replacePreemptions();
+    shrinker.replaceLostResponse();
     return shrinker.best;
+  }
+
+  /**
+   * If a crash after the commit does the same harm, the missing step is to blame, not the commit.
+   */
+  private void replaceLostResponse() {
+    long lost = Decision.optionOf(Fault.COMMIT_RESPONSE_LOSS);
+    if (best.stream()
+        .anyMatch(each -> each.kind() == Decision.Kind.FAULT && each.value() == lost)) {
+      best = trial.failsWith(new CrashAfterCommit(new PlannedDecider(best))).orElse(best);
+    }
+  }
+
+  /** A switch in the middle of the code distracts if an order of whole steps fails as well. */
+  private void replacePreemptions() {
+    if (best.stream()
+        .noneMatch(each ->
+            each.kind() == Decision.Kind.PREEMPTION || each.kind() == Decision.Kind.STALL)) {
+      return;
+    }
+    for (int seed = 0; seed < NEW_ORDERS / 4 && runsLeft > 0; seed++, runsLeft--) {
+      Optional<List<Decision>> used =
+          trial.failsWith(new Reordering(new PlannedDecider(best), new Probe(seed)));
+      if (used.isPresent()) {
+        best = used.get();
+        removeDecisions();
+        return;
+      }
+    }
   }
 
   private void removeDecisions() {

@@ -1,8 +1,10 @@
 package dev.synod.junit.search;
 
+import dev.synod.junit.fault.Fault;
 import dev.synod.simulator.random.Prng;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides by a seed.
@@ -11,6 +13,9 @@ import java.util.List;
  * a stale cache entry needs one thread to fall behind a whole request, and a run of a thousand
  * steps needs faults to be rare enough to reach its end. Each seed therefore first draws its own
  * rates and its own subset of the faults (Groce et al., "Swarm Testing", ISSTA 2012).
+ *
+ * <p>A long request would use up its faults on its first reads, where they do no harm. Some seeds
+ * therefore keep them for the commits and calls, and for the step after each.
  */
 public final class RandomDecider implements Decider {
 
@@ -20,6 +25,8 @@ public final class RandomDecider implements Decider {
    */
   private static final long STALL_BUDGET_MICROS = 300_000;
 
+  private static final double AT_EFFECTS = -1;
+
   private final Prng random;
   private final double preemption;
   private final double reordering;
@@ -27,6 +34,8 @@ public final class RandomDecider implements Decider {
   private final boolean longStalls;
   private final double faulting;
   private final long faultKinds;
+  private final boolean atEffects;
+  private boolean afterEffect;
   private int faultsLeft;
   private long stallMicrosLeft = STALL_BUDGET_MICROS;
 
@@ -38,7 +47,11 @@ public final class RandomDecider implements Decider {
     stalling = random.any(List.of(0.0, 1.0 / 128, 1.0 / 32, 1.0 / 8));
     // Only the longest stalls let another thread complete a remote call.
     longStalls = new Prng(seed).split("stalls").unit() < 0.5;
-    faulting = random.any(List.of(0.0, 0.0, 1.0 / 64, 1.0 / 16, 1.0 / 8, 1.0 / 3));
+
+    double rate = random.any(List.of(0.0, AT_EFFECTS, 1.0 / 64, 1.0 / 16, 1.0 / 8, 1.0 / 3));
+    atEffects = rate < 0;
+    faulting =
+        atEffects ? new Prng(seed).split("effects").any(List.of(1.0 / 8, 1.0 / 3, 1.0 / 2)) : rate;
     // A bit for each kind of fault, set with a probability of 3/4.
     long half = random.nextLong();
     faultKinds = half | random.nextLong();
@@ -56,7 +69,10 @@ public final class RandomDecider implements Decider {
   }
 
   private int fault(long[] options) {
-    if (faultsLeft == 0 || random.unit() >= faulting) {
+    boolean followsEffect = afterEffect;
+    afterEffect = atEffects && Arrays.stream(options).skip(1).anyMatch(RandomDecider::hitsEffect);
+    boolean eligible = !atEffects || afterEffect || followsEffect;
+    if (faultsLeft == 0 || random.unit() >= faulting || !eligible) {
       return 0;
     }
     long[] allowed =
@@ -90,6 +106,11 @@ public final class RandomDecider implements Decider {
   @Override
   public boolean occurs(long key, double probability) {
     return random.unit() < probability;
+  }
+
+  private static boolean hitsEffect(long option) {
+    return Stream.of(Fault.PAUSE, Fault.CRASH, Fault.STATEMENT_FAILURE)
+        .noneMatch(anywhere -> Decision.optionOf(anywhere) == option);
   }
 
   private int below(int bound) {

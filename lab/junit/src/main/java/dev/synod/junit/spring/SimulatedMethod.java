@@ -73,6 +73,8 @@ final class SimulatedMethod {
             coverage.seeds(),
             coverage.interleavings(),
             coverage.allInterleavings(),
+            coverage.requests(),
+            coverage.succeeded(),
             coverage.faults(),
             caveats));
   }

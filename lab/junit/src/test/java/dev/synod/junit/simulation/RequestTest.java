@@ -2,11 +2,17 @@ package dev.synod.junit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.junit.Network;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.run.RunThreads;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class RequestTest {
@@ -44,5 +50,42 @@ class RequestTest {
     assertThat(
             Simulation.seeds(3).explore(run -> run.request("ann", service(run, 0)::run)).toString())
         .contains("not checked: the final state", "run.join()");
+  }
+
+  private static void longTransaction(SimulatedRun run) throws InterruptedException {
+    RunThreads threads = Objects.requireNonNull(RunThreads.current());
+    run.request(
+        "ann",
+        () -> {
+          for (int statement = 0; statement < 400; statement++) {
+            threads.faults().draw(Fault.STATEMENT_FAILURE);
+          }
+          threads.step("commit");
+          threads.faults().draw(Fault.COMMIT_FAILURE, Fault.COMMIT_RESPONSE_LOSS);
+        });
+    run.join();
+  }
+
+  @Test
+  void faultsReachTheCommitOfALongRequestOrThePassSaysThatTheyDidNot() {
+    assertThat(Simulation.seeds(150).explore(RequestTest::longTransaction).faults())
+        .containsKeys(Fault.COMMIT_FAILURE, Fault.COMMIT_RESPONSE_LOSS);
+    assertThat(Simulation.seeds(1).explore(RequestTest::longTransaction).toString())
+        .contains("requests: 1 of 1 succeeded")
+        .containsPattern("commit.*, which no seed drew");
+  }
+
+  @Test
+  void theTraceFileBeginsWithTheFailure() {
+    Simulation.Test test =
+        run -> {
+          longTransaction(run);
+          throw new AssertionError("oversold");
+        };
+    String message = catchThrowable(() -> Simulation.seeds(1).run(test)).getMessage();
+    assertThat(Path.of(URI.create(message.replaceFirst("(?s).*(file:\\S+).*", "$1"))))
+        .content()
+        .startsWith("seed 1 failed")
+        .contains("oversold", "anomaly", "all events");
   }
 }

@@ -36,6 +36,8 @@ public final class Snapshot {
           "dev.synod.spring.",
           "dev.synod.stores.",
           "io.github.resilience4j.",
+          "net.javacrumbs.shedlock.support.",
+          "net.javacrumbs.shedlock.provider.",
           "org.hibernate.id.",
           "org.mockito.internal.stubbing.InvocationContainerImpl",
           "org.mockito.internal.stubbing.StubbedInvocationMatcher",

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Coverage;
 import dev.synod.junit.Request;
+import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
 import java.sql.Connection;
@@ -175,6 +176,36 @@ class H2SimulationTest extends DatabaseContract {
     }
     try (Connection direct = pool.getConnection()) {
       assertRejected("uses H2 directly", database -> number(direct, BALANCE));
+    }
+  }
+
+  @Test
+  void aDatabaseThatCannotBeReachedIsNamedWithoutItsPassword() {
+    try (var absent = Servers.pool("jdbc:h2:mem:absent;IFEXISTS=TRUE;PASSWORD=secret", 1)) {
+      assertThatThrownBy(() -> withoutFaults(1).run(run -> run.jdbc(absent)))
+          .hasMessageContainingAll("Could not connect to jdbc:h2:mem:absent", "not found")
+          .hasMessageNotContaining("secret");
+    }
+  }
+
+  @Test
+  void aWriteThatIsRememberedAcrossRunsIsNeitherAPassNorAFailure() {
+    for (boolean asserts : List.of(false, true)) {
+      boolean[] created = {false};
+      Simulation.Test test =
+          run -> {
+            DataSource database = run.jdbc(pool);
+            if (!created[0]) {
+              created[0] = true;
+              Jdbc.update(database, "insert into account values (77, 0)");
+            }
+            assertThat(
+                    number(database, "select count(*) from account where id = 77") == 1 || !asserts)
+                .isTrue();
+          };
+      assertThatThrownBy(() -> withoutFaults(2).run(test))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("only the first run executed `insert into account");
     }
   }
 }

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -391,5 +393,12 @@ class BankCases {
   void brokenJob(SimulatedRun run) throws Exception {
     scheduler.schedule(() -> bank.balance("nobody"), clock.instant());
     run.settle(Duration.ofMillis(10));
+  }
+
+  @Test
+  @Simulated(seeds = 2)
+  void shedLockForgetsItsRows(SimulatedRun run, @Autowired LockProvider locks) {
+    var job = new LockConfiguration(clock.instant(), "job", Duration.ofMinutes(1), Duration.ZERO);
+    assertThat(locks.lock(job)).isPresent();
   }
 }

@@ -20,6 +20,7 @@ class SimulatedTest {
         "errorResponses",
         "idsSurviveCrashes",
         "seedsAreIndependent",
+        "shedLockForgetsItsRows",
         "crashLosesMemory",
         "crashRunsNoFinally",
         "recovery",

@@ -1,0 +1,39 @@
+package dev.synod.junit;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Says now and then what a slow simulation is doing, so that it is not taken for a hang. */
+final class Progress {
+  private static final long INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private final String test;
+  private final LongSupplier clock;
+  private final Consumer<String> output;
+  private long last;
+  private boolean failed;
+
+  Progress(String test, LongSupplier clock, Consumer<String> output) {
+    this.test = test;
+    this.clock = clock;
+    this.output = output;
+    this.last = clock.getAsLong();
+  }
+
+  void failed() {
+    failed = true;
+  }
+
+  void runs(long seed) {
+    long now = clock.getAsLong();
+    if (now - last >= INTERVAL_NANOS) {
+      last = now;
+      String activity =
+          failed
+              ? "shrinking the failure of seed "
+              : seed < 0 ? "trying all interleavings, at seed " : "running seed ";
+      output.accept(test + " is " + activity + seed);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.synod.junit.search;
+
+import dev.synod.junit.fault.Fault;
+
+/** Follows a plan, but replaces a lost commit response with a crash before the next step. */
+final class CrashAfterCommit implements Decider {
+  private final Decider plan;
+  private boolean committed;
+
+  CrashAfterCommit(Decider plan) {
+    this.plan = plan;
+  }
+
+  @Override
+  public int select(Decision.Kind kind, long key, long[] options) {
+    int index = plan.select(kind, key, options);
+    if (kind != Decision.Kind.FAULT) {
+      return index;
+    }
+    if (committed) {
+      committed = false;
+      return PlannedDecider.indexOf(Decision.optionOf(Fault.CRASH), options);
+    }
+    committed = options[index] == Decision.optionOf(Fault.COMMIT_RESPONSE_LOSS);
+    return committed ? 0 : index;
+  }
+
+  @Override
+  public int number(Decision.Kind kind, long key, int bound) {
+    return plan.number(kind, key, bound);
+  }
+
+  @Override
+  public boolean occurs(long key, double probability) {
+    return plan.occurs(key, probability);
+  }
+}

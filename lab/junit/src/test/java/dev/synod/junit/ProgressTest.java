@@ -1,0 +1,22 @@
+package dev.synod.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class ProgressTest {
+  @Test
+  void aSlowSimulationReportsEveryHalfMinute() {
+    AtomicLong clock = new AtomicLong();
+    List<String> lines = new ArrayList<>();
+    Progress progress = new Progress("T", () -> clock.addAndGet(15_000_000_000L), lines::add);
+    List.of(1L, 2L, 3L).forEach(progress::runs);
+    progress.failed();
+    progress.runs(3);
+    assertThat(lines)
+        .containsExactly("T is running seed 2", "T is shrinking the failure of seed 3");
+  }
+}

@@ -1,36 +1,100 @@
 package dev.synod.cli.review;
 
+import dev.synod.cli.database.DatabaseList;
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.design.architecture.Formatting;
 import dev.synod.design.document.DocumentException;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.review.discovery.Discovery;
+import dev.synod.review.findings.Finding.Level;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Settings;
+import dev.synod.review.source.Documents;
+import dev.synod.review.source.Inventory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code review} command. */
 @Command(
     name = "review",
-    description =
-        "Checks running databases for data loss risks, unmet requirements and capacity limits.",
+    description = "Checks infrastructure files and running databases for data loss and downtime.",
     footer = {
       "",
-      "Exit status: 0 no violation found, 1 a requirement is violated, 2 invalid input or an",
-      "unreachable database, 3 a requirement could not be checked.",
+      "Exit status: 0 no violation found, 1 a requirement is violated or something is failing,",
+      "2 invalid input or an unreachable database, 3 a requirement could not be checked.",
     })
 public final class ReviewCommand implements Callable<Integer> {
+
+  private static final Set<Unchecked.Subject> CHECKED_IN_FILES =
+      EnumSet.of(Unchecked.Subject.ZONES, Unchecked.Subject.REGIONS, Unchecked.Subject.FAILOVER);
+
+  private enum Format {
+    TEXT,
+    JSON,
+    SARIF,
+    MARKDOWN
+  }
 
   private final Terminal terminal;
   private final Interrupt interrupt;
   private final Map<String, String> environment;
 
   @Parameters(
-      paramLabel = "DIR",
-      arity = "0..1",
-      description = "Directory created by init --from (default: the current directory).")
-  private Path folder = Path.of("");
+      paramLabel = "PATH",
+      description =
+          "Terraform plans, Kubernetes manifests, Compose files, Spring configuration, directories"
+              + " to search for them, or a directory created by init --from (default: the current"
+              + " directory).")
+  private List<Path> paths = List.of(Path.of(""));
+
+  @Option(
+      names = "--requirements",
+      paramLabel = "FILE",
+      description = "Requirements to check (default: requirements.yaml in the directory, if any).")
+  private @Nullable Path requirementsFile;
+
+  @Option(
+      names = "--settings",
+      paramLabel = "FILE",
+      description = "Accepted findings and other settings (default: synod-review.yaml, if any).")
+  private @Nullable Path settingsFile;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "text (default), json, sarif or markdown.")
+  private Format format = Format.TEXT;
+
+  @Option(names = "--json", description = "Same as --format json.")
+  private boolean json;
+
+  @Option(
+      names = "--fail-on-risk",
+      description = "Also exit with status 1 if a risk has not been accepted.")
+  private boolean failOnRisk;
 
   @Mixin private LiveOptions live = new LiveOptions();
 
@@ -42,6 +106,121 @@ public final class ReviewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws DocumentException {
-    return new LiveReview(terminal, interrupt, environment, live).run(folder);
+    if (json && format != Format.TEXT && format != Format.JSON) {
+      throw new BadInputException("--json cannot be combined with another --format");
+    }
+    if (paths.stream()
+        .anyMatch(path -> DatabaseList.isIn(path) || path.toString().matches("\\w{2,}:.*"))) {
+      if (paths.size() > 1
+          || json
+          || format != Format.TEXT
+          || failOnRisk
+          || requirementsFile != null
+          || settingsFile != null) {
+        throw new BadInputException(
+            "a review of running databases takes one directory, and no options for files");
+      }
+      return new LiveReview(terminal, interrupt, environment, live).run(paths.getFirst());
+    }
+    Settings settings = settings();
+    Requirements requirements = requirements();
+    Discovery.Result found =
+        Discovery.of(
+            paths, path -> settings.excluded().stream().anyMatch(glob -> glob.matches(path)));
+    if (found.reviewedFiles() == 0) {
+      throw nothingToReview(found.inventory());
+    }
+    List<Unchecked> unchecked = requirements == null ? List.of() : unchecked(requirements);
+    Report report =
+        Report.of(
+                found.inventory(),
+                requirements == null ? List.of() : requirements.dataClasses(),
+                settings,
+                LocalDate.now(ZoneOffset.UTC))
+            .withNotes(notes(found, unchecked));
+    switch (json ? Format.JSON : format) {
+      case TEXT -> new ReportText(terminal).print(report);
+      case JSON -> terminal.line(Json.text(ReportJson.of(report)));
+      case SARIF -> terminal.line(Json.text(ReportSarif.of(report)));
+      case MARKDOWN -> ReportMarkdown.of(report).lines().forEach(terminal::line);
+    }
+    return status(
+        report, unchecked.stream().anyMatch(each -> !live.assumed().contains(each.subject())));
+  }
+
+  private Settings settings() throws DocumentException {
+    Optional<Path> file =
+        Optional.ofNullable(settingsFile)
+            .or(() ->
+                Stream.of(paths.getFirst().resolve(Settings.FILE), Path.of(Settings.FILE))
+                    .filter(Files::exists)
+                    .findFirst());
+    return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
+  }
+
+  private @Nullable Requirements requirements() throws DocumentException {
+    if (requirementsFile != null) {
+      return RequirementsReader.read(requirementsFile);
+    }
+    // Helm and Ansible have files of the same name.
+    Path file = paths.getFirst().resolve("requirements.yaml");
+    return Files.exists(file) && Documents.text(file).contains("dataClasses")
+        ? RequirementsReader.read(file)
+        : null;
+  }
+
+  private static List<Unchecked> unchecked(Requirements requirements) {
+    boolean byzantine =
+        requirements.dataClasses().stream()
+            .flatMap(data -> Stream.ofNullable(data.durability()))
+            .anyMatch(durability -> Objects.requireNonNullElse(durability.byzantine(), 0) > 0);
+    return Unchecked.of(requirements, List.of()).stream()
+        .filter(each ->
+            each.subject() == Unchecked.Subject.NODES
+                ? byzantine
+                : !CHECKED_IN_FILES.contains(each.subject()))
+        .toList();
+  }
+
+  private List<String> notes(Discovery.Result found, List<Unchecked> unchecked) {
+    List<String> notes = new ArrayList<>();
+    for (Unchecked each : unchecked) {
+      notes.add(
+          "%s (%s): %s."
+              .formatted(
+                  live.assumed().contains(each.subject()) ? "Assumed" : "Not checked",
+                  each.subject(),
+                  each.subject().claim()));
+    }
+    notes.add(
+        "Read "
+            + Formatting.count(found.reviewedFiles(), "file")
+            + (found.otherFiles() == 0
+                ? ""
+                : ", and ignored " + Formatting.count(found.otherFiles(), "unrelated file"))
+            + ". Backups and settings that are defined elsewhere were not considered.");
+    return notes;
+  }
+
+  private static BadInputException nothingToReview(Inventory inventory) {
+    return new BadInputException(
+        "found no Terraform plan, Kubernetes manifest, Compose file, Spring configuration or"
+            + " databases.txt to review"
+            + inventory.skipped().stream()
+                .limit(DocumentException.MOST_NAMED)
+                .map(each -> "\n" + each.location() + ": " + each.reason())
+                .collect(Collectors.joining()));
+  }
+
+  private int status(Report report, boolean unchecked) {
+    Predicate<Level> open = level -> !report.open(level).isEmpty();
+    if (Stream.of(Level.values()).filter(Level::isError).anyMatch(open)
+        || (failOnRisk && open.test(Level.RISK))) {
+      return ExitStatus.VIOLATED;
+    }
+    boolean incomplete = unchecked || open.test(Level.UNKNOWN) || !report.skipped().isEmpty();
+    return open.test(Level.UNVERIFIED) || (live.strict() && incomplete)
+        ? ExitStatus.UNKNOWN
+        : ExitStatus.DONE;
   }
 }

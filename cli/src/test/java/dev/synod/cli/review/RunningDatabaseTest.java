@@ -150,8 +150,7 @@ class RunningDatabaseTest {
     assertThat(init("oracle://127.0.0.1/shop").err()).contains("expected a URL such as");
     assertThat(init(server.url("none")).err()).contains("database \"none\" does not exist");
     assertThat(folder.resolve("my")).doesNotExist();
-    assertThat(Synod.run("review", folder.toString()).err())
-        .contains("databases.txt: no such file. This command takes a directory");
+    assertThat(Synod.run("review", folder.toString()).err()).contains("databases.txt to review");
   }
 
   @Test

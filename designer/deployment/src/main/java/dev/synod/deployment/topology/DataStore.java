@@ -93,6 +93,7 @@ public record DataStore(
     private final List<String> names;
     private final List<Fallback> fallbacks;
     private final List<Change> changes;
+    private String id;
     private Fact<Integer> replicas;
     private Fact<Integer> quorum;
     private Fact<Integer> hosts;
@@ -108,6 +109,7 @@ public record DataStore(
 
     private Builder(DataStore base) {
       this.base = base;
+      id = base.id;
       names = new ArrayList<>(base.names);
       fallbacks = new ArrayList<>(base.fallbacks);
       changes = new ArrayList<>(base.changes);
@@ -123,6 +125,11 @@ public record DataStore(
       failover = base.failover;
       restart = base.restart;
       deletionProtection = base.deletionProtection;
+    }
+
+    public Builder id(String value) {
+      id = value;
+      return this;
     }
 
     public Builder replicas(Fact<Integer> value) {
@@ -202,7 +209,7 @@ public record DataStore(
 
     public DataStore build() {
       return new DataStore(
-          base.id,
+          id,
           names,
           base.engine,
           base.platform,

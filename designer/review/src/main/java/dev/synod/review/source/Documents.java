@@ -3,6 +3,11 @@ package dev.synod.review.source;
 import dev.synod.deployment.topology.Location;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.Position;
+import dev.synod.design.document.TextDecoder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +37,7 @@ public final class Documents {
   /** The entry of a mapping that lists its keys with Compose's tags !reset and !override. */
   public static final String REPLACED_KEYS = "!override";
 
+  private static final int MAXIMUM_BYTES = 64 << 20;
   private static final int MAXIMUM_DEPTH = 200;
   private static final long MAXIMUM_VALUES = 5_000_000;
   private static final Pattern NULL = Pattern.compile("~|null|Null|NULL|");
@@ -47,6 +53,27 @@ public final class Documents {
   private Documents(String file, Iterator<Event> events) {
     this.file = file;
     this.events = events;
+  }
+
+  /** Reads a text file of up to 64 MB. */
+  public static String text(Path file) throws DocumentException {
+    Position position = Position.of(file.toString());
+    try {
+      if (Files.size(file) > MAXIMUM_BYTES) {
+        throw new DocumentException(position, "the file exceeds the limit of 64 MB; split it");
+      }
+      byte[] bytes = Files.readAllBytes(file);
+      try {
+        return TextDecoder.decode(file.toString(), bytes);
+      } catch (DocumentException invalid) {
+        if (!file.toString().endsWith(".properties")) {
+          throw invalid;
+        }
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+      }
+    } catch (IOException unreadable) {
+      throw DocumentException.unreadable(position, unreadable);
+    }
   }
 
   /** Returns the documents of a file that are not empty. */

@@ -3,6 +3,9 @@ package dev.synod.review.source;
 import dev.synod.deployment.topology.DataStore;
 import dev.synod.deployment.topology.Location;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** What was found in some files, and what was left out. */
 public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> skipped) {
@@ -19,6 +22,32 @@ public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> 
    * @param reason a clause that names the cause and, if there is one, the remedy
    */
   public record Skipped(Location location, String reason) {}
+
+  /**
+   * Prefixes the ID of a store with its file if another has the same ID, as in two environments.
+   */
+  public Inventory withUniqueIds() {
+    Map<String, Long> counts =
+        stores.stream().collect(Collectors.groupingBy(DataStore::id, Collectors.counting()));
+    BiFunction<String, Location, String> unique =
+        (id, at) -> counts.getOrDefault(id, 0L) > 1 ? at.file() + "#" + id : id;
+    return new Inventory(
+        stores.stream()
+            .map(store -> store.toBuilder().id(unique.apply(store.id(), store.location())).build())
+            .toList(),
+        risks.stream()
+            .map(risk ->
+                new Risk(
+                    risk.rule(),
+                    unique.apply(risk.subject(), risk.location()),
+                    risk.location(),
+                    risk.urgency(),
+                    risk.problem(),
+                    risk.remedy(),
+                    risk.source()))
+            .toList(),
+        skipped);
+  }
 
   public static Inventory of(List<Inventory> parts) {
     return new Inventory(

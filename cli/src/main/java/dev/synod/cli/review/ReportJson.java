@@ -1,0 +1,107 @@
+package dev.synod.cli.review;
+
+import dev.synod.cli.terminal.Json;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Downtime;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
+import dev.synod.review.findings.Finding;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Wording;
+import dev.synod.review.rules.Impact;
+import java.util.Objects;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a review for programs. */
+final class ReportJson {
+
+  private ReportJson() {}
+
+  static ObjectNode of(Report report) {
+    ObjectNode json = Json.object().put("summary", report.summary());
+    json.set("findings", Json.array(report.findings(), ReportJson::finding));
+    json.set(
+        "requirements",
+        Json.array(
+            report.checks(),
+            (check, node) -> {
+              node.put("dataClass", check.dataClass())
+                  .put("requires", Wording.objective(check.objective()))
+                  .put("result", Wording.key(check.answer()));
+              check.stores().forEach(node.putArray("stores")::add);
+            }));
+    json.set("stores", Json.array(report.stores(), ReportJson::store));
+    json.set(
+        "skipped",
+        Json.array(
+            report.skipped(),
+            (each, node) -> locate(each.location(), node.put("reason", each.reason()))));
+    report.notes().forEach(json.putArray("notes")::add);
+    return json;
+  }
+
+  private static void finding(Finding finding, ObjectNode node) {
+    node.put("id", finding.id())
+        .put("rule", finding.rule())
+        .put("subject", finding.subject())
+        .put("level", Wording.key(finding.level()))
+        .put("message", finding.message());
+    locate(finding.location(), node);
+    node.set("evidence", Json.array(finding.evidence(), ReportJson::evidence));
+    node.set(
+        "fixes",
+        Json.array(
+            finding.fixes(),
+            (fix, each) -> locate(fix.location(), each.put("instruction", fix.instruction()))));
+    putUnlessEmpty(node, "remaining", finding.remaining());
+    putUnlessEmpty(node, "accepted", Objects.requireNonNullElse(finding.acceptance(), ""));
+  }
+
+  private static void store(Report.Store reviewed, ObjectNode node) {
+    DataStore store = reviewed.topology();
+    locate(
+        store.location(),
+        node.put("id", store.id()).put("engine", store.engine()).put("platform", store.platform()));
+    if (store.deletionProtection().isKnown()) {
+      node.put("deletionProtection", store.deletionProtection().possible().getFirst());
+    }
+    ObjectNode failures = node.putObject("failures");
+    for (Impact impact : reviewed.impacts()) {
+      ObjectNode failure = failures.putObject(Wording.key(impact.failure()));
+      failure.put("loss", impact.loss().map(loss -> Wording.key(loss.kind())).orElse("unknown"));
+      impact
+          .loss()
+          .map(Loss::seconds)
+          .filter(seconds -> seconds > 0 && Double.isFinite(seconds))
+          .ifPresent(seconds -> failure.put("lossSeconds", seconds));
+      failure.put(
+          "recovery",
+          impact.downtime().map(downtime -> Wording.key(downtime.kind())).orElse("unknown"));
+      impact
+          .downtime()
+          .map(Downtime::seconds)
+          .ifPresent(seconds -> failure.put("downtimeSeconds", seconds));
+      failure.set(
+          "evidence", Json.array(Finding.Evidence.of(impact.evidence()), ReportJson::evidence));
+    }
+  }
+
+  private static void evidence(Finding.Evidence evidence, ObjectNode node) {
+    putUnlessEmpty(node, "text", evidence.text());
+    putUnlessEmpty(node, "source", evidence.source());
+  }
+
+  private static void locate(Location location, ObjectNode node) {
+    putUnlessEmpty(node, "file", location.file());
+    if (location.line() > 0) {
+      node.put("line", location.line());
+    }
+    putUnlessEmpty(node, "address", location.address());
+  }
+
+  private static void putUnlessEmpty(ObjectNode node, String key, String value) {
+    if (!value.isEmpty()) {
+      node.put(key, value);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.synod.cli.review;
+
+import dev.synod.deployment.text.Escape;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.review.findings.Finding;
+import dev.synod.review.findings.Finding.Level;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Wording;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Writes a review as a comment for a pull request, with the most urgent part first. */
+final class ReportMarkdown {
+
+  /** GitHub rejects a comment of more than 65,536 characters. */
+  private static final int MOST_CHARACTERS = 60_000;
+
+  private final StringBuilder text = new StringBuilder();
+  private int omitted;
+
+  private ReportMarkdown() {}
+
+  static String of(Report report) {
+    ReportMarkdown page = new ReportMarkdown();
+    page.text.append("## Synod review\n\n").append(report.summary()).append('\n');
+    for (Level level : Level.values()) {
+      page.section(level.heading(), report.open(level), ReportMarkdown::finding);
+    }
+    page.section(
+        "Skipped", report.skipped(), each -> item(each.location().toString(), each.reason()));
+    page.section(
+        "Requirements",
+        report.checks(),
+        each ->
+            item(
+                each.dataClass(),
+                Wording.objective(each.objective()) + ": " + Wording.key(each.answer())));
+    page.section("Data stores", report.stores(), ReportMarkdown::store);
+    page.section(
+        "Accepted", report.accepted(), each -> item(each.id(), String.valueOf(each.acceptance())));
+    page.section("Notes", report.notes(), note -> "- " + Escape.markdown(note) + "\n");
+    if (page.omitted > 0) {
+      page.text
+          .append("\nThis comment is too short for ")
+          .append(Formatting.count(page.omitted, "more item"))
+          .append(". The other formats are complete.\n");
+    }
+    return page.text.toString();
+  }
+
+  private <T> void section(String heading, List<T> items, Function<T, String> writer) {
+    if (!items.isEmpty() && omitted == 0) {
+      text.append("\n### ").append(heading).append("\n\n");
+    }
+    for (T item : items) {
+      String written = omitted == 0 ? writer.apply(item) : "";
+      if (omitted > 0 || text.length() + written.length() > MOST_CHARACTERS) {
+        omitted++;
+      } else {
+        text.append(written);
+      }
+    }
+  }
+
+  private static String item(String name, String text) {
+    return "- " + Escape.code(name) + ": " + Escape.markdown(text) + "\n";
+  }
+
+  private static String finding(Finding finding) {
+    StringBuilder item = new StringBuilder(item(finding.id(), finding.message()));
+    if (!finding.evidence().isEmpty()) {
+      item.append(
+          finding.evidence().stream()
+              .map(each ->
+                  Escape.markdown(each.text())
+                      + (each.source().isEmpty() ? "" : " ([source](" + each.source() + "))"))
+              .collect(Collectors.joining("; ", "  - Why: ", "\n")));
+    }
+    for (Finding.Fix fix : finding.fixes()) {
+      item.append("  - **Fix** at ")
+          .append(Escape.code(fix.location().toString()))
+          .append(": ")
+          .append(Escape.markdown(fix.instruction()))
+          .append('\n');
+    }
+    return finding.remaining().isEmpty()
+        ? item.toString()
+        : item + "  - " + finding.remaining() + "\n";
+  }
+
+  private static String store(Report.Store reviewed) {
+    DataStore store = reviewed.topology();
+    return Escape.code(store.id())
+        + ": "
+        + Escape.markdown(store.engine() + " on " + store.platform())
+        + "\n\n| Event | Data loss | Downtime |\n|---|---|---|\n"
+        + reviewed.impacts().stream()
+            .map(impact ->
+                "| %s | %s | %s |\n"
+                    .formatted(
+                        Wording.failure(impact.failure()),
+                        Wording.loss(store, impact),
+                        Wording.downtime(impact)))
+            .collect(Collectors.joining())
+        + "\n";
+  }
+}

@@ -1,0 +1,204 @@
+package dev.synod.cli.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.review.findings.Settings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class FileReviewTest {
+
+  private static final String CLUSTER =
+      """
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: main, namespace: shop}
+      spec:
+        instances: 3
+        storage: {size: 10Gi}
+        env: [{name: PASSWORD, value: hunter2}]
+      """;
+
+  private static final String SAFE =
+      CLUSTER
+          + """
+            affinity: {podAntiAffinityType: required, topologyKey: topology.kubernetes.io/zone}
+            postgresql:
+              synchronous: {method: any, number: 1, dataDurability: required, failoverQuorum: true}
+          """;
+
+  private static final String REQUIREMENTS =
+      """
+      system: shop
+      regions: [us-east-1]
+      dataClasses:
+        - {id: orders, reads: {us-east-1: 1}, writes: {us-east-1: 1}, never: [lost]}
+      """;
+
+  @TempDir Path directory;
+
+  private String write(String name, String text) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    return Files.writeString(directory.resolve(name), text).toString();
+  }
+
+  private Synod.Outcome review(String... options) {
+    return Synod.runOn(
+        1000,
+        Stream.concat(Stream.of("review", directory.toString()), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private JsonNode json(String format) {
+    return JsonMapper.shared().readTree(review("--format", format).out());
+  }
+
+  @Test
+  void risksFailOnlyOnRequestOrWithRequirements() throws IOException {
+    write("db.yaml", CLUSTER);
+    assertThat(review().status()).isEqualTo(ExitStatus.DONE);
+    assertThat(review().out()).contains("A zone failure can lose all data", "Fix: ", "db.yaml:4");
+    assertThat(review("--fail-on-risk").status()).isEqualTo(ExitStatus.VIOLATED);
+
+    write("requirements.yaml", REQUIREMENTS);
+    assertThat(review().status()).isEqualTo(ExitStatus.VIOLATED);
+
+    write("db.yaml", SAFE);
+    assertThat(review().status()).isEqualTo(ExitStatus.DONE);
+    assertThat(review().out()).contains("Not checked (consistency)");
+    assertThat(review("--strict").status()).isEqualTo(ExitStatus.UNKNOWN);
+  }
+
+  @Test
+  void aDataClassThatCouldBeInASafeOrAnUnsafeStoreIsUnknown() throws IOException {
+    write("db.yaml", SAFE + "---\n" + CLUSTER.replace("main", "other"));
+    write("requirements.yaml", REQUIREMENTS);
+    assertThat(review().status()).isEqualTo(ExitStatus.UNKNOWN);
+
+    write(Settings.FILE, "stores: {orders: shop/Cluster/main}");
+    assertThat(review().status()).isEqualTo(ExitStatus.DONE);
+    write(Settings.FILE, "stores: {orders: shop/Cluster/*}");
+    assertThat(review().status()).isEqualTo(ExitStatus.VIOLATED);
+    write(Settings.FILE, "stores: {orders: typo}");
+    assertThat(review().err()).contains("no reviewed data store has the ID");
+    write(Settings.FILE, "stores: {typo: shop/Cluster/main}");
+    assertThat(review().err()).contains("the requirements have no data class");
+  }
+
+  @Test
+  void aBrokenFileCannotMakeARequirementHold() throws IOException {
+    write("safe.yaml", SAFE);
+    write("broken.yaml", CLUSTER + "\tbackup: {}");
+    write("requirements.yaml", REQUIREMENTS);
+
+    assertThat(review().status()).isEqualTo(ExitStatus.UNKNOWN);
+    assertThat(review().out()).contains("broken.yaml:8");
+  }
+
+  @Test
+  void aFindingIsAcceptedWithAReasonUntilADate() throws IOException {
+    write("db.yaml", CLUSTER);
+    write(
+        Settings.FILE,
+        "accept: [{finding: shop/*, reason: <b>staging</b>}, {finding: gone, reason: old}]");
+    assertThat(review("--fail-on-risk").status()).isEqualTo(ExitStatus.DONE);
+    assertThat(review("--format", "markdown").out())
+        .contains("staging", "no finding has the ID gone")
+        .doesNotContain(" <b>");
+    assertThat(json("sarif").at("/runs/0/results/0/suppressions/0/justification").asString())
+        .isEqualTo("<b>staging</b>");
+
+    write(Settings.FILE, "accept: [{finding: shop/*, reason: staging, until: 2020-01-31}]");
+    assertThat(review("--fail-on-risk").status()).isEqualTo(ExitStatus.VIOLATED);
+    write(Settings.FILE, "accept: [{finding: shop/*}]");
+    assertThat(review().err()).contains("needs a reason");
+    write(Settings.FILE, "acept: []");
+    assertThat(review().status()).isEqualTo(ExitStatus.BAD_INPUT);
+  }
+
+  @Test
+  void theWayInWhichAFileWasSavedDoesNotChangeTheResult() throws IOException {
+    write("db.yaml", CLUSTER);
+    List<String> expected = json("json").findValuesAsString("loss");
+    assertThat(expected).startsWith("recent", "all");
+
+    for (String variant :
+        List.of(
+            "\uFEFF" + CLUSTER.replace("\n", "\r\n"),
+            "---\n# empty\n---\n" + CLUSTER + "...\n",
+            "apiVersion: v1\nkind: List\nitems:\n-\n" + CLUSTER.indent(2),
+            "x: &x {instances: 3}\n" + CLUSTER.replace("instances: 3", "<<: *x"))) {
+      write("db.yaml", variant);
+      assertThat(json("json").findValuesAsString("loss")).as(variant).isEqualTo(expected);
+    }
+    Files.writeString(directory.resolve("db.yaml"), CLUSTER, StandardCharsets.UTF_16);
+    assertThat(json("json").findValuesAsString("loss")).isEqualTo(expected);
+  }
+
+  @Test
+  void whatCannotBeReadIsSkippedInADirectoryAndAnErrorByName() throws IOException {
+    String template = write("template.yaml", CLUSTER.replace(": 3", ": {{ .Values.instances }}"));
+    write("terraform/main.tf", "");
+    write("chart/Chart.yaml", "name: db");
+    assertThat(review().status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(Synod.run("review", template).err())
+        .hasLineCount(1)
+        .contains("template.yaml:5", "unrendered template");
+
+    write("db.yaml", SAFE);
+    assertThat(review().out())
+        .contains("unrendered template", "tofu show -json", "helm template", "Skipped: 3");
+    write(Settings.FILE, "exclude: [chart/, terraform, temp*]");
+    assertThat(review().out()).doesNotContain("Skipped");
+  }
+
+  @Test
+  void noFormatOrErrorPrintsASecret() throws IOException {
+    write("db.yaml", CLUSTER);
+    write("broken.yaml", CLUSTER + "  password: *hunter2");
+    write(
+        "application.yml", "spring.datasource.url: jdbc:mysql://me:hunter2@db/a?password=hunter2");
+
+    for (String format : List.of("text", "json", "sarif", "markdown")) {
+      assertThat(review("--format", format).toString())
+          .contains("no-socket-timeout", "broken.yaml")
+          .doesNotContain("hunter2");
+    }
+  }
+
+  @Test
+  void aCommentFitsIntoAPullRequest() throws IOException {
+    write(
+        "db.yaml",
+        IntStream.range(0, 60)
+            .mapToObj(i -> CLUSTER.replace("main", "db" + i))
+            .collect(Collectors.joining("---\n")));
+
+    assertThat(review("--format", "markdown").out())
+        .hasSizeLessThan(65_536)
+        .contains("60 data stores", "more items");
+  }
+
+  @Test
+  void aliasesThatExpandWithoutBoundAreRejected() throws IOException {
+    String doubling =
+        IntStream.range(0, 40)
+            .mapToObj(i -> "k" + i + ": &a [*a, *a]\n")
+            .collect(Collectors.joining());
+
+    assertThat(Synod.run("review", write("db.yaml", "a: &a 1\n" + doubling)).err())
+        .contains("exceeds the limit");
+  }
+}

@@ -1,0 +1,128 @@
+package dev.synod.review.findings;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Location;
+import dev.synod.review.rules.Impact;
+import dev.synod.review.rules.Objective;
+import dev.synod.review.rules.Repair;
+import dev.synod.review.source.Risk;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that a team should fix, verify or accept.
+ *
+ * @param rule a stable name of the check
+ * @param subject a data store, a client or a data class
+ * @param fixes edits that belong together
+ * @param remaining a sentence on what the fixes leave open; empty if nothing
+ * @param acceptance the team's reason for accepting it; null if it is open
+ */
+public record Finding(
+    String rule,
+    String subject,
+    Location location,
+    Level level,
+    String message,
+    List<Evidence> evidence,
+    List<Fix> fixes,
+    String remaining,
+    @Nullable String acceptance) {
+
+  /** The most urgent is ordered first. */
+  public enum Level {
+    FAILING("Failing now"),
+    FAILING_SOON("Failing soon"),
+    VIOLATION("Violated requirements"),
+    UNVERIFIED("Requirements with an unknown result"),
+    RISK("Risks"),
+    UNKNOWN("Unknown");
+
+    private final String heading;
+
+    Level(String heading) {
+      this.heading = heading;
+    }
+
+    public String heading() {
+      return heading;
+    }
+
+    /** Returns whether an open finding fails the review. */
+    public boolean isError() {
+      return this == FAILING || this == FAILING_SOON || this == VIOLATION;
+    }
+  }
+
+  /** A reason for a finding, and its documentation. Either may be empty. */
+  public record Evidence(String text, String source) {
+
+    public static List<Evidence> of(List<Fact<?>> facts) {
+      return facts.stream()
+          .filter(fact -> !fact.evidence().isEmpty())
+          .map(fact -> new Evidence(fact.evidence(), fact.source()))
+          .distinct()
+          .toList();
+    }
+  }
+
+  /** An edit, and where to make it. */
+  public record Fix(Location location, String instruction) {}
+
+  /** Returns the name by which a team accepts it, which does not depend on line numbers. */
+  public String id() {
+    return subject + ":" + rule;
+  }
+
+  static Finding of(Risk risk) {
+    Level level =
+        switch (risk.urgency()) {
+          case FAILING -> Level.FAILING;
+          case FAILING_SOON -> Level.FAILING_SOON;
+          case RISK -> Level.RISK;
+          case UNKNOWN -> Level.UNKNOWN;
+        };
+    return new Finding(
+        risk.rule(),
+        risk.subject(),
+        risk.location(),
+        level,
+        risk.problem(),
+        risk.source().isEmpty() ? List.of() : List.of(new Evidence("", risk.source())),
+        risk.remedy().isEmpty() ? List.of() : List.of(new Fix(risk.location(), risk.remedy())),
+        "",
+        null);
+  }
+
+  /** Explains why a store does not meet an objective, after an introduction that may be empty. */
+  static Finding of(
+      DataStore store, Objective objective, String rule, Level level, String introduction) {
+    Impact impact = objective.impact(store);
+    Repair repair = Repair.of(store, objective);
+    List<Fact<?>> facts = new ArrayList<>(impact.evidence());
+    if (impact.failure() == Failure.STORE_DELETION) {
+      facts.add(store.deletionProtection());
+    }
+    return new Finding(
+        rule,
+        store.id(),
+        store.location(),
+        level,
+        introduction + Wording.event(objective) + " " + Wording.effect(impact),
+        Evidence.of(facts),
+        repair.changes().stream()
+            .map(change -> new Fix(change.location(), change.instruction()))
+            .toList(),
+        repair.remaining() == null
+            ? ""
+            : "After this change, it " + Wording.effect(repair.remaining()),
+        null);
+  }
+
+  Finding accepted(String reason) {
+    return new Finding(rule, subject, location, level, message, evidence, fixes, remaining, reason);
+  }
+}

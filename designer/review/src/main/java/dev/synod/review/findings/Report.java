@@ -1,0 +1,136 @@
+package dev.synod.review.findings;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.design.document.DocumentException;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.review.findings.Finding.Level;
+import dev.synod.review.findings.Settings.Acceptance;
+import dev.synod.review.rules.Answer;
+import dev.synod.review.rules.Impact;
+import dev.synod.review.rules.Objective;
+import dev.synod.review.source.Inventory;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of a review.
+ *
+ * @param findings the most urgent first, including those that were accepted
+ * @param notes sentences about the review itself
+ */
+public record Report(
+    List<Store> stores,
+    List<Check> checks,
+    List<Finding> findings,
+    List<Inventory.Skipped> skipped,
+    List<String> notes) {
+
+  /** A data store with the impact of each failure. */
+  public record Store(DataStore topology, List<Impact> impacts) {}
+
+  /** A requirement, and the IDs of the stores against which it was checked. */
+  public record Check(String dataClass, Objective objective, List<String> stores, Answer answer) {}
+
+  /**
+   * Reviews an inventory.
+   *
+   * @param classes the requirements; empty if there are none
+   * @throws DocumentException if the settings name a data class or store that does not exist
+   */
+  public static Report of(
+      Inventory inventory, List<DataClass> classes, Settings settings, LocalDate today)
+      throws DocumentException {
+    RequirementChecks requirements = new RequirementChecks(inventory, settings, classes);
+    List<Finding> findings = new ArrayList<>(requirements.findings());
+    Set<Map.Entry<String, Failure>> required = new HashSet<>();
+    for (Check check : requirements.checks()) {
+      // An RTO that is met does not say that the team accepts the data loss.
+      if (!(check.objective() instanceof Objective.Rto)) {
+        check.stores().forEach(id -> required.add(Map.entry(id, check.objective().failure())));
+      }
+    }
+    List<Store> stores = new ArrayList<>();
+    for (DataStore store : inventory.stores()) {
+      stores.add(
+          new Store(
+              store,
+              Stream.of(Failure.values()).map(failure -> Impact.of(store, failure)).toList()));
+      for (Failure failure : Failure.values()) {
+        Objective baseline = new Objective.Baseline(failure);
+        Answer answer = baseline.answer(store);
+        if (answer != Answer.HOLDS && !required.contains(Map.entry(store.id(), failure))) {
+          findings.add(
+              Finding.of(
+                  store,
+                  baseline,
+                  Wording.rule(baseline),
+                  answer == Answer.VIOLATED ? Level.RISK : Level.UNKNOWN,
+                  ""));
+        }
+      }
+    }
+    inventory.risks().forEach(risk -> findings.add(Finding.of(risk)));
+    findings.sort(Comparator.comparing(Finding::level));
+    List<String> notes = new ArrayList<>();
+    for (Acceptance acceptance : settings.accepted()) {
+      Settings.Glob id = acceptance.finding();
+      if (today.isAfter(acceptance.until())) {
+        notes.add(
+            id.location()
+                + ": the acceptance of "
+                + id.text()
+                + " expired on "
+                + acceptance.until()
+                + ".");
+      } else if (findings.stream().noneMatch(finding -> id.matches(finding.id()))) {
+        notes.add(id.location() + ": no finding has the ID " + id.text() + ".");
+      } else {
+        findings.replaceAll(
+            finding -> id.matches(finding.id()) ? finding.accepted(acceptance.reason()) : finding);
+      }
+    }
+    return new Report(stores, requirements.checks(), findings, inventory.skipped(), notes);
+  }
+
+  public Report withNotes(List<String> more) {
+    return new Report(
+        stores, checks, findings, skipped, Stream.concat(notes.stream(), more.stream()).toList());
+  }
+
+  /** Returns the findings of a level that were not accepted. */
+  public List<Finding> open(Level level) {
+    return findings.stream()
+        .filter(each -> each.level() == level && each.acceptance() == null)
+        .toList();
+  }
+
+  public List<Finding> accepted() {
+    return findings.stream().filter(each -> each.acceptance() != null).toList();
+  }
+
+  /** Returns one line with the number of data stores, and of findings at each level. */
+  public String summary() {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    Stream.of(Level.values()).forEach(level -> counts.put(level.heading(), open(level).size()));
+    counts.put("Accepted", accepted().size());
+    counts.put("Skipped", skipped.size());
+    return "Reviewed "
+        + Formatting.count(stores.size(), "data store")
+        + "."
+        + (findings.isEmpty() ? " No findings." : "")
+        + counts.entrySet().stream()
+            .filter(count -> count.getValue() > 0)
+            .map(count -> " " + count.getKey() + ": " + count.getValue() + ".")
+            .collect(Collectors.joining());
+  }
+}

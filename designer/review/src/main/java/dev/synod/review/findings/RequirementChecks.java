@@ -1,0 +1,140 @@
+package dev.synod.review.findings;
+
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Location;
+import dev.synod.design.document.DocumentException;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.review.findings.Finding.Level;
+import dev.synod.review.findings.Settings.Glob;
+import dev.synod.review.rules.Answer;
+import dev.synod.review.rules.Objective;
+import dev.synod.review.source.Inventory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks each data class against the stores that hold it. Files rarely say which store that is. If
+ * several could, a result is known only if it is the same for all of them.
+ */
+final class RequirementChecks {
+
+  private final Inventory inventory;
+  private final Settings settings;
+  private final List<Finding> findings = new ArrayList<>();
+  private final List<Report.Check> checks = new ArrayList<>();
+
+  RequirementChecks(Inventory inventory, Settings settings, List<DataClass> classes)
+      throws DocumentException {
+    this.inventory = inventory;
+    this.settings = settings;
+    for (Map.Entry<String, List<Glob>> entry : settings.stores().entrySet()) {
+      if (!classes.isEmpty()
+          && classes.stream().noneMatch(data -> data.id().equals(entry.getKey()))) {
+        throw Settings.invalid(
+            entry.getValue().getFirst().location(),
+            "the requirements have no data class " + DocumentException.quoted(entry.getKey()));
+      }
+    }
+    for (DataClass data : classes) {
+      check(data);
+    }
+  }
+
+  List<Finding> findings() {
+    return findings;
+  }
+
+  List<Report.Check> checks() {
+    return checks;
+  }
+
+  private void check(DataClass data) throws DocumentException {
+    List<DataStore> possible =
+        inventory.stores().stream()
+            .filter(store -> data.engine() == null || runs(store, data.engine()))
+            .toList();
+    List<DataStore> named = named(data, possible);
+    List<DataStore> stores = named.isEmpty() ? possible : named;
+    boolean unassigned = false;
+    for (Objective objective : Objective.of(data)) {
+      List<Answer> answers = stores.stream().map(objective::answer).toList();
+      // The data might also be in something that was skipped.
+      boolean ambiguous =
+          named.isEmpty()
+              && (Set.copyOf(answers).size() != 1
+                  || (answers.getFirst() == Answer.HOLDS && !inventory.skipped().isEmpty()));
+      unassigned |= ambiguous;
+      Answer answer =
+          ambiguous
+              ? Answer.UNKNOWN
+              : answers.contains(Answer.VIOLATED)
+                  ? Answer.VIOLATED
+                  : Answer.agreed(answers.stream());
+      checks.add(
+          new Report.Check(
+              data.id(),
+              objective,
+              ambiguous ? List.of() : stores.stream().map(DataStore::id).toList(),
+              answer));
+      for (int i = 0; i < stores.size() && !ambiguous; i++) {
+        if (answers.get(i) != Answer.HOLDS) {
+          findings.add(
+              Finding.of(
+                  stores.get(i),
+                  objective,
+                  Wording.rule(objective) + "/" + data.id(),
+                  answers.get(i) == Answer.VIOLATED ? Level.VIOLATION : Level.UNVERIFIED,
+                  "The data class "
+                      + data.id()
+                      + " requires "
+                      + Wording.objective(objective)
+                      + ". "));
+        }
+      }
+    }
+    if (unassigned) {
+      Location file = Location.of(Settings.FILE);
+      findings.add(
+          new Finding(
+              "unassigned",
+              data.id(),
+              file,
+              Level.UNVERIFIED,
+              "It is not known which data store holds the data class " + data.id() + ".",
+              List.of(),
+              List.of(
+                  new Finding.Fix(
+                      file, "Add stores: {" + data.id() + ": ID}, with the ID of its data store.")),
+              "",
+              null));
+    }
+  }
+
+  private List<DataStore> named(DataClass data, List<DataStore> possible) throws DocumentException {
+    List<Glob> ids = settings.stores().getOrDefault(data.id(), List.of());
+    for (Glob id : ids) {
+      if (inventory.stores().stream().noneMatch(store -> id.matches(store.id()))) {
+        throw Settings.invalid(
+            id.location(),
+            "no reviewed data store has the ID " + DocumentException.quoted(id.text()));
+      }
+    }
+    // A topic is often named after the data whose changes it carries, without being its store.
+    return ids.isEmpty()
+        ? possible.stream()
+            .filter(store ->
+                store.names().contains(data.id())
+                    && (data.engine() != null || !runs(store, "Kafka")))
+            .toList()
+        : inventory.stores().stream()
+            .filter(store -> ids.stream().anyMatch(id -> id.matches(store.id())))
+            .toList();
+  }
+
+  private static boolean runs(DataStore store, String engine) {
+    return engine.toLowerCase(Locale.ROOT).contains(store.engine().toLowerCase(Locale.ROOT));
+  }
+}

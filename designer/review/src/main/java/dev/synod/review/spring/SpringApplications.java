@@ -1,0 +1,79 @@
+package dev.synod.review.spring;
+
+import dev.synod.design.document.DocumentException;
+import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Node;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Collects configuration files. The files of one directory belong to one application. */
+public final class SpringApplications {
+
+  private static final Pattern NAME =
+      Pattern.compile("(application|bootstrap)(-.+)?\\.(ya?ml|properties)");
+  private static final Pattern KEY = Pattern.compile("(?m)^[\"']?spring[\"']?[.:]");
+
+  private final Map<Path, List<Profile>> applications = new LinkedHashMap<>();
+
+  /** Returns whether a file has a top-level Spring property, or is named like a file that could. */
+  public static boolean recognizes(Path file, String text) {
+    return KEY.matcher(text).find() || hasStandardName(file);
+  }
+
+  private static boolean hasStandardName(Path file) {
+    return NAME.matcher(file.getFileName().toString()).matches();
+  }
+
+  public void add(Path file, String text) throws DocumentException {
+    // A configuration server keeps the files of many applications in one directory.
+    List<Profile> parts =
+        applications.computeIfAbsent(
+            hasStandardName(file) ? file.resolveSibling(".") : file, key -> new ArrayList<>());
+    // Spring Boot lets properties files override YAML files.
+    parts.addAll(
+        file.toString().endsWith(".properties") ? parts.size() : 0, Profile.parse(file, text));
+  }
+
+  /** Adds the risks of each profile, and their effect on the data stores that it uses. */
+  public Inventory appliedTo(Inventory inventory) {
+    ClientChecks checks = new ClientChecks();
+    for (List<Profile> parts : applications.values()) {
+      for (String name : parts.stream().map(Profile::name).distinct().toList()) {
+        checks.check(active(parts, name));
+      }
+    }
+    return checks.appliedTo(inventory);
+  }
+
+  private static Profile active(List<Profile> parts, String name) {
+    Profile base = merged(parts, List.of(""));
+    List<String> names = new ArrayList<>(List.of(""));
+    names.addAll(names(base, "spring.profiles.include"));
+    for (String active : name.isEmpty() ? names(base, "spring.profiles.active") : List.of(name)) {
+      names.add(active);
+      names.addAll(names(base, "spring.profiles.group." + active));
+    }
+    return merged(parts, names);
+  }
+
+  private static List<String> names(Profile base, String key) {
+    return base.first(key).stream()
+        .flatMap(list -> Stream.of(list.text().split("\\s*,\\s*")))
+        .toList();
+  }
+
+  private static Profile merged(List<Profile> parts, List<String> names) {
+    Map<String, Node> properties = new LinkedHashMap<>();
+    for (String name : names) {
+      parts.stream()
+          .filter(part -> part.name().equals(name))
+          .forEach(part -> properties.putAll(part.properties()));
+    }
+    return new Profile(names.getLast(), properties);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.synod.review.spring;
+
+import dev.synod.deployment.topology.Change;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Fact;
+import dev.synod.review.source.Risk;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A client that does not wait for replication, whatever its data store offers.
+ *
+ * @param hosts the servers to which it connects; empty if they are not known
+ */
+record WeakWriter(String engine, List<String> hosts, Risk risk) {
+
+  /** Weakens the stores that the client names. If it names none, it may use any of its engine. */
+  List<DataStore> weaken(List<DataStore> stores) {
+    boolean found = stores.stream().anyMatch(this::uses);
+    boolean certain = found && risk.urgency() != Risk.Urgency.UNKNOWN;
+    return stores.stream()
+        .map(store ->
+            (found ? uses(store) : store.engine().equals(engine)) ? weaken(store, certain) : store)
+        .toList();
+  }
+
+  private DataStore weaken(DataStore store, boolean certain) {
+    Fact<Integer> before = store.acknowledgments();
+    if (before.possible().equals(List.of(1))) {
+      return store;
+    }
+    String client = "the client at " + risk.location();
+    Fact<Integer> after =
+        certain
+            ? Fact.of(1, client + " does not wait for a replica")
+            : Fact.unknown(
+                Stream.concat(Stream.of(1), before.possible().stream()).distinct().toList(),
+                client + " may write to this store without waiting for a replica");
+    return store.toBuilder()
+        .acknowledgments(after)
+        .addChange(
+            new Change(risk.location(), risk.remedy(), changed -> changed.acknowledgments(before)))
+        .build();
+  }
+
+  private boolean uses(DataStore store) {
+    return store.engine().equals(engine)
+        && hosts.stream()
+            .anyMatch(host ->
+                store.names().stream()
+                    .anyMatch(name -> host.equals(name) || host.startsWith(name + ".")));
+  }
+}

@@ -1,0 +1,3 @@
+spring:
+  datasource:
+    url: jdbc:postgresql://ledger-rw.shop/app

@@ -1,6 +1,15 @@
 package dev.synod.cli.review;
 
+import dev.synod.cli.terminal.OutputFiles;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.inspection.alerts.AlertRules;
+import dev.synod.inspection.sql.Names;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code review} for running databases. */
@@ -20,11 +29,80 @@ final class LiveOptions {
       description = "Also exit with status 3 if there are requirements that review cannot check.")
   private boolean strict;
 
+  @Option(
+      names = "--alerts",
+      paramLabel = "FILE",
+      description = "Also write the checks of running databases as Prometheus alerting rules.")
+  private @Nullable Path alerts;
+
   List<Unchecked.Subject> assumed() {
     return assumed;
   }
 
   boolean strict() {
     return strict;
+  }
+
+  boolean wantsAlerts() {
+    return alerts != null;
+  }
+
+  /** Writes the alerting rules if they were requested, and returns notes on what they omit. */
+  List<String> writeAlerts(LiveReview review, Terminal terminal) {
+    if (alerts == null) {
+      return List.of();
+    }
+    if (!review.unreachable().isEmpty()) {
+      return List.of("No alerting rules were written, because a database is unreachable.");
+    }
+    if (Files.isDirectory(alerts) || !OutputFiles.isReplaceable(alerts)) {
+      OutputFiles.requireNone(alerts);
+    }
+    AlertRules rules = review.alerts();
+    OutputFiles.write(
+        Path.of(""),
+        alerts.toString(),
+        "# " + OutputFiles.GENERATED + "\n" + rules.text(),
+        terminal);
+    return rules.withoutRule().entrySet().stream()
+        .map(each ->
+            "These %s checks have no metric, and so no alert: %s."
+                .formatted(each.getKey(), String.join(", ", each.getValue())))
+        .toList();
+  }
+
+  /**
+   * Nearly every file has requirements that no setting can establish, so they fail a nightly job
+   * only on request. Tolerating several failed nodes is the exception: the checks that passed cover
+   * one, and data would be lost.
+   */
+  boolean leavesUnknown(List<Unchecked> unchecked) {
+    return unchecked.stream()
+        .map(Unchecked::subject)
+        .anyMatch(each -> !assumed.contains(each) && (strict || each == Unchecked.Subject.NODES));
+  }
+
+  List<String> notes(List<Unchecked> unchecked) {
+    List<String> notes = new ArrayList<>();
+    for (Unchecked each : unchecked) {
+      notes.add(
+          "%s (%s): %s. Required by %s."
+              .formatted(
+                  assumed.contains(each.subject()) ? "Assumed" : "Not checked",
+                  each.subject(),
+                  each.subject().claim(),
+                  Names.some(each.ids())));
+    }
+    if (leavesUnknown(unchecked)) {
+      notes.add(
+          unchecked.stream()
+              .map(each -> each.subject().toString())
+              .collect(
+                  Collectors.joining(
+                      ",",
+                      "Once you have verified these by other means, rerun with --assume ",
+                      "")));
+    }
+    return notes;
   }
 }

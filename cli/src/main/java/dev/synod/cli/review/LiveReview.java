@@ -2,204 +2,153 @@ package dev.synod.cli.review;
 
 import dev.synod.cli.database.DatabaseAddress;
 import dev.synod.cli.database.DatabaseConnection;
-import dev.synod.cli.database.DatabaseList;
-import dev.synod.cli.review.Review.Entry;
 import dev.synod.cli.terminal.BadInputException;
-import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
-import dev.synod.cli.terminal.Terminal;
-import dev.synod.design.document.DocumentException;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Location;
 import dev.synod.design.requirements.DataClass;
-import dev.synod.design.requirements.Requirements;
-import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.inspection.server.Finding;
+import dev.synod.inspection.alerts.AlertRules;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
-import dev.synod.inspection.sql.Names;
-import dev.synod.report.html.Table;
-import java.nio.file.Path;
+import dev.synod.review.findings.Finding;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Settings;
+import dev.synod.review.source.Inventory.Skipped;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The review of running databases. */
-final class LiveReview {
+/**
+ * The review of running databases.
+ *
+ * @param unreachable the servers that could not be read, which must not hide the others
+ */
+record LiveReview(
+    List<ReviewedServer> servers, List<Skipped> unreachable, List<DataClass> classes) {
 
   private static final Schema NO_SCHEMA = new Schema(List.of(), List.of(), List.of(), List.of());
 
-  private final Terminal terminal;
-  private final Interrupt interrupt;
-  private final Map<String, String> environment;
-  private final LiveOptions options;
-
-  LiveReview(
-      Terminal terminal,
-      Interrupt interrupt,
-      Map<String, String> environment,
-      LiveOptions options) {
-    this.terminal = terminal;
-    this.interrupt = interrupt;
-    this.environment = environment;
-    this.options = options;
-  }
-
-  /** Reviews the databases that a directory lists, and returns the exit status. */
-  int run(Path folder) throws DocumentException {
-    List<DatabaseAddress> addresses = DatabaseList.read(folder);
-    Requirements requirements = RequirementsReader.read(folder.resolve("requirements.yaml"));
-    DatabaseConnection connection = new DatabaseConnection(terminal, interrupt, environment);
-    List<String> failures = new ArrayList<>();
+  /**
+   * Reads the servers; null after an interrupt.
+   *
+   * @param addresses each with the file that lists it, which is empty for an argument
+   */
+  static @Nullable LiveReview read(
+      Map<DatabaseAddress, String> addresses,
+      List<DataClass> classes,
+      DatabaseConnection connection,
+      Interrupt interrupt) {
+    boolean needsTables =
+        addresses.size() > 1 || classes.stream().anyMatch(each -> !each.invariants().isEmpty());
     List<ReviewedServer> servers = new ArrayList<>();
-    for (DatabaseAddress address : addresses) {
+    List<Skipped> unreachable = new ArrayList<>();
+    for (Map.Entry<DatabaseAddress, String> each : addresses.entrySet()) {
+      DatabaseAddress address = each.getKey();
+      Location location =
+          new Location(
+              each.getValue(),
+              0,
+              address.toString().replaceFirst("^jdbc:", "").replaceFirst("//[^/]*@", "//"));
       try (Inspection inspection = connection.open(address)) {
         if (inspection == null || interrupt.requested()) {
-          return ExitStatus.INTERRUPTED;
+          return null;
         }
-        servers.add(read(address, inspection, addresses.size() > 1, requirements));
+        servers.add(read(location, inspection, needsTables));
       } catch (InspectionException failure) {
-        failures.add("%s: %s".formatted(address, failure.getMessage()));
+        unreachable.add(new Skipped(location, address + ": " + failure.getMessage()));
       } catch (BadInputException unreadable) {
-        // A server that is down must not prevent the review of the others.
-        failures.add(String.valueOf(unreadable.getMessage()));
+        unreachable.add(new Skipped(location, String.valueOf(unreadable.getMessage())));
       }
     }
-    int worst = ExitStatus.DONE;
-    for (ReviewedServer server : servers) {
-      Review review = server.review(servers, requirements.dataClasses());
-      terminal.line(server.title());
-      print(review);
-      worst = worse(worst, review.status());
-    }
-    if (!servers.isEmpty()) {
-      List<Schema> schemas = servers.stream().map(ReviewedServer::schema).toList();
-      worst = worse(worst, printUnchecked(Unchecked.of(requirements, schemas), requirements));
-    }
-    if (!failures.isEmpty()) {
-      throw new BadInputException(String.join("\n", failures));
-    }
-    return worst;
+    return new LiveReview(servers, unreachable, classes);
   }
 
+  /** The checks come first, since a large catalog can use up the time limit. */
   private static ReviewedServer read(
-      DatabaseAddress address, Inspection inspection, boolean several, Requirements requirements) {
-    String title = "%s: %s %s".formatted(address, inspection.engine(), inspection.version());
-    List<Finding> findings = inspection.findings();
-    boolean invariants =
-        requirements.dataClasses().stream().anyMatch(each -> !each.invariants().isEmpty());
+      Location location, Inspection inspection, boolean needsTables) {
+    var findings = inspection.findings();
+    Redundancy redundancy = orElse(inspection::redundancy, Redundancy.UNKNOWN);
     return new ReviewedServer(
-        title,
-        several ? inspection.system() : "",
-        several || invariants ? schema(inspection) : NO_SCHEMA,
+        location,
+        inspection.engine(),
+        inspection.version(),
+        orElse(inspection::system, ""),
+        needsTables ? orElse(inspection::schema, NO_SCHEMA) : NO_SCHEMA,
+        redundancy,
         findings);
   }
 
-  /** Without its tables, a server is judged by the requirements of all data. */
-  private static Schema schema(Inspection inspection) {
+  private static <T> T orElse(Supplier<T> query, T unknown) {
     try {
-      return inspection.schema();
-    } catch (InspectionException unknown) {
-      return NO_SCHEMA;
+      return query.get();
+    } catch (InspectionException refused) {
+      return unknown;
     }
   }
 
-  /**
-   * Returns the exit status. Nearly every file has requirements that no setting can establish, so
-   * they fail a nightly job only on request. Tolerating several failed nodes is the exception: the
-   * checks that passed cover one, and data would be lost.
-   */
-  private int printUnchecked(List<Unchecked> all, Requirements requirements) {
-    Map<Boolean, List<Unchecked>> byAssumption =
-        all.stream()
-            .collect(Collectors.partitioningBy(each -> options.assumed().contains(each.subject())));
-    List<Unchecked> open = byAssumption.getOrDefault(false, List.of());
-    print("Assumed, not checked", byAssumption.getOrDefault(true, List.of()), requirements);
-    print("Requirements that review cannot check", open, requirements);
-    terminal.line("Out of scope: settings that clients override per session, and the settings");
-    terminal.line("and replication filters of replicas that are not listed in databases.txt.");
-    if (open.stream()
-        .noneMatch(each -> options.strict() || each.subject() == Unchecked.Subject.NODES)) {
-      return ExitStatus.DONE;
+  List<Schema> schemas() {
+    return servers.stream().map(ReviewedServer::schema).toList();
+  }
+
+  AlertRules alerts() {
+    return AlertRules.of(
+        servers.stream()
+            .collect(
+                Collectors.toMap(
+                    ReviewedServer::engine, ReviewedServer::findings, (first, same) -> first)));
+  }
+
+  Report report(Settings settings, List<Unchecked.Subject> assumed, LocalDate today) {
+    List<DataStore> stores = new ArrayList<>();
+    List<Report.Check> checks = new ArrayList<>();
+    List<Finding> findings = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    for (ReviewedServer server : servers) {
+      DataStore store = new LiveStore(server, assumed.contains(Unchecked.Subject.ZONES)).topology();
+      LiveFindings own = new LiveFindings(store, server.review(servers, classes));
+      if (!server.hasPrimaryAmong(servers)) {
+        stores.add(store);
+        checks.addAll(own.checks());
+      }
+      findings.addAll(own.findings());
+      notes.add(
+          "%s passed %d of %d checks."
+              .formatted(
+                  server.id(),
+                  server.findings().stream().filter(each -> each.outcome() == Outcome.NONE).count(),
+                  own.review().entries().size()));
     }
-    terminal.line("Once you have verified these requirements by other means, rerun with:");
-    terminal.line(
-        all.stream()
-            .map(each -> each.subject().toString())
-            .collect(Collectors.joining(",", "  --assume ", "")));
-    return ExitStatus.UNKNOWN;
-  }
-
-  private void print(String heading, List<Unchecked> unchecked, Requirements requirements) {
-    if (unchecked.isEmpty()) {
-      return;
+    notes.add(
+        "Each server is assumed to have its own host and disk. Settings that clients override per"
+            + " session, and those of replicas that are not listed, were not checked.");
+    if (!settings.stores().isEmpty()) {
+      notes.add(
+          "The stores setting was ignored: running databases are matched by their table names.");
     }
-    List<String> classes = requirements.dataClasses().stream().map(DataClass::id).toList();
-    terminal.heading(heading);
-    terminal.table(
-        "",
-        Table.onlyPrinted(unchecked)
-            .words("Category", each -> each.subject().toString())
-            .words("What to verify", each -> each.subject().claim())
-            .words(
-                "Required by",
-                each ->
-                    classes.size() > 1 && each.ids().equals(classes)
-                        ? "all data classes"
-                        : Names.some(each.ids())));
-    terminal.line("");
+    return Report.ranked(stores, checks, findings, unreachable, settings, today).withNotes(notes);
   }
 
-  /** A violated requirement outweighs an unknown verdict. */
-  private static int worse(int one, int other) {
-    return one == ExitStatus.VIOLATED || other == ExitStatus.VIOLATED
-        ? ExitStatus.VIOLATED
-        : Math.max(one, other);
+  /** The remedy of the most urgent open finding; empty if there is none. */
+  static List<String> nextStep(Report report) {
+    return report.findings().stream()
+        .filter(each -> each.acceptance() == null && !each.fixes().isEmpty())
+        .limit(1)
+        .map(each ->
+            "Next step, on %s: %s".formatted(each.subject(), each.fixes().getFirst().instruction()))
+        .toList();
   }
 
-  private void print(Review review) {
-    print(review, "Failing now or soon", review.failing());
-    print(review, "Violated requirements", review.violations());
-    print(review, "Other findings", review.others(Outcome.FOUND));
-    print(review, "Inconclusive checks", review.others(Outcome.UNKNOWN));
-    List<Entry> none = review.others(Outcome.NONE);
-    if (!none.isEmpty()) {
-      terminal.line("");
-      terminal.line("Passed checks: " + none.size());
+  void requireAllReached() {
+    if (!unreachable.isEmpty()) {
+      throw new BadInputException(
+          unreachable.stream().map(Skipped::reason).collect(Collectors.joining("; ")));
     }
-    terminal.line("");
-  }
-
-  private void print(Review review, String heading, List<Entry> entries) {
-    if (entries.isEmpty()) {
-      return;
-    }
-    terminal.line("");
-    terminal.heading(heading);
-    terminal.table(
-        "",
-        causes(review, entries)
-            .words("Alert condition", entry -> entry.finding().threshold())
-            .words("Remedy", entry -> entry.finding().mend()));
-  }
-
-  private static Table<Entry> causes(Review review, List<Entry> entries) {
-    return Table.onlyPrinted(entries)
-        .words("Risk", entry -> cause(review, entry))
-        .words("Observed", entry -> entry.finding().measured());
-  }
-
-  private static String cause(Review review, Entry entry) {
-    Finding finding = entry.finding();
-    // A finding about a rule names its tables itself.
-    if (!entry.isViolation() || finding.danger() == Finding.Danger.RULE) {
-      return finding.cause();
-    }
-    boolean all = entry.classes().size() > 1 && entry.classes().size() == review.classes();
-    return finding.cause()
-        + " ("
-        + (all ? "all data classes" : String.join(", ", entry.classes()))
-        + ")";
   }
 }

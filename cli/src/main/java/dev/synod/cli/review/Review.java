@@ -1,6 +1,5 @@
 package dev.synod.cli.review;
 
-import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Durability;
 import dev.synod.design.requirements.DataClass.PerDomain;
@@ -10,8 +9,8 @@ import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.workload.TableNames;
+import dev.synod.review.findings.Finding.Level;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The findings about a server, with the classes of data whose requirements each endangers.
  *
- * @param classes the number of classes of data
+ * @param classes the data classes that the server holds
  */
-record Review(int classes, List<Entry> entries) {
+record Review(List<DataClass> classes, List<Entry> entries) {
 
   Review {
     entries = List.copyOf(entries);
@@ -37,6 +36,17 @@ record Review(int classes, List<Entry> entries) {
       classes = List.copyOf(classes);
     }
 
+    /** Its rank in the report, unless the check passed. */
+    Level level() {
+      if (finding.outcome() == Outcome.UNKNOWN) {
+        return classes.isEmpty() ? Level.UNKNOWN : Level.UNVERIFIED;
+      }
+      if (finding.urgency().critical()) {
+        return finding.urgency() instanceof Urgency.Now ? Level.FAILING : Level.FAILING_SOON;
+      }
+      return isViolation() ? Level.VIOLATION : Level.RISK;
+    }
+
     /** Whether a requirement is not met. */
     boolean isViolation() {
       return finding.outcome() == Outcome.FOUND && !classes.isEmpty();
@@ -45,7 +55,7 @@ record Review(int classes, List<Entry> entries) {
 
   static Review of(List<Finding> findings, List<DataClass> dataClasses) {
     return new Review(
-        dataClasses.size(), findings.stream().map(finding -> entry(finding, dataClasses)).toList());
+        dataClasses, findings.stream().map(finding -> entry(finding, dataClasses)).toList());
   }
 
   private static Entry entry(Finding finding, List<DataClass> all) {
@@ -147,31 +157,5 @@ record Review(int classes, List<Entry> entries) {
 
   List<Entry> violations() {
     return entries.stream().filter(Entry::isViolation).toList();
-  }
-
-  /** The entries with an outcome that violate nothing. */
-  List<Entry> others(Outcome outcome) {
-    return entries.stream()
-        .filter(entry ->
-            entry.finding().outcome() == outcome
-                && !entry.isViolation()
-                && !entry.finding().urgency().critical())
-        .toList();
-  }
-
-  int status() {
-    if (!violations().isEmpty() || !failing().isEmpty()) {
-      return ExitStatus.VIOLATED;
-    }
-    return others(Outcome.UNKNOWN).stream().anyMatch(entry -> !entry.classes().isEmpty())
-        ? ExitStatus.UNKNOWN
-        : ExitStatus.DONE;
-  }
-
-  List<Entry> failing() {
-    return entries.stream()
-        .filter(entry -> entry.finding().urgency().critical())
-        .sorted(Comparator.comparing(entry -> entry.finding().urgency(), Urgency.MOST_URGENT_FIRST))
-        .toList();
   }
 }

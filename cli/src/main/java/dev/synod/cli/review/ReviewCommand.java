@@ -1,5 +1,7 @@
 package dev.synod.cli.review;
 
+import dev.synod.cli.database.DatabaseAddress;
+import dev.synod.cli.database.DatabaseConnection;
 import dev.synod.cli.database.DatabaseList;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
@@ -22,6 +24,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,9 +69,9 @@ public final class ReviewCommand implements Callable<Integer> {
       paramLabel = "PATH",
       description =
           "Terraform plans, Kubernetes manifests, Compose files, Spring configuration, directories"
-              + " to search for them, or a directory created by init --from (default: the current"
-              + " directory).")
-  private List<Path> paths = List.of(Path.of(""));
+              + " to search for them, database URLs, or a directory created by init --from"
+              + " (default: the current directory).")
+  private List<String> arguments = List.of("");
 
   @Option(
       names = "--requirements",
@@ -109,19 +112,70 @@ public final class ReviewCommand implements Callable<Integer> {
     if (json && format != Format.TEXT && format != Format.JSON) {
       throw new BadInputException("--json cannot be combined with another --format");
     }
-    if (paths.stream()
-        .anyMatch(path -> DatabaseList.isIn(path) || path.toString().matches("\\w{2,}:.*"))) {
-      if (paths.size() > 1
-          || json
-          || format != Format.TEXT
-          || failOnRisk
-          || requirementsFile != null
-          || settingsFile != null) {
+    return arguments.stream().anyMatch(each -> isAddress(each) || DatabaseList.isIn(Path.of(each)))
+        ? reviewDatabases()
+        : reviewFiles();
+  }
+
+  private static boolean isAddress(String argument) {
+    return DatabaseAddress.resembles(argument) && !Files.exists(Path.of(argument));
+  }
+
+  private Map<DatabaseAddress, String> addresses() {
+    Map<DatabaseAddress, String> addresses = new LinkedHashMap<>();
+    for (String each : arguments) {
+      if (isAddress(each)) {
+        addresses.put(DatabaseAddress.of("review", each), "");
+      } else if (arguments.size() == 1) {
+        DatabaseList.read(Path.of(each))
+            .forEach(
+                address -> addresses.put(address, Path.of(each, DatabaseList.FILE).toString()));
+      } else {
         throw new BadInputException(
-            "a review of running databases takes one directory, and no options for files");
+            "a review of running databases takes either URLs or one directory. Review files"
+                + " separately");
       }
-      return new LiveReview(terminal, interrupt, environment, live).run(paths.getFirst());
     }
+    return addresses;
+  }
+
+  private int reviewDatabases() throws DocumentException {
+    Map<DatabaseAddress, String> addresses = addresses();
+    Settings settings = settings();
+    Requirements requirements = requirements();
+    LiveReview review =
+        LiveReview.read(
+            addresses,
+            requirements == null ? List.of() : requirements.dataClasses(),
+            new DatabaseConnection(terminal, interrupt, environment),
+            interrupt);
+    if (review == null) {
+      return ExitStatus.INTERRUPTED;
+    }
+    if (review.servers().isEmpty()) {
+      review.requireAllReached();
+    }
+    List<Unchecked> unchecked =
+        requirements == null ? List.of() : Unchecked.of(requirements, review.schemas());
+    Report report = review.report(settings, live.assumed(), LocalDate.now(ZoneOffset.UTC));
+    print(
+        report
+            .withNotes(
+                requirements == null
+                    ? List.of("No requirements were given, so risks do not count as violations.")
+                    : live.notes(unchecked))
+            .withNotes(live.writeAlerts(review, terminal))
+            .withNotes(LiveReview.nextStep(report)));
+    review.requireAllReached();
+    return status(report, failOnRisk, live.leavesUnknown(unchecked));
+  }
+
+  private int reviewFiles() throws DocumentException {
+    if (live.wantsAlerts()) {
+      throw new BadInputException(
+          "--alerts needs a running database: a URL, or a directory created by init --from");
+    }
+    List<Path> paths = arguments.stream().map(Path::of).toList();
     Settings settings = settings();
     Requirements requirements = requirements();
     Discovery.Result found =
@@ -138,21 +192,30 @@ public final class ReviewCommand implements Callable<Integer> {
                 settings,
                 LocalDate.now(ZoneOffset.UTC))
             .withNotes(notes(found, unchecked));
+    print(report);
+    boolean incomplete =
+        unchecked.stream().anyMatch(each -> !live.assumed().contains(each.subject()))
+            || !report.open(Level.UNKNOWN).isEmpty()
+            || !report.skipped().isEmpty();
+    return status(report, failOnRisk, live.strict() && incomplete);
+  }
+
+  private void print(Report report) {
     switch (json ? Format.JSON : format) {
       case TEXT -> new ReportText(terminal).print(report);
       case JSON -> terminal.line(Json.text(ReportJson.of(report)));
       case SARIF -> terminal.line(Json.text(ReportSarif.of(report)));
       case MARKDOWN -> ReportMarkdown.of(report).lines().forEach(terminal::line);
     }
-    return status(
-        report, unchecked.stream().anyMatch(each -> !live.assumed().contains(each.subject())));
   }
 
   private Settings settings() throws DocumentException {
     Optional<Path> file =
         Optional.ofNullable(settingsFile)
             .or(() ->
-                Stream.of(paths.getFirst().resolve(Settings.FILE), Path.of(Settings.FILE))
+                Stream.of(
+                        Path.of(arguments.getFirst()).resolve(Settings.FILE),
+                        Path.of(Settings.FILE))
                     .filter(Files::exists)
                     .findFirst());
     return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
@@ -163,8 +226,10 @@ public final class ReviewCommand implements Callable<Integer> {
       return RequirementsReader.read(requirementsFile);
     }
     // Helm and Ansible have files of the same name.
-    Path file = paths.getFirst().resolve("requirements.yaml");
-    return Files.exists(file) && Documents.text(file).contains("dataClasses")
+    Path file = Path.of(arguments.getFirst()).resolve("requirements.yaml");
+    return Files.exists(file)
+            && (DatabaseList.isIn(Path.of(arguments.getFirst()))
+                || Documents.text(file).contains("dataClasses"))
         ? RequirementsReader.read(file)
         : null;
   }
@@ -212,15 +277,13 @@ public final class ReviewCommand implements Callable<Integer> {
                 .collect(Collectors.joining()));
   }
 
-  private int status(Report report, boolean unchecked) {
+  static int status(Report report, boolean failOnRisk, boolean incomplete) {
     Predicate<Level> open = level -> !report.open(level).isEmpty();
     if (Stream.of(Level.values()).filter(Level::isError).anyMatch(open)
         || (failOnRisk && open.test(Level.RISK))) {
       return ExitStatus.VIOLATED;
     }
-    boolean incomplete = unchecked || open.test(Level.UNKNOWN) || !report.skipped().isEmpty();
-    return open.test(Level.UNVERIFIED) || (live.strict() && incomplete)
-        ? ExitStatus.UNKNOWN
-        : ExitStatus.DONE;
+
+    return open.test(Level.UNVERIFIED) || incomplete ? ExitStatus.UNKNOWN : ExitStatus.DONE;
   }
 }

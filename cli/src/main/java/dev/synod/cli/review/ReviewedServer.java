@@ -1,8 +1,10 @@
 package dev.synod.cli.review;
 
+import dev.synod.deployment.topology.Location;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Detail;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import java.util.List;
 import java.util.Set;
@@ -14,23 +16,38 @@ import java.util.stream.Collectors;
  * @param system the same for a server and its replicas; empty if unknown
  * @param schema without tables if unknown
  */
-record ReviewedServer(String title, String system, Schema schema, List<Finding> findings) {
+record ReviewedServer(
+    Location location,
+    String engine,
+    String version,
+    String system,
+    Schema schema,
+    Redundancy redundancy,
+    List<Finding> findings) {
 
   /** Its review, beside all servers of the system. */
   Review review(List<ReviewedServer> all, List<DataClass> classes) {
-    boolean primaryIsReviewed = all.stream().anyMatch(other -> other.isPrimaryOf(this));
-    Review own =
-        Review.of(
-            findings.stream()
-                .filter(finding -> !(primaryIsReviewed && isLeftToPrimary(finding)))
-                .toList(),
-            classes.stream()
-                .filter(each ->
-                    schema.tables().isEmpty()
-                        || holds(each)
-                        || all.stream().noneMatch(one -> one.holds(each)))
-                .toList());
-    return new Review(classes.size(), own.entries());
+    boolean primaryIsReviewed = hasPrimaryAmong(all);
+    return Review.of(
+        findings.stream()
+            .filter(finding -> !(primaryIsReviewed && isLeftToPrimary(finding)))
+            .toList(),
+        classes.stream()
+            .filter(each ->
+                schema.tables().isEmpty()
+                    || holds(each)
+                    || all.stream().noneMatch(one -> one.holds(each)))
+            .toList());
+  }
+
+  /** Whether this is a replica of one of these servers. */
+  boolean hasPrimaryAmong(List<ReviewedServer> all) {
+    return findings.stream().anyMatch(ReviewedServer::isLeftToPrimary)
+        && all.stream().anyMatch(other -> other.isPrimaryOf(this));
+  }
+
+  String id() {
+    return location.address();
   }
 
   /** MariaDB and MySQL have no id that replicas share, so equal tables stand in for one. */

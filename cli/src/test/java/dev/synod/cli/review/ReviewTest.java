@@ -2,6 +2,9 @@ package dev.synod.cli.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.deployment.topology.Failure;
+import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
@@ -9,11 +12,18 @@ import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
 import dev.synod.inspection.server.Finding.Detail;
 import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Urgency;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Settings;
+import dev.synod.review.rules.Impact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +59,26 @@ class ReviewTest {
         List.of());
   }
 
+  private static ReviewedServer server(String system, Schema schema, List<Finding> findings) {
+    return new ReviewedServer(
+        Location.of(""), "", "", system, schema, Redundancy.UNKNOWN, findings);
+  }
+
+  /** The exit status for the checks of a server whose topology decides nothing. */
+  private static int status(Review review) {
+    var store = new LiveStore(server("", schema(""), List.of()), false).topology();
+    return ReviewCommand.status(
+        Report.ranked(
+            List.of(),
+            List.of(),
+            new LiveFindings(store, review).findings(),
+            List.of(),
+            Settings.NONE,
+            LocalDate.EPOCH),
+        false,
+        false);
+  }
+
   private static Requirements read(String text) throws Exception {
     return RequirementsReader.read(
         "x.yaml",
@@ -69,11 +99,11 @@ class ReviewTest {
                 Outcome.FOUND,
                 "",
                 "",
-                "",
+                "remedy",
                 Detail.NONE,
                 Urgency.RISK));
-    ReviewedServer database = new ReviewedServer("", "a", schema("orders"), loses);
-    ReviewedServer cache = new ReviewedServer("", "b", schema("carts"), loses);
+    ReviewedServer database = server("a", schema("orders"), loses);
+    ReviewedServer cache = server("b", schema("carts"), loses);
     List<ReviewedServer> all = List.of(database, cache);
 
     assertThat(database.review(all, dataClasses()).entries().getFirst().classes())
@@ -84,7 +114,9 @@ class ReviewTest {
 
   private static Review review(Danger danger, Detail detail) throws Exception {
     return Review.of(
-        List.of(new Finding("check", "", danger, Outcome.FOUND, "", "", "", detail, Urgency.RISK)),
+        List.of(
+            new Finding(
+                "check", "", danger, Outcome.FOUND, "", "", "remedy", detail, Urgency.RISK)),
         dataClasses());
   }
 
@@ -98,21 +130,21 @@ class ReviewTest {
             Outcome.UNKNOWN,
             "",
             "",
-            "",
+            "remedy",
             new Detail.KnownToPrimary(),
             Urgency.RISK);
-    ReviewedServer standby = new ReviewedServer("", "a", schema("carts"), List.of(unknown));
-    ReviewedServer primary = new ReviewedServer("", "a", schema("carts"), List.of());
-    ReviewedServer other = new ReviewedServer("", "b", schema("carts"), List.of());
+    ReviewedServer standby = server("a", schema("carts"), List.of(unknown));
+    ReviewedServer primary = server("a", schema("carts"), List.of());
+    ReviewedServer other = server("b", schema("carts"), List.of());
 
-    assertThat(standby.review(List.of(standby, primary), dataClasses()).status()).isZero();
-    assertThat(standby.review(List.of(standby, other), dataClasses()).status()).isEqualTo(3);
+    assertThat(status(standby.review(List.of(standby, primary), dataClasses()))).isZero();
+    assertThat(status(standby.review(List.of(standby, other), dataClasses()))).isEqualTo(3);
 
-    ReviewedServer replica = new ReviewedServer("", "", schema("carts"), List.of(unknown));
-    ReviewedServer source = new ReviewedServer("", "", schema("carts"), List.of());
-    ReviewedServer stranger = new ReviewedServer("", "", schema("orders"), List.of());
-    assertThat(replica.review(List.of(replica, source), dataClasses()).status()).isZero();
-    assertThat(replica.review(List.of(replica, stranger), dataClasses()).status()).isEqualTo(3);
+    ReviewedServer replica = server("", schema("carts"), List.of(unknown));
+    ReviewedServer source = server("", schema("carts"), List.of());
+    ReviewedServer stranger = server("", schema("orders"), List.of());
+    assertThat(status(replica.review(List.of(replica, source), dataClasses()))).isZero();
+    assertThat(status(replica.review(List.of(replica, stranger), dataClasses()))).isEqualTo(3);
   }
 
   @ParameterizedTest
@@ -134,14 +166,14 @@ class ReviewTest {
       String keys, Danger danger, Outcome outcome, int status) throws Exception {
     List<DataClass> classes = requirements("[{id: here, zones: [a]}]", keys).dataClasses();
     Finding finding =
-        new Finding("check", "", danger, outcome, "", "", "", Detail.NONE, Urgency.RISK);
+        new Finding("check", "", danger, outcome, "", "", "remedy", Detail.NONE, Urgency.RISK);
 
-    assertThat(Review.of(List.of(finding), classes).status()).isEqualTo(status);
+    assertThat(status(Review.of(List.of(finding), classes))).isEqualTo(status);
   }
 
   @Test
   void aHarmlessTableDoesNotVouchForHiddenOnes() throws Exception {
-    assertThat(review(Danger.ALL_WRITES, new Detail.Tables(List.of("carts"), false)).status())
+    assertThat(status(review(Danger.ALL_WRITES, new Detail.Tables(List.of("carts"), false))))
         .isEqualTo(3);
   }
 
@@ -156,7 +188,7 @@ class ReviewTest {
   @ParameterizedTest
   @CsvSource({"orders, 1", "carts, 0", "unnamed, 3"})
   void aTableThatACrashEmptiesIsJudgedByItsOwnClass(String table, int status) throws Exception {
-    assertThat(review(Danger.ALL_WRITES, new Detail.Tables(List.of(table), true)).status())
+    assertThat(status(review(Danger.ALL_WRITES, new Detail.Tables(List.of(table), true))))
         .isEqualTo(status);
   }
 
@@ -188,6 +220,68 @@ class ReviewTest {
     Review review = Review.of(List.of(finding), dataClasses());
 
     assertThat(String.join(" ", review.entries().getFirst().classes())).isEqualTo(classes);
-    assertThat(review.status()).isEqualTo(status);
+    assertThat(status(review)).isEqualTo(status);
+  }
+
+  @Test
+  void findingsAreRankedByTheTimeUntilTheyFail() {
+    List<Finding> findings =
+        Stream.of(
+                Urgency.RISK,
+                Urgency.Soon.exhausted(200.0, false),
+                Urgency.Soon.exhausted(20.0, false),
+                Urgency.Soon.exhausted(3.0, false),
+                Urgency.NOW)
+            .map(each ->
+                new Finding(
+                    "check",
+                    "Limit",
+                    Danger.LIMIT,
+                    Outcome.FOUND,
+                    "",
+                    "",
+                    "remedy",
+                    Detail.NONE,
+                    each))
+            .toList();
+
+    Report report =
+        new LiveReview(List.of(server("", schema("orders"), findings)), List.of(), List.of())
+            .report(Settings.NONE, List.of(), LocalDate.EPOCH);
+
+    assertThat(report.findings())
+        .extracting(each -> each.level() + " " + each.message())
+        .containsExactly(
+            "FAILING Limit.",
+            "FAILING_SOON Limit. Writes fail in about 3 days.",
+            "FAILING_SOON Limit. Writes fail in about 20 days.",
+            "RISK Limit. Writes fail in about 200 days.",
+            "RISK Limit.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, 2, false, NODE, NONE",
+    "2, 1, false, NODE, RECENT",
+    "2, 2, false, ZONE,",
+    "2, 2, true, ZONE, NONE",
+    "3, 2, true, REGION,",
+    "3, 2, true, DATA_DELETION,",
+    ", , true, NODE,"
+  })
+  void whatAServerDoesNotShowIsNeverCalledSafe(
+      Integer nodes, Integer acknowledgments, boolean zones, Failure failure, Loss.Kind loss) {
+    ReviewedServer server =
+        new ReviewedServer(
+            Location.of(""),
+            "",
+            "",
+            "",
+            schema("orders"),
+            new Redundancy(nodes, acknowledgments, null),
+            List.of());
+
+    assertThat(Impact.of(new LiveStore(server, zones).topology(), failure).loss().map(Loss::kind))
+        .isEqualTo(Optional.ofNullable(loss));
   }
 }

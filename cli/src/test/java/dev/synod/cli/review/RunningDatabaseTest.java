@@ -78,9 +78,12 @@ class RunningDatabaseTest {
     assertThat(review.status()).as(review.err()).isEqualTo(ExitStatus.VIOLATED);
     assertThat(review.out())
         .contains(
-            "Violated requirements",
-            "Loss of acknowledged writes on server failure (all data classes)")
-        .doesNotContain("permission", "the role lacks");
+            "Violated requirements", "/shop:node-failures", "Clone a standby with pg_basebackup")
+        .doesNotContain(
+            "permission",
+            "the role lacks",
+            "corruption on power failure",
+            ":synchronous-replication");
 
     Path file = folder.resolve("my/requirements.yaml");
     Files.writeString(file, Files.readString(file).replace("never: [lost]", "never: []"));
@@ -104,11 +107,11 @@ class RunningDatabaseTest {
     Synod.Outcome assumed = Synod.run("review", directory, "--strict", "--assume", "consistency");
 
     assertThat(lenient.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(lenient.out()).contains("review cannot check");
+    assertThat(lenient.out()).contains("Not checked (consistency)");
     assertThat(open.status()).isEqualTo(ExitStatus.UNKNOWN);
-    assertThat(open.out()).contains("review cannot check", "--assume consistency\n");
+    assertThat(open.out()).contains("Not checked (consistency)", "--assume consistency\n");
     assertThat(assumed.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(assumed.out()).contains("Assumed, not checked").doesNotContain("cannot check");
+    assertThat(assumed.out()).contains("Assumed (consistency)").doesNotContain("Not checked");
     assertThat(Synod.run("review", directory, "--assume", "all").status())
         .isEqualTo(ExitStatus.BAD_INPUT);
   }
@@ -225,5 +228,38 @@ class RunningDatabaseTest {
     assertThat(classes.get("staff").residency().mustStayIn()).containsExactly("EU");
     assertThat(classes.get("staff").invariants()).isEmpty();
     assertThat(Synod.runOn(300, "review", folder.toString()).out()).contains("jobs.jobs_person");
+  }
+
+  @Test
+  void anOutageFailsAReviewWithoutRequirementsInEveryFormatUntilItIsAccepted() throws IOException {
+    server.create(
+        "spent", "create table t (id serial primary key)", "select setval('t_id_seq', 2147483647)");
+    String url = "postgresql://postgres@127.0.0.1:%d/spent".formatted(server.port());
+    String id = url.replace("postgres@", "") + ":sequences/failing";
+    for (String format : List.of("text", "json", "sarif", "markdown")) {
+      Synod.Outcome review = Synod.run("review", url, "--format", format);
+
+      assertThat(review.status()).as(review.err()).isEqualTo(ExitStatus.VIOLATED);
+      assertThat(review.out()).contains(id, "Sequence exhaustion");
+    }
+
+    Path settings =
+        Files.writeString(
+            folder.resolve("s.yaml"), "accept: [{finding: '%s', reason: retired}]".formatted(id));
+    assertThat(Synod.run("review", url, "--strict", "--settings=" + settings).status())
+        .isEqualTo(ExitStatus.DONE);
+  }
+
+  @Test
+  void alertingRulesReplaceOnlyEarlierOnes() throws IOException {
+    Path file = folder.resolve("rules.yml");
+    String[] review = {"review", url("shop", "synod"), "--alerts=" + file};
+
+    assertThat(Synod.run(review).out()).contains("have no metric");
+    assertThat(Synod.run(review).status()).isEqualTo(ExitStatus.DONE);
+    assertThat(file).content().contains("alert: PostgresCommitsBlocked");
+    Files.writeString(file, "mine");
+    assertThat(Synod.run(review).status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(file).hasContent("mine");
   }
 }

@@ -98,7 +98,7 @@ public record Finding(
   }
 
   /** Explains why a store does not meet an objective, after an introduction that may be empty. */
-  static Finding of(
+  public static Finding of(
       DataStore store, Objective objective, String rule, Level level, String introduction) {
     Impact impact = objective.impact(store);
     Repair repair = Repair.of(store, objective);

@@ -59,12 +59,9 @@ public record Report(
         check.stores().forEach(id -> required.add(Map.entry(id, check.objective().failure())));
       }
     }
-    List<Store> stores = new ArrayList<>();
+
     for (DataStore store : inventory.stores()) {
-      stores.add(
-          new Store(
-              store,
-              Stream.of(Failure.values()).map(failure -> Impact.of(store, failure)).toList()));
+
       for (Failure failure : Failure.values()) {
         Objective baseline = new Objective.Baseline(failure);
         Answer answer = baseline.answer(store);
@@ -80,6 +77,26 @@ public record Report(
       }
     }
     inventory.risks().forEach(risk -> findings.add(Finding.of(risk)));
+    return ranked(
+        inventory.stores(), requirements.checks(), findings, inventory.skipped(), settings, today);
+  }
+
+  /** Orders findings by level, keeping their order within each, and applies the acceptances. */
+  public static Report ranked(
+      List<DataStore> topologies,
+      List<Check> checks,
+      List<Finding> found,
+      List<Inventory.Skipped> skipped,
+      Settings settings,
+      LocalDate today) {
+    List<Store> stores =
+        topologies.stream()
+            .map(store ->
+                new Store(
+                    store,
+                    Stream.of(Failure.values()).map(failure -> Impact.of(store, failure)).toList()))
+            .toList();
+    List<Finding> findings = new ArrayList<>(found);
     findings.sort(Comparator.comparing(Finding::level));
     List<String> notes = new ArrayList<>();
     for (Acceptance acceptance : settings.accepted()) {
@@ -99,7 +116,7 @@ public record Report(
             finding -> id.matches(finding.id()) ? finding.accepted(acceptance.reason()) : finding);
       }
     }
-    return new Report(stores, requirements.checks(), findings, inventory.skipped(), notes);
+    return new Report(stores, checks, findings, skipped, notes);
   }
 
   public Report withNotes(List<String> more) {

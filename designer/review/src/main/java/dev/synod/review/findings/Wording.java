@@ -109,7 +109,7 @@ public final class Wording {
     };
   }
 
-  static String rule(Objective objective) {
+  public static String rule(Objective objective) {
     return key(objective.failure())
         + switch (objective) {
           case Objective.Baseline unused -> "";

@@ -1,0 +1,172 @@
+package dev.synod.cli.review;
+
+import dev.synod.cli.review.Review.Entry;
+import dev.synod.deployment.topology.DataStore;
+import dev.synod.deployment.topology.Failure;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.inspection.server.Finding.Danger;
+import dev.synod.inspection.server.Finding.Outcome;
+import dev.synod.inspection.server.Urgency;
+import dev.synod.inspection.sql.Names;
+import dev.synod.review.findings.Finding;
+import dev.synod.review.findings.Finding.Fix;
+import dev.synod.review.findings.Finding.Level;
+import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Wording;
+import dev.synod.review.rules.Answer;
+import dev.synod.review.rules.Objective;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Combines the checks of a server with what the failure rules derive from its topology.
+ *
+ * <p>A replication check is reported only if it says more than the rules. It does so where a backup
+ * that nobody can see leaves the rules undecided: a lone server must not pass for that reason.
+ */
+record LiveFindings(DataStore store, Review review) {
+
+  /** The topology does not express a problem such as an unlogged table, so that one casts doubt. */
+  List<Report.Check> checks() {
+    List<Report.Check> checks = new ArrayList<>();
+    for (DataClass data : review.classes()) {
+      boolean doubtful =
+          review.entries().stream()
+              .anyMatch(each ->
+                  each.finding().outcome() != Outcome.NONE
+                      && each.finding().danger() != Danger.RULE
+                      && each.classes().contains(data.id()));
+      for (Objective objective : Objective.of(data)) {
+        Answer answer = objective.answer(store);
+        checks.add(
+            new Report.Check(
+                data.id(),
+                objective,
+                List.of(store.id()),
+                doubtful && answer == Answer.HOLDS ? Answer.UNKNOWN : answer));
+      }
+    }
+    return checks;
+  }
+
+  List<Finding> findings() {
+    Map<Objective, List<String>> violated = new LinkedHashMap<>();
+    checks().stream()
+        .filter(check -> check.answer() == Answer.VIOLATED)
+        .forEach(check ->
+            violated
+                .computeIfAbsent(check.objective(), key -> new ArrayList<>())
+                .add(check.dataClass()));
+    Objective baseline = new Objective.Baseline(Failure.NODE);
+    if (violated.isEmpty() && baseline.answer(store) == Answer.VIOLATED) {
+      violated.put(baseline, List.of());
+    }
+    List<String> covered = violated.values().stream().flatMap(List::stream).toList();
+    List<Finding> findings = new ArrayList<>();
+    review.entries().stream()
+        .filter(entry -> entry.finding().outcome() != Outcome.NONE)
+        .filter(entry ->
+            violated.isEmpty() || !isOfReplication(entry) || !covered.containsAll(entry.classes()))
+        .sorted(Comparator.comparing(entry -> entry.finding().urgency(), Urgency.MOST_URGENT_FIRST))
+        .forEach(entry -> findings.add(ofCheck(entry)));
+    // Among the risks, only those with a date come before the loss of a node.
+    int dated =
+        (int)
+            review.entries().stream()
+                .filter(entry -> !entry.finding().urgency().equals(Urgency.RISK))
+                .count();
+    findings.addAll(
+        dated,
+        violated.entrySet().stream().map(each -> ofRule(each.getKey(), each.getValue())).toList());
+    return findings;
+  }
+
+  private static boolean isOfReplication(Entry entry) {
+    return entry.finding().outcome() == Outcome.FOUND
+        && LiveStore.REPLICATION_CHECKS.contains(entry.finding().check());
+  }
+
+  private Finding ofRule(Objective objective, List<String> classes) {
+    Finding derived =
+        Finding.of(
+            store,
+            objective,
+            Wording.rule(objective),
+            classes.isEmpty() ? Level.RISK : Level.VIOLATION,
+            classes.isEmpty()
+                ? ""
+                : "The requirements of %s include %s. "
+                    .formatted(Names.some(classes), Wording.objective(objective)));
+    // Each engine lists its check for downtime before the one for data loss.
+    List<String> remedies =
+        review.entries().stream()
+            .filter(LiveFindings::isOfReplication)
+            .map(entry -> entry.finding().mend())
+            .toList();
+    String remedy =
+        remedies.isEmpty()
+            ? "add replicas, and make each write wait for more servers than may fail"
+            : objective instanceof Objective.Rto ? remedies.getFirst() : remedies.getLast();
+    return new Finding(
+        derived.rule(),
+        derived.subject(),
+        derived.location(),
+        derived.level(),
+        derived.message(),
+        derived.evidence(),
+        List.of(fix(remedy)),
+        "",
+        null);
+  }
+
+  private Finding ofCheck(Entry entry) {
+    var check = entry.finding();
+    boolean found = check.outcome() == Outcome.FOUND;
+    String message =
+        (found ? check.cause() : "Cannot rule out \"%s\"".formatted(check.cause()))
+            + "."
+            + deadline(check.urgency());
+    // A finding about a rule names its tables itself.
+    if (!entry.classes().isEmpty() && check.danger() != Danger.RULE) {
+      message += " This concerns the requirements of %s.".formatted(Names.some(entry.classes()));
+    }
+    String evidence =
+        found
+            ? "%s (condition: %s)".formatted(check.measured(), check.threshold())
+            : check.measured();
+    // Accepting a risk must not hide the outage that it turns into.
+    String rule =
+        check.check() + (check.urgency().critical() ? "/" + Wording.key(entry.level()) : "");
+    return new Finding(
+        rule,
+        store.id(),
+        store.location(),
+        entry.level(),
+        message,
+        List.of(new Finding.Evidence(evidence, "")),
+        found ? List.of(fix(check.mend())) : List.of(),
+        "",
+        null);
+  }
+
+  private static String deadline(Urgency urgency) {
+    if (!(urgency instanceof Urgency.Soon soon)) {
+      return "";
+    }
+    Double days = soon.days();
+    if (days == null) {
+      return " Writes fail at the limit; the rate is unknown or too low to predict a date.";
+    }
+    return days < 1
+        ? " Writes fail within a day."
+        : " Writes fail in about %s.".formatted(Names.count(Math.round(days), "day"));
+  }
+
+  private Fix fix(String remedy) {
+    return new Fix(
+        store.location(), Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1) + ".");
+  }
+}

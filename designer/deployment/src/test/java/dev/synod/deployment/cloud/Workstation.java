@@ -18,15 +18,15 @@ import java.util.stream.Stream;
  * A directory in which commands run with an empty environment and dummy keys. OpenTofu finds only
  * the providers that are installed next to it, so it contacts no registry.
  */
-record Workstation(Path directory) {
+public record Workstation(Path directory) {
 
   private static final Pattern DEPLOYMENT = Pattern.compile("(deployment='[a-z0-9-]+)");
   private static final Pattern SETTING = Pattern.compile("(?m)^    (\\w+) += ");
 
   /** The exit status of a command, and its output with all white space reduced to single spaces. */
-  record Result(int status, String output) {
+  public record Result(int status, String output) {
 
-    String successful() {
+    public String successful() {
       if (status != 0) {
         throw new AssertionError("exit status " + status + ": " + output);
       }
@@ -34,7 +34,7 @@ record Workstation(Path directory) {
     }
   }
 
-  static Workstation in(Path directory) throws IOException {
+  public static Workstation in(Path directory) throws IOException {
     Workstation workstation = new Workstation(directory);
     Path plugins = installed("tofu").toRealPath().getParent().resolveSibling("plugins");
     try (Stream<Path> files = Files.walk(plugins)) {
@@ -72,7 +72,7 @@ record Workstation(Path directory) {
     }
   }
 
-  void write(String name, String text) {
+  public void write(String name, String text) {
     try {
       Path path = directory.resolve(name);
       Files.createDirectories(path.getParent());
@@ -83,7 +83,7 @@ record Workstation(Path directory) {
   }
 
   /** Puts a shell script on the PATH, before any installed program of that name. */
-  void program(String name, String script) {
+  public void program(String name, String script) {
     script("bin/" + name, script);
   }
 
@@ -117,7 +117,7 @@ record Workstation(Path directory) {
     return run("SETTINGS=settings sh -u db/%s test %s".formatted(script, arguments));
   }
 
-  Result run(String command) {
+  public Result run(String command) {
     ProcessBuilder builder =
         new ProcessBuilder(List.of("sh", "-ec", command))
             .directory(directory.toFile())

@@ -1,0 +1,181 @@
+package dev.synod.cli.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.review.OfflinePlanner.Cloud;
+import dev.synod.testing.Cases;
+import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Synod reviews its own output. A seed selects a cloud and makes one design for each of its
+ * engines. They share a plan, because starting a provider takes most of the time.
+ */
+@Scaled
+@RequiresTool("tofu")
+class GeneratedModulesPropertyTest {
+
+  private static final String CONTROL = "control";
+
+  @TempDir private Path directory;
+
+  static IntStream seeds() {
+    return IntStream.range(0, Cases.of(1, 12));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void plannedModulesMeetTheirRequirementsUnlessSabotaged(int seed) throws IOException {
+    SplittableRandom random = new SplittableRandom(seed);
+    Cloud cloud = Cloud.values()[seed % Cloud.values().length];
+    List<String> systems = new ArrayList<>();
+    for (String engine : cloud.engines) {
+      String system = "system" + systems.size();
+      for (int attempt = 0; !design(system, cloud, engine, durability(random)); attempt++) {
+        assertThat(attempt).as("infeasible requirements for " + engine).isLessThan(100);
+      }
+      systems.add(system);
+    }
+    assertThat(design(CONTROL, cloud, cloud.engines.getFirst(), "rpoSeconds: {zone: 0}")).isTrue();
+    removeStandby(module(CONTROL).resolve("main.tf"));
+
+    Path plan = OfflinePlanner.plan(directory, cloud);
+
+    assertThat(review(plan, CONTROL).status()).as("the sabotaged module").isEqualTo(1);
+    assertThat(systems).allSatisfy(system -> assertMet(plan, system));
+  }
+
+  private static String durability(SplittableRandom random) {
+    String rpo = "zone: " + pick(random, "0", "0", "1min", "5min", "2h");
+    String rto = "zone: " + pick(random, "1min", "2min", "1h", "8h");
+    if (random.nextInt(3) > 0) {
+      rpo += ", region: " + pick(random, "0", "5", "5min", "30min", "2h", "24h");
+      rto += ", region: " + pick(random, "1min", "5min", "15min", "1h", "8h", "8h");
+    }
+    return "rpoSeconds: {%s}, rtoSeconds: {%s}%s"
+        .formatted(rpo, rto, pick(random, "", ", nodeFailures: 0", ", nodeFailures: 1"));
+  }
+
+  private static String pick(SplittableRandom random, String... values) {
+    return values[random.nextInt(values.length)];
+  }
+
+  /** Returns whether the requirements are feasible, and if so adds their module to the plan. */
+  private boolean design(String system, Cloud cloud, String engine, String durability)
+      throws IOException {
+    Files.writeString(
+        requirements(system),
+        """
+        system: %1$s
+        regions: [%2$s, %3$s]
+        platform: managed
+        dataClasses:
+          - id: orders
+            engine: %4$s
+            reads: {%2$s: 100}
+            writes: {%2$s: 10}
+            storageGb: 1
+            durability: {%5$s}
+        """
+            .formatted(system, cloud.home, cloud.away, engine, durability));
+    Synod.Outcome outcome =
+        Synod.run(
+            "design", requirements(system).toString(), "-o", directory.resolve(system).toString());
+    assertThat(outcome.status()).as(outcome.err()).isIn(0, 1, 3);
+    if (outcome.status() == 0) {
+      Path variables = module(system).resolve("example.tfvars");
+      Files.writeString(
+          directory.resolve(system + ".tf"),
+          """
+          module "%s" {
+            source      = "./%s"
+            environment = "test"
+            %s
+          }
+          """
+              .formatted(
+                  system,
+                  directory.relativize(module(system)),
+                  Files.exists(variables) ? Files.readString(variables) : ""));
+    }
+    return outcome.status() == 0;
+  }
+
+  private Path requirements(String system) {
+    return directory.resolve(system + ".yaml");
+  }
+
+  private Path module(String system) throws IOException {
+    try (Stream<Path> files = Files.list(directory.resolve(system).resolve("build"))) {
+      List<Path> modules = files.filter(each -> Files.exists(each.resolve("main.tf"))).toList();
+      assertThat(modules).hasSize(1);
+      return modules.getFirst();
+    }
+  }
+
+  private static void removeStandby(Path file) throws IOException {
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceAll("multi_az += true", "multi_az = false")
+            .replace("REGIONAL", "ZONAL")
+            .replace("ZoneRedundant", "SameZone"));
+  }
+
+  private Synod.Outcome review(Path plan, String system) throws IOException {
+    Path settings =
+        Files.writeString(
+            directory.resolve("settings.yaml"), "stores: {orders: module." + system + ".*}");
+    return Synod.run(
+        "review",
+        plan.toString(),
+        "--requirements=" + requirements(system),
+        "--settings=" + settings,
+        "--format=json");
+  }
+
+  /** A plan does not tell how long a restore takes, so only the RTO of a restore may be unknown. */
+  private void assertMet(Path plan, String system) throws IOException {
+    Synod.Outcome outcome = review(plan, system);
+    JsonNode report = JsonMapper.shared().readTree(outcome.out());
+    String requirements = Files.readString(requirements(system));
+    assertThat(report.path("requirements")).as(outcome.err()).hasSizeGreaterThan(1);
+    assertThat(report.path("skipped")).isEmpty();
+    for (JsonNode check : report.path("requirements")) {
+      assertThat(check.path("stores")).as(requirements).hasSize(1);
+      String requires = check.path("requires").asString();
+      String event =
+          requires.contains("region") ? "region" : requires.contains("zone") ? "zone" : "node";
+      JsonNode failure =
+          report
+              .path("stores")
+              .valueStream()
+              .filter(store -> store.path("id").equals(check.path("stores").path(0)))
+              .findFirst()
+              .orElseThrow()
+              .path("failures")
+              .path(event);
+      boolean restores =
+          requires.contains("RTO")
+              && failure.path("recovery").asString().equals("restore")
+              && requirements.contains(event + ": 8h");
+      assertThat(check.path("result").asString())
+          .as("%s%s: %s", requirements, requires, failure)
+          .isIn(restores ? List.of("holds", "unknown") : List.of("holds"));
+    }
+  }
+}

@@ -131,8 +131,9 @@ class FileReviewTest {
   @Test
   void theWayInWhichAFileWasSavedDoesNotChangeTheResult() throws IOException {
     write("db.yaml", CLUSTER);
-    List<String> expected = json("json").findValuesAsString("loss");
-    assertThat(expected).startsWith("recent", "all");
+    JsonNode expected = json("json").at("/stores/0/failures");
+    // The pods may share a node, and the default StorageClass may use its disks.
+    assertThat(expected.findValuesAsString("loss")).startsWith("unknown", "all");
 
     for (String variant :
         List.of(
@@ -141,10 +142,10 @@ class FileReviewTest {
             "apiVersion: v1\nkind: List\nitems:\n-\n" + CLUSTER.indent(2),
             "x: &x {instances: 3}\n" + CLUSTER.replace("instances: 3", "<<: *x"))) {
       write("db.yaml", variant);
-      assertThat(json("json").findValuesAsString("loss")).as(variant).isEqualTo(expected);
+      assertThat(json("json").at("/stores/0/failures")).as(variant).isEqualTo(expected);
     }
     Files.writeString(directory.resolve("db.yaml"), CLUSTER, StandardCharsets.UTF_16);
-    assertThat(json("json").findValuesAsString("loss")).isEqualTo(expected);
+    assertThat(json("json").at("/stores/0/failures")).isEqualTo(expected);
   }
 
   @Test

@@ -36,14 +36,16 @@ public final class Discovery {
   private static final int HEAD_BYTES = 1 << 16;
   private static final Pattern CANDIDATE =
       Pattern.compile(
-          "(?i).*\\.((ya?ml|json|properties)(\\.(j2|tpl|tmpl|gotmpl|template))?|tfstate|tfplan)|tfplan");
+          "(?i).*\\.((ya?ml|json|properties)(\\.(j2|tpl|tmpl|gotmpl|template))?"
+              + "|tfstate|tfplan)|tfplan");
   private static final Pattern SOURCE =
       Pattern.compile(".*\\.(tf|tofu)(\\.json)?|terragrunt\\.hcl");
   private static final Pattern OTHER_TOOL =
       Pattern.compile(".*\\.(bicep|jsonnet)|Pulumi\\.yaml|cdk\\.json|helmfile\\.yaml.*");
   private static final Pattern PLAN =
       Pattern.compile(
-          "\"(planned_values|root_module|resource_changes|lineage)\"\\s*:|\"format_version\"\\s*:\\s*\"[\\d.]+\"\\s*(,\\s*\"terraform_version|})");
+          "\"(planned_values|root_module|resource_changes|lineage)\"\\s*:"
+              + "|\"format_version\"\\s*:\\s*\"[\\d.]+\"\\s*(,\\s*\"terraform_version|})");
   private static final Pattern MANIFEST = Pattern.compile("\\bapiVersion[\"']?\\s*:");
   private static final Pattern SERVICES =
       Pattern.compile("(?m)^\\s{0,4}[\"']?(services|include)[\"']?\\s*:");

@@ -96,21 +96,24 @@ final class RequirementChecks {
       }
     }
     if (unassigned) {
-      Location file = Location.of(Settings.FILE);
-      findings.add(
-          new Finding(
-              "unassigned",
-              data.id(),
-              file,
-              Level.UNVERIFIED,
-              "It is not known which data store holds the data class " + data.id() + ".",
-              List.of(),
-              List.of(
-                  new Finding.Fix(
-                      file, "Add stores: {" + data.id() + ": ID}, with the ID of its data store.")),
-              "",
-              null));
+      findings.add(unassigned(data));
     }
+  }
+
+  private static Finding unassigned(DataClass data) {
+    Location file = Location.of(Settings.FILE);
+    return new Finding(
+        "unassigned",
+        data.id(),
+        file,
+        Level.UNVERIFIED,
+        "It is not known which data store holds the data class " + data.id() + ".",
+        List.of(),
+        List.of(
+            new Finding.Fix(
+                file, "Add stores: {" + data.id() + ": ID}, with the ID of its data store.")),
+        "",
+        null);
   }
 
   private List<DataStore> named(DataClass data, List<DataStore> possible) throws DocumentException {

@@ -35,7 +35,7 @@ public record DatabaseAddress(String url) {
   /** A path keeps only one of the slashes after a scheme. */
   private static final Pattern RESEMBLING =
       Pattern.compile(
-          "jdbc:|[a-z][a-z+]+:/|(.*\\s)?(host|hostaddr|port|dbname|user|password)\\s*=");
+          "jdbc:|[A-Za-z][\\w+.:-]+:/|(.*\\s)?(host|hostaddr|port|dbname|user|password)\\s*=");
 
   /** Whether an argument is meant as an address, or as a part of one, and not as a file. */
   public static boolean resembles(String argument) {

@@ -54,6 +54,9 @@ public final class ReviewCommand implements Callable<Integer> {
   private static final Set<Unchecked.Subject> CHECKED_IN_FILES =
       EnumSet.of(Unchecked.Subject.ZONES, Unchecked.Subject.REGIONS, Unchecked.Subject.FAILOVER);
 
+  private static final List<String> NO_REQUIREMENTS =
+      List.of("No requirements were given, so risks do not count as violations.");
+
   private enum Format {
     TEXT,
     JSON,
@@ -160,10 +163,12 @@ public final class ReviewCommand implements Callable<Integer> {
     Report report = review.report(settings, live.assumed(), LocalDate.now(ZoneOffset.UTC));
     print(
         report
+            .withNotes(requirements == null ? NO_REQUIREMENTS : live.notes(unchecked))
             .withNotes(
-                requirements == null
-                    ? List.of("No requirements were given, so risks do not count as violations.")
-                    : live.notes(unchecked))
+                isAddress(arguments.getFirst())
+                    ? List.of()
+                    : List.of(
+                        "Infrastructure files were not read. To review them, pass their paths."))
             .withNotes(live.writeAlerts(review, terminal))
             .withNotes(LiveReview.nextStep(report)));
     review.requireAllReached();
@@ -191,6 +196,7 @@ public final class ReviewCommand implements Callable<Integer> {
                 requirements == null ? List.of() : requirements.dataClasses(),
                 settings,
                 LocalDate.now(ZoneOffset.UTC))
+            .withNotes(requirements == null ? NO_REQUIREMENTS : List.of())
             .withNotes(notes(found, unchecked));
     print(report);
     boolean incomplete =
@@ -212,12 +218,8 @@ public final class ReviewCommand implements Callable<Integer> {
   private Settings settings() throws DocumentException {
     Optional<Path> file =
         Optional.ofNullable(settingsFile)
-            .or(() ->
-                Stream.of(
-                        Path.of(arguments.getFirst()).resolve(Settings.FILE),
-                        Path.of(Settings.FILE))
-                    .filter(Files::exists)
-                    .findFirst());
+            .or(() -> single(inDirectories(Settings.FILE), "--settings"))
+            .or(() -> Optional.of(Path.of(Settings.FILE)).filter(Files::exists));
     return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
   }
 
@@ -225,13 +227,31 @@ public final class ReviewCommand implements Callable<Integer> {
     if (requirementsFile != null) {
       return RequirementsReader.read(requirementsFile);
     }
-    // Helm and Ansible have files of the same name.
-    Path file = Path.of(arguments.getFirst()).resolve("requirements.yaml");
-    return Files.exists(file)
-            && (DatabaseList.isIn(Path.of(arguments.getFirst()))
-                || Documents.text(file).contains("dataClasses"))
-        ? RequirementsReader.read(file)
-        : null;
+    // A nightly job must not start to pass because its requirements have disappeared.
+    if (DatabaseList.isIn(Path.of(arguments.getFirst()))) {
+      return RequirementsReader.read(Path.of(arguments.getFirst(), "requirements.yaml"));
+    }
+    List<Path> files = new ArrayList<>();
+    for (Path file : inDirectories("requirements.yaml")) {
+      // Helm and Ansible have files of the same name.
+      if (Documents.text(file).contains("dataClasses")) {
+        files.add(file);
+      }
+    }
+    Optional<Path> file = single(files, "--requirements");
+    return file.isPresent() ? RequirementsReader.read(file.get()) : null;
+  }
+
+  private List<Path> inDirectories(String name) {
+    return arguments.stream().map(each -> Path.of(each, name)).filter(Files::exists).toList();
+  }
+
+  private static Optional<Path> single(List<Path> files, String option) {
+    if (files.size() > 1) {
+      throw new BadInputException(
+          "found %s and %s; select one with %s".formatted(files.get(0), files.get(1), option));
+    }
+    return files.stream().findFirst();
   }
 
   private static List<Unchecked> unchecked(Requirements requirements) {

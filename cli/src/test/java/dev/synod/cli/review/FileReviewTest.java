@@ -180,6 +180,41 @@ class FileReviewTest {
   }
 
   @Test
+  void requirementsAreFoundInAnyReviewedDirectory() throws IOException {
+    String manifest = write("db.yaml", CLUSTER);
+    write("requirements.yaml", REQUIREMENTS);
+
+    assertThat(Synod.run("review", manifest, directory.toString()).status())
+        .isEqualTo(ExitStatus.VIOLATED);
+  }
+
+  @Test
+  void aListOfDatabasesNeedsItsRequirements() throws IOException {
+    write("databases.txt", "jdbc:postgresql://127.0.0.1:1/shop");
+
+    assertThat(review().err()).contains("requirements.yaml");
+  }
+
+  @Test
+  void anUnsupportedUrlIsNotRepeated() {
+    Synod.Outcome outcome = Synod.run("review", "r2dbc:postgresql://me:hunter2@127.0.0.1:1/shop");
+
+    assertThat(outcome.status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(outcome.toString()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void aJsonPatchInItsOwnFileIsApplied() throws IOException {
+    write("db.yaml", SAFE);
+    write("one.yaml", "- op: replace\n  path: /spec/instances\n  value: 5");
+    write(
+        "kustomization.yaml",
+        "resources: [db.yaml]\npatches: [{path: one.yaml, target: {kind: Cluster}}]");
+
+    assertThat(review("--json").out()).contains("instances is 5");
+  }
+
+  @Test
   void aCommentFitsIntoAPullRequest() throws IOException {
     write(
         "db.yaml",

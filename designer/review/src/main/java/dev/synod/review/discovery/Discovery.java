@@ -46,7 +46,8 @@ public final class Discovery {
       Pattern.compile(
           "\"(planned_values|root_module|resource_changes|lineage)\"\\s*:"
               + "|\"format_version\"\\s*:\\s*\"[\\d.]+\"\\s*(,\\s*\"terraform_version|})");
-  private static final Pattern MANIFEST = Pattern.compile("\\bapiVersion[\"']?\\s*:");
+  private static final Pattern MANIFEST =
+      Pattern.compile("(\\bapiVersion|(?m:^- op)|\"op)[\"']?\\s*:");
   private static final Pattern SERVICES =
       Pattern.compile("(?m)^\\s{0,4}[\"']?(services|include)[\"']?\\s*:");
   private static final Pattern CLOUD_TEMPLATE =
@@ -154,7 +155,8 @@ public final class Discovery {
     boolean known = false;
     for (Node document : documents) {
       if ((document.get("apiVersion").isPresent() && document.get("kind").isPresent())
-          || name(file).startsWith("kustomization.")) {
+          || name(file).startsWith("kustomization.")
+          || document.items().stream().anyMatch(patch -> patch.get("op").isPresent())) {
         manifests.add(document);
         known = true;
       } else if (name(file).contains("compose")
@@ -182,11 +184,12 @@ public final class Discovery {
     projects.forEach(
         (project, files) -> parts.add(ComposeReader.read(directoryOf(project), files)));
     for (Path directory : terraformDirectories) {
-      // A shared module has no plan of its own.
+      // The modules of a configuration have no plans of their own.
       boolean planned =
           plans.keySet().stream()
               .anyMatch(plan ->
-                  directoryOf(plan).equals(directory) || ("/" + directory).contains("/modules/"));
+                  directoryOf(plan).equals(directory)
+                      || directory.startsWith(plan.resolveSibling("modules")));
       if (!planned) {
         skip(directory, "Terraform source without a plan; " + PLAN_ADVICE);
       }

@@ -50,7 +50,7 @@ final class ClientChecks {
         .first("spring.mongodb.uri", "spring.data.mongodb.uri")
         .ifPresent(uri -> {
           Optional<Node> concern =
-              uri.text().startsWith(Profile.UNKNOWN) ? Optional.of(uri) : parameter(uri, "(?i)w");
+              parameter(uri, "(?i)w").or(() -> Optional.of(uri).filter(ClientChecks::hidesOptions));
           concern.ifPresent(value ->
               acknowledgments("MongoDB", hosts(uri), value, ClientRule.MONGODB_WRITE_CONCERN));
         });
@@ -102,11 +102,11 @@ final class ClientChecks {
                         prefix + ".data-source-properties." + name,
                         prefix + ".configuration.data-source-properties." + name));
     if (profile.first(prefix + ".druid.socket-timeout").isEmpty()) {
-      boolean hiddenOptions = url.text().matches("(?s).*[?&]" + Profile.UNKNOWN + ".*");
+
       socketTimeout(
           option
               .apply("socketTimeout")
-              .orElse(new Node.Scalar(url.location(), hiddenOptions ? Profile.UNKNOWN : "0")),
+              .orElse(new Node.Scalar(url.location(), hidesOptions(url) ? Profile.UNKNOWN : "0")),
           postgres);
     }
     // Other data sources are often meant for replicas.
@@ -119,7 +119,10 @@ final class ClientChecks {
         .forEach(value ->
             writers.add(
                 new WeakWriter(
-                    "PostgreSQL", hosts(url), add(ClientRule.ASYNCHRONOUS_COMMIT, value))));
+                    "PostgreSQL",
+                    hosts(url),
+                    add(ClientRule.ASYNCHRONOUS_COMMIT, value),
+                    !value.text().matches("(?is).*off.*"))));
   }
 
   private void socketTimeout(Node timeout, boolean inSeconds) {
@@ -172,12 +175,14 @@ final class ClientChecks {
         .keys("(?!spring\\.kafka\\.(producer|properties)).*kafka.*\\.(required)?acks")
         .forEach(key -> profile.first(key).ifPresent(acks::add));
     acks.forEach(value -> acknowledgments("Kafka", brokers, value, ClientRule.KAFKA_ACKS));
-    if (acks.isEmpty()
+    // The setting of one binding leaves the others at the default.
+    if (profile.keys("(?!.*bindings).*kafka.*acks").isEmpty()
         && !profile.keys("spring\\.cloud\\.stream\\.bindings\\..*(out|producer).*").isEmpty()) {
       profile
-          .first(profile.keys(BINDER + ".*").toArray(String[]::new))
+          .first(profile.keys("spring.cloud.stream.kafka.*|spring.kafka.*").toArray(String[]::new))
           .ifPresent(binder ->
-              writers.add(new WeakWriter("Kafka", brokers, add(ClientRule.BINDER_ACKS, binder))));
+              writers.add(
+                  new WeakWriter("Kafka", brokers, add(ClientRule.BINDER_ACKS, binder), true)));
     }
     profile
         .first(
@@ -197,7 +202,8 @@ final class ClientChecks {
     boolean unknown = value.text().contains(Profile.UNKNOWN);
     if (unknown || value.text().matches("[01]")) {
       writers.add(
-          new WeakWriter(engine, hosts, add(unknown ? ClientRule.UNKNOWN_SETTING : rule, value)));
+          new WeakWriter(
+              engine, hosts, add(unknown ? ClientRule.UNKNOWN_SETTING : rule, value), true));
     }
   }
 
@@ -205,6 +211,10 @@ final class ClientChecks {
     Risk risk = rule.at(at.location());
     risks.add(risk);
     return risk;
+  }
+
+  private static boolean hidesOptions(Node url) {
+    return url.text().matches("(?s)(.*[?&])?" + Profile.UNKNOWN + ".*");
   }
 
   private static Optional<Node> parameter(Node url, String name) {

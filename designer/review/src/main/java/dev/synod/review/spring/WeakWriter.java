@@ -3,6 +3,7 @@ package dev.synod.review.spring;
 import dev.synod.deployment.topology.Change;
 import dev.synod.deployment.topology.DataStore;
 import dev.synod.deployment.topology.Fact;
+import dev.synod.deployment.topology.Loss;
 import dev.synod.review.source.Risk;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,8 +12,9 @@ import java.util.stream.Stream;
  * A client that does not wait for replication, whatever its data store offers.
  *
  * @param hosts the servers to which it connects; empty if they are not known
+ * @param flushes whether it at least waits for the primary to flush a write, as the store does
  */
-record WeakWriter(String engine, List<String> hosts, Risk risk) {
+record WeakWriter(String engine, List<String> hosts, Risk risk, boolean flushes) {
 
   /** Weakens the stores that the client names. If it names none, it may use any of its engine. */
   List<DataStore> weaken(List<DataStore> stores) {
@@ -26,7 +28,7 @@ record WeakWriter(String engine, List<String> hosts, Risk risk) {
 
   private DataStore weaken(DataStore store, boolean certain) {
     Fact<Integer> before = store.acknowledgments();
-    if (before.possible().equals(List.of(1))) {
+    if (flushes && before.possible().equals(List.of(1))) {
       return store;
     }
     String client = "the client at " + risk.location();
@@ -36,10 +38,21 @@ record WeakWriter(String engine, List<String> hosts, Risk risk) {
             : Fact.unknown(
                 Stream.concat(Stream.of(1), before.possible().stream()).distinct().toList(),
                 client + " may write to this store without waiting for a replica");
+    Fact<Loss> unflushed =
+        flushes
+            ? store.unflushed()
+            : certain
+                ? Fact.of(Loss.RECENT, client + " commits asynchronously")
+                : Fact.unknown(
+                    List.of(Loss.NONE, Loss.RECENT), client + " may commit asynchronously");
     return store.toBuilder()
+        .unflushed(unflushed)
         .acknowledgments(after)
         .addChange(
-            new Change(risk.location(), risk.remedy(), changed -> changed.acknowledgments(before)))
+            new Change(
+                risk.location(),
+                risk.remedy(),
+                changed -> changed.acknowledgments(before).unflushed(store.unflushed())))
         .build();
   }
 

@@ -23,10 +23,9 @@ final class CommitSettings {
         && !argument.text().startsWith("default")
         && Facts.is(flushed, true)) {
       flushed =
-          Fact.of(
-              true,
-              "the parameter group is not in this file, and is assumed to keep commits"
-                  + " synchronous");
+          Fact.unknown(
+              Facts.EITHER,
+              "the parameter group, which can make commits asynchronous, is not in this file");
     }
     return this;
   }

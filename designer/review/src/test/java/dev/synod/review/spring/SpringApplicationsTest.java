@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.topology.DataStore;
 import dev.synod.deployment.topology.Fact;
 import dev.synod.deployment.topology.Location;
+import dev.synod.deployment.topology.Loss;
 import dev.synod.design.document.DocumentException;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Risk;
@@ -48,6 +49,8 @@ class SpringApplicationsTest {
           kafka-acks              | kafka.producer.acks=1
           ''                      | kafka.properties.acks=1;kafka.producer.acks=all
           binder-acks             | cloud.stream.kafka.binder.brokers=k;cloud.stream.bindings.a-out-0.destination=a
+          binder-acks             | cloud.stream.kafka.bindings.b.producer.configuration.acks=all;cloud.stream.bindings.a-out-0.destination=a
+          unknown-setting         | data.mongodb.uri=mongodb://db/a?${OPTIONS}
           kafka-idempotence       | kafka.producer.properties[enable.idempotence]=false
           kafka-auto-commit       | kafka.consumer.enableAutoCommit=true
           mongodb-write-concern   | data.mongodb.uri=mongodb://me:secret@db/a?w=1
@@ -104,6 +107,26 @@ class SpringApplicationsTest {
     Inventory found = review("application.yml", "spring.kafka.producer.acks: 1", kafka("a"));
 
     assertThat(found.stores().getFirst().acknowledgments().possible()).containsExactly(1, 2);
+  }
+
+  @Test
+  void asynchronousCommitsLoseWritesEvenOnASingleNode() throws DocumentException {
+    DataStore store =
+        DataStore.builder(
+                "db",
+                "PostgreSQL",
+                "Kubernetes",
+                Location.of("db.yaml"),
+                Fact.of(DataStore.Storage.ZONE))
+            .addName("db")
+            .build();
+    Inventory found =
+        review(
+            "application.yml",
+            "spring.datasource.url: jdbc:postgresql://db/a?options=-c%20synchronous_commit=off",
+            store);
+
+    assertThat(found.stores().getFirst().unflushed().possible()).containsExactly(Loss.RECENT);
   }
 
   private static DataStore kafka(String name) {

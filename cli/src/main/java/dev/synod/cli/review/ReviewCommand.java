@@ -203,7 +203,8 @@ public final class ReviewCommand implements Callable<Integer> {
         unchecked.stream().anyMatch(each -> !live.assumed().contains(each.subject()))
             || !report.open(Level.UNKNOWN).isEmpty()
             || !report.skipped().isEmpty();
-    return status(report, failOnRisk, live.strict() && incomplete);
+    boolean allSkipped = report.stores().isEmpty() && !report.skipped().isEmpty();
+    return status(report, failOnRisk, allSkipped || (live.strict() && incomplete));
   }
 
   private void print(Report report) {
@@ -293,7 +294,7 @@ public final class ReviewCommand implements Callable<Integer> {
             + " databases.txt to review"
             + inventory.skipped().stream()
                 .limit(DocumentException.MOST_NAMED)
-                .map(each -> "\n" + each.location() + ": " + each.reason())
+                .map(each -> ". Skipped " + each.location() + ": " + each.reason())
                 .collect(Collectors.joining()));
   }
 

@@ -215,6 +215,40 @@ class FileReviewTest {
   }
 
   @Test
+  void aReviewThatSkipsEveryStoreIsUnknown() throws IOException {
+    write("db.yaml", "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: custom}}");
+    write(
+        "terraform.tfstate",
+"""
+{"version": 4, "terraform_version": "1.9.0", "lineage": "a", "resources": [
+  {"mode": "managed", "type": "aws_db_instance", "name": "db",
+   "instances": [{"attributes": {"id": "db"}}]}]}
+""");
+
+    assertThat(review().status()).isEqualTo(ExitStatus.UNKNOWN);
+    assertThat(review().out()).contains("StatefulSet/custom", "lacks the resource's attributes");
+  }
+
+  @Test
+  void backupsOnASelfHostedEndpointMayBeLostWithTheZone() throws IOException {
+    write(
+        "db.yaml",
+        CLUSTER
+            +
+"""
+  backup:
+    barmanObjectStore: {destinationPath: "s3://a", endpointURL: "http://127.0.0.1:9000"}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata: {name: daily, namespace: shop}
+spec: {schedule: "0 0 0 * * *", cluster: {name: main}}
+""");
+
+    assertThat(json("json").at("/stores/0/failures/zone/loss").asString()).isEqualTo("unknown");
+  }
+
+  @Test
   void aCommentFitsIntoAPullRequest() throws IOException {
     write(
         "db.yaml",

@@ -30,7 +30,9 @@ public record BackupJob(String name, List<Container> containers, String schedule
               + "|redis)://(?:\\S*@)?+)([^\\s:/]+)");
   private static final Pattern BACKUP = Pattern.compile("(?i)backup|dump");
   private static final Pattern LOCAL_ENDPOINT =
-      Pattern.compile("minio|\\.svc\\b|https?://[\\w-]+(:|/|\\s|$)");
+      Pattern.compile(
+          "minio|\\.svc\\b|https?://([\\w-]+|[\\d.]+|[\\w.-]+\\.(local|lan|internal))"
+              + "(:|/|\\s|$)|https?://[\\w.-]+:(?!443\\b)\\d");
 
   /** Returns the failures that a backup survives on storage of the given kind. */
   public static Set<Failure> survivedOn(Storage storage) {

@@ -40,7 +40,9 @@ final class ServerRisks {
                   + ", because "
                   + volume.storage().evidence()
                   + ".",
-              "Mount a persistent volume at " + data.path() + "."));
+              "Mount a persistent volume at "
+                  + Remedies.directories(server.engine(), data.path())
+                  + "."));
     }
     if (volume.shared() && Values.least(server.workload().replicas()) > 1) {
       risks.add(

@@ -57,7 +57,8 @@ final class Workloads {
     Pods pods = new Pods(manifests, resource);
     List<Container> servers = pods.containers().stream().filter(Container::isServer).toList();
     if (servers.isEmpty()) {
-      if (resource.spec("volumeClaimTemplates").isPresent()
+      if (resource.node().get("kind").text().equals("StatefulSet")
+          || resource.spec("volumeClaimTemplates").isPresent()
           || pods.containers().stream().anyMatch(each -> keepsState(resource, each))) {
         skip(resource, "may store data, but does not run a known database image");
       }

@@ -45,6 +45,7 @@ final class PlanParser {
   /** The resources after the plan, those that it destroys, and what the file lacks. */
   record Contents(List<Resource> resources, List<Deletion> deletions, List<Skipped> skipped) {}
 
+  private final List<Skipped> skipped = new ArrayList<>();
   private final String file;
   private final JsonParser parser;
   private final Configuration configuration = new Configuration();
@@ -114,7 +115,6 @@ final class PlanParser {
       }
     }
     checkFormat();
-    List<Skipped> skipped = new ArrayList<>();
     if (header.path("errored").asBoolean(false)) {
       skipped.add(
           new Skipped(
@@ -261,9 +261,14 @@ final class PlanParser {
       instance
           .path("sensitive_attributes")
           .forEach(path -> sensitive.put(text(path.path(0), "value"), true));
-      if (!instance.has("deposed")) {
-        resources.put(
-            address, resource(address, entry, instance.path("attributes"), MISSING, sensitive));
+      JsonNode attributes = instance.path("attributes");
+      if (attributes.size() <= (attributes.has("id") ? 1 : 0)) {
+        skipped.add(
+            new Skipped(
+                new Location(file, 0, address),
+                "the state lacks the resource's attributes; refresh it"));
+      } else if (!instance.has("deposed")) {
+        resources.put(address, resource(address, entry, attributes, MISSING, sensitive));
       }
     }
   }

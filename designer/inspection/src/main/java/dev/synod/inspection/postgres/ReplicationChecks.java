@@ -152,7 +152,7 @@ final class ReplicationChecks {
               replication(row).required() > 0
                   ? "start the standby that synchronous_standby_names lists"
                   : "clone a standby with pg_basebackup, and once it streams, list it in"
-                        + " synchronous_standby_names");
+                      + " synchronous_standby_names");
     }
     PostgresReplication replication = replication(row);
     if (replication.synchronousStandbys() == 0) {

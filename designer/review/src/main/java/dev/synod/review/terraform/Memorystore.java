@@ -87,7 +87,7 @@ record Memorystore(Plan plan) {
         Facts.is(zones, 3)
             ? "Set replica_count = 1."
             : "Migrate to a cluster with a replica and zone_distribution_config.mode ="
-                  + " \"MULTI_ZONE\".");
+                + " \"MULTI_ZONE\".");
     Value persistence = cluster.get("persistence_config");
     Fact<String> mode = persistence.get("mode").oneOf("DISABLED", "RDB", "AOF");
     Fact<Loss> appended =

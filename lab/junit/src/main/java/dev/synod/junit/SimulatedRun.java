@@ -1,6 +1,5 @@
 package dev.synod.junit;
 
-import dev.synod.core.api.Internal;
 import dev.synod.junit.SimulatedTask.Exceptions;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.patterns.RunHost;
@@ -140,9 +139,7 @@ public final class SimulatedRun {
     return process;
   }
 
-  /** Makes a node that a framework integration has created available to the test. */
-  @Internal
-  public SimulatedProcess processOf(Node node) {
+  SimulatedProcess processOf(Node node) {
     SimulatedProcess process = new SimulatedProcess(this, threads, node);
     if (processes.putIfAbsent(node.name(), process) != null) {
       throw new IllegalArgumentException("the run already has a process named " + node.name());

@@ -60,7 +60,7 @@ final class Signatures {
             ClassWriter writer = new ClassWriter(0);
             new ClassReader(file)
                 .accept(
-                    new Visible(new ClassRemapper(writer, remapper)),
+                    new Visible(new ClassRemapper(writer, remapper), name),
                     ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
             found.put(renamed, writer.toByteArray());
           }
@@ -86,8 +86,11 @@ final class Signatures {
   /** Leaves out what others cannot name. */
   private static final class Visible extends ClassVisitor {
 
-    Visible(ClassVisitor next) {
+    private final String self;
+
+    Visible(ClassVisitor next, String self) {
       super(Opcodes.ASM9, next);
+      this.self = self;
     }
 
     @Override
@@ -96,7 +99,8 @@ final class Signatures {
     @Override
     public void visitInnerClass(
         String name, @Nullable String outer, @Nullable String inner, int access) {
-      if ((access & VISIBLE) != 0) {
+      // A class file also lists the nested classes that only its method bodies use.
+      if ((access & VISIBLE) != 0 && (self.equals(name) || self.equals(outer))) {
         super.visitInnerClass(name, outer, inner, access);
       }
     }

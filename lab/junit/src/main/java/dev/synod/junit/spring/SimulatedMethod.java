@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.Coverage;
+import dev.synod.junit.FrameworkProcesses;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.Node;
@@ -125,7 +126,7 @@ final class SimulatedMethod {
       String name = contexts.size() == 1 ? "application" : "instance " + each.number();
       Node node = new Node(threads, name, Node.Crash.UNWINDS);
       runs.add(InstanceRun.begin(threads, node, each, memory, settings));
-      instances.add(new Instance(each.context(), run.processOf(node)));
+      instances.add(new Instance(each.context(), FrameworkProcesses.add(run, node)));
       threads
           .resources()
           .onEnd(() -> {

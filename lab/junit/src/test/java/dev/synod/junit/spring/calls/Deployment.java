@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.synod.junit.Coverage;
+import dev.synod.junit.FrameworkProcesses;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
@@ -66,7 +67,7 @@ final class Deployment implements AutoCloseable {
           for (var context : contexts) {
             Node node = new Node(threads, "instance-" + processes.size(), Node.Crash.UNWINDS);
             hooks.forEach(hook -> hook.attach(node, context));
-            processes.add(run.processOf(node));
+            processes.add(FrameworkProcesses.add(run, node));
           }
           scenario.run(run);
         });

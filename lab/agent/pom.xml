@@ -79,7 +79,7 @@
               <relocations>
                 <relocation>
                   <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>synod.agent.asm</shadedPattern>
+                  <shadedPattern>dev.synod.agent.asm</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

@@ -23,6 +23,8 @@ class RulesTest {
         new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/"))
             .withImportOption(location -> !location.contains("-tests.jar"))
+            // The agent contains a relocated copy of ASM, which is not our code.
+            .withImportOption(location -> !location.contains("/dev/synod/agent/asm/"))
             .importPackages(ROOT);
   }
 

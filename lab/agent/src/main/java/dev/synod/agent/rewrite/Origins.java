@@ -31,7 +31,7 @@ final class Origins {
   private static final List<String> TOOLS =
       names(
           """
-          synod/agent/asm/ org/objectweb/asm/ org/jacoco/ com/intellij/rt/ jdk/internal/reflect/
+          dev/synod/agent/asm/ org/objectweb/asm/ org/jacoco/ com/intellij/rt/ jdk/internal/reflect/
           org/springframework/asm/ net/bytebuddy/jar/
           """);
 

@@ -18,8 +18,7 @@ public final class Synod {
   public static final Path EXAMPLES = Path.of("../examples");
 
   /** How far the work has come, which is said to those who wait for long. */
-  private static final Pattern PROGRESS =
-      Pattern.compile("(?m)^.*  (?:[\\d,]+ of [\\d,]+.*  \\d+ s|\\d+ s of [\\d,]+ s)\n");
+  private static final Pattern PROGRESS = Pattern.compile("(?m)^.*\\d s elapsed\\b.*\n");
 
   private Synod() {}
 

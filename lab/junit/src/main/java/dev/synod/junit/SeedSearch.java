@@ -44,7 +44,7 @@ final class SeedSearch {
     this.test = test;
     this.scope = scope;
     this.report = report;
-    this.progress = new Progress(report.name(), System::nanoTime, System.out::println);
+    this.progress = new Progress(report.name(), System::nanoTime, Simulation::printLine);
     this.code = new ReachableCode(scope.own());
   }
 

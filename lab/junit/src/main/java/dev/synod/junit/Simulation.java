@@ -181,7 +181,11 @@ public final class Simulation {
   /** Prints the result of a passing test method, for JUnit extensions. */
   @Internal
   public static void print(Class<?> testClass, String method, Coverage coverage) {
-    System.out.println(name(testClass, method) + " " + coverage);
+    printLine(name(testClass, method) + " " + coverage);
+  }
+
+  static void printLine(String line) {
+    System.out.println(line);
   }
 
   /** Runs the test as {@link #run} does, and returns its coverage instead of printing it. */

@@ -299,7 +299,8 @@ class LauncherTest {
 
   /** Those that tests of cloud services and rehearsals need. */
   private static final String OTHER_TOOLS =
-      "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping";
+      "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping"
+          + " promtool";
 
   @Test
   void allMissingToolsOfTheTestsAreInstalledAtOnceAndNoServiceIsLeftRunning() throws IOException {

@@ -47,7 +47,9 @@ public enum PatternFault {
   /** A replica of the store took over. */
   FAIL_OVER,
   /** An operation was lost in a failover, or in a restart if it did not have to be durable. */
-  LOST_WRITE;
+  LOST_WRITE,
+  /** A process ran an older version of the application than others. */
+  OLD_VERSION;
 
   /** In lower case with hyphens. */
   public String label() {

@@ -289,7 +289,8 @@ public final class StoreWorld {
           LOST_HINT,
           NO_THREAD,
           LATE_THREAD,
-          LOST_WRITE ->
+          LOST_WRITE,
+          OLD_VERSION ->
           throw new IllegalStateException(fault + " is not a point-in-time fault");
     }
   }

@@ -10,6 +10,7 @@ import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What all tests of scenarios ask of them. */
 public final class Campaigns {
@@ -61,6 +62,9 @@ public final class Campaigns {
           PatternFault.NO_LOGIN,
           PatternFault.CUT_OFF);
 
+  /** Faults that need a certain workload or store, and that their own tests look for. */
+  private static final List<PatternFault> SPECIAL = List.of(PatternFault.OLD_VERSION);
+
   public static void assertProcessesLackWhatTheyNeed(PatternTotals totals) {
     assertThat(totals.faults().keySet())
         .containsAll(SCARCITY.stream().map(PatternFault::label).toList());
@@ -88,7 +92,7 @@ public final class Campaigns {
     if (store != StoreModel.ASYNC) {
       occurred.remove(PatternFault.LOST_WRITE.label());
     }
-    for (PatternFault kind : SCARCITY) {
+    for (PatternFault kind : Stream.concat(SCARCITY.stream(), SPECIAL.stream()).toList()) {
       expected.remove(kind.label());
       occurred.remove(kind.label());
     }

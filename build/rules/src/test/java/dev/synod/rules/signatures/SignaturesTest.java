@@ -37,6 +37,7 @@ class SignaturesTest {
     "dev.synod.time",
     "dev.synod.partitioning",
     "dev.synod.junit",
+    "dev.synod.agent",
     "dev.synod.micrometer",
     "dev.synod.kafka",
     "dev.synod.spring",
@@ -50,7 +51,7 @@ class SignaturesTest {
   };
 
   @ParameterizedTest
-  @ValueSource(strings = {"61a0ad9", "af4c9a05", "4b79ef9e"})
+  @ValueSource(strings = {"61a0ad9", "af4c9a05", "4b79ef9e", "43871858"})
   void everythingThatWasReleasedIsStillThere(String commit) throws IOException {
     byte[] released = released(commit);
     List<String> names = names(released);
@@ -125,6 +126,8 @@ class SignaturesTest {
         new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .withImportOption(location -> !location.contains("-tests.jar"))
+                // The agent contains a relocated copy of ASM.
+                .withImportOption(location -> !location.contains("dev/synod/agent/asm/"))
                 .importPackages(LIBRARIES)
                 .stream()
                 .filter(SignaturesTest::isPublic)

@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
       "  list     Lists the queues or, with QUEUE, its dead letters.",
       "  show     Shows one task, and the dead letter that blocks it.",
       "  retry    Runs a dead letter or a waiting task now, with a new set of attempts.",
-      "  cancel   Cancels a dead letter or a waiting task, which unblocks its key.",
+      "  cancel   Cancels a dead letter, a waiting task, or a running task whose lease",
+      "           has expired, which unblocks its key.",
       "",
       "Without ID, retry and cancel apply to every task that matches --key, --reason, --blocking"
           + " and --state. Run list with the same options to preview the selection.",
@@ -251,9 +252,11 @@ public final class TaskCommand implements Callable<Integer> {
   }
 
   private void protectSagas(String name, TaskState selected) {
-    if (name.startsWith(SagaNames.PREFIX) && selected == TaskState.WAITING) {
+    if (name.startsWith(SagaNames.PREFIX)
+        && (selected == TaskState.WAITING || selected == TaskState.RUNNING)) {
       throw invalid(
-          "the waiting tasks in \"%s\" are the starts, signals and timers of sagas.".formatted(name)
+          "the %s tasks in \"%s\" are the starts, signals and timers of sagas."
+                  .formatted(Words.of(selected), name)
               + " Use 'saga skip' or 'saga cancel' instead.");
     }
   }

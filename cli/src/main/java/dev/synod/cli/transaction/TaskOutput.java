@@ -127,7 +127,9 @@ record TaskOutput(Terminal terminal, boolean json) {
     long selected = tally.applied() + tally.changed();
     terminal.line(tally.applied() + " of " + selected + " tasks were " + outcome);
     if (tally.changed() > 0) {
-      terminal.line("The others were skipped because they changed after they were read.");
+      terminal.line(
+          "The others were skipped because they changed after they were read, or are still"
+              + " leased.");
     }
   }
 

@@ -225,4 +225,25 @@ class TaskCommandTest {
     assertThat(Synod.run("task", "list", "--store", url, "--schema", "a;b").err())
         .startsWith("synod: --schema: Invalid schema name");
   }
+
+  @Test
+  void aTaskWhoseWorkerHasCrashedCanBeCanceled() throws Exception {
+    try (TaskStore store = create(h2())) {
+      Tasks<Mail> mails = TaskQueues.over(store).of("mail", Mail.class);
+      for (String id : List.of("live", "crashed")) {
+        store.transaction(connection -> mails.in(connection).add(id, new Mail("ann")));
+        Duration lease = id.equals("live") ? Duration.ofHours(1) : Duration.ZERO;
+        store.poll(new Poll("mail", List.of(), List.of(), lease, 1, 0));
+      }
+    }
+
+    out("cancel", "mail", "crashed", "--by", "ann");
+
+    assertThat(out("list", "mail", "--state", "canceled")).contains("crashed");
+    assertThat(error("cancel", "mail", "live", "--by", "ann")).contains("until its lease expires");
+    assertThat(out("cancel", "mail", "--all", "--state", "running", "--by", "ann"))
+        .contains("still leased");
+    assertThat(error("cancel", "saga/order", "--all", "--state", "running", "--by", "ann"))
+        .contains("timers of sagas");
+  }
 }

@@ -98,6 +98,14 @@ public final class RunTaskStore implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return calls.call(
+        "annotate task " + queue + "/" + lease.id(),
+        () -> server.annotate(queue, lease, note),
+        RunTaskStore::applied);
+  }
+
+  @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
     return calls.call(
         resolution + " task " + seen.queue() + "/" + seen.id(),

@@ -48,6 +48,14 @@ final class MemoryTask {
     return state == TaskState.RUNNING && token == lease.token();
   }
 
+  boolean permits(TaskStore.Resolution resolution, long now) {
+    return switch (state) {
+      case WAITING, DEAD -> true;
+      case RUNNING -> resolution == TaskStore.Resolution.CANCEL && time <= now;
+      case COMPLETED, CANCELED -> false;
+    };
+  }
+
   /** Returns the task as the given transaction, or any other if null, sees it. */
   StoredTask seenBy(@Nullable MemoryTransaction reader, long now) {
     TaskState seen = reader != null && reader.equals(writer) ? pending : state;

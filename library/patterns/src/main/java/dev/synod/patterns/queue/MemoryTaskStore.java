@@ -193,6 +193,15 @@ public final class MemoryTaskStore implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return locked(() -> {
+      Optional<MemoryTask> held = row(null, queue, lease.id()).filter(row -> row.isHeldBy(lease));
+      held.ifPresent(row -> row.note = note);
+      return held.isPresent();
+    });
+  }
+
+  @Override
   public <R> R transaction(TransactionWork<R> work) throws Exception {
     try (Connection connection = connect()) {
       R result = work.run(connection);
@@ -265,7 +274,7 @@ public final class MemoryTaskStore implements TaskStore {
             row(null, seen.queue(), seen.id())
                 .filter(row -> row.writer == null && row.sequence == seen.sequence())
                 .filter(row -> row.state == seen.state() && row.token == seen.token())
-                .filter(row -> row.state == TaskState.WAITING || row.state == TaskState.DEAD)
+                .filter(row -> row.permits(resolution, now()))
                 .map(row -> resolve(row, resolution, note))
                 .orElse(false));
     locked(() -> listeners(seen.queue())).forEach(Runnable::run);

@@ -57,6 +57,23 @@ public interface TaskStore extends AutoCloseable {
    */
   boolean complete(Connection connection, String queue, TaskLease lease);
 
+  /**
+   * Replaces the note of a claimed task, without ending the claim.
+   *
+   * @param note at most 1,000 characters
+   * @return false if the token is no longer valid, or if the store does not support this method
+   */
+  default boolean annotate(String queue, TaskLease lease, String note) {
+    return false;
+  }
+
+  /**
+   * Asks the server to cancel the statement that another thread is running on a connection. Call it
+   * before {@link Connection#abort}, after which PostgreSQL would otherwise keep the statement's
+   * locks until it ends. The other stores do nothing.
+   */
+  default void cancelStatement(Connection connection) {}
+
   /** Runs work in a new transaction, which commits if the work returns and rolls back otherwise. */
   <R> R transaction(TransactionWork<R> work) throws Exception;
 
@@ -98,11 +115,13 @@ public interface TaskStore extends AutoCloseable {
   List<StoredTask> list(String queue, TaskState state, long after, int limit);
 
   /**
-   * Applies an operator's decision to a task that is waiting or dead-lettered.
+   * Applies an operator's decision to a task that is waiting or dead-lettered. A running task can
+   * be canceled if its lease has expired, which invalidates its token.
    *
    * @param seen the task as the operator saw it
    * @param note who decided and why, stored as the task's {@link StoredTask#note}
-   * @return false if the task's state or token has changed since it was read
+   * @return false if the task's state or token has changed since it was read, or if its lease has
+   *     been renewed
    */
   boolean resolve(StoredTask seen, Resolution resolution, String note);
 

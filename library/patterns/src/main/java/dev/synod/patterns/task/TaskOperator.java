@@ -80,6 +80,13 @@ public final class TaskOperator {
           task.note());
     }
 
+    /** Returns whether the task is a dead letter, is waiting, or has a lease that has expired. */
+    public boolean isCancelable() {
+      return state == TaskState.DEAD
+          || state == TaskState.WAITING
+          || (state == TaskState.RUNNING && dueIn.isZero());
+    }
+
     /** Returns an opaque value that changes when the task changes state or is claimed again. */
     public String version() {
       return sequence + "-" + fencingToken + "-" + word(state);
@@ -102,7 +109,8 @@ public final class TaskOperator {
    * The result of an action on many tasks.
    *
    * @param applied the number of tasks that were retried or canceled
-   * @param changed the number of tasks that were skipped because they changed during the action
+   * @param changed the number of tasks that were skipped because they changed during the action, or
+   *     were still leased
    * @param isComplete false if the limit was reached while more tasks matched
    */
   public record Tally(long applied, long changed, boolean isComplete) {}
@@ -199,10 +207,19 @@ public final class TaskOperator {
   }
 
   /**
-   * Cancels a dead letter or a waiting task, which unblocks its key. Earlier attempts may have had
-   * an effect. See {@link #retry} for the parameters, result and exceptions.
+   * Cancels a dead letter, a waiting task, or a running task whose lease has expired, which
+   * unblocks its key. Earlier attempts may have had an effect, and a paused worker may continue its
+   * attempt, but cannot complete the task. See {@link #retry} for the parameters and result.
+   *
+   * @throws IllegalArgumentException if {@code who} is blank, or the task is still leased or has
+   *     finished
    */
   public boolean cancel(Case task, String who) {
+    if (task.state() == TaskState.RUNNING && !task.isCancelable()) {
+      throw new IllegalArgumentException(
+          "cannot cancel a running task until its lease expires, in %s s unless its worker renews it"
+              .formatted(task.dueIn().minusNanos(1).toSeconds() + 1));
+    }
     return resolve(task, Resolution.CANCEL, who);
   }
 
@@ -263,7 +280,8 @@ public final class TaskOperator {
       throw new IllegalArgumentException(
           "cannot %s a task: the operator's name is required".formatted(word(resolution)));
     }
-    if (state != TaskState.DEAD && state != TaskState.WAITING) {
+    boolean endsClaim = state == TaskState.RUNNING && resolution == Resolution.CANCEL;
+    if (state != TaskState.DEAD && state != TaskState.WAITING && !endsClaim) {
       throw new IllegalArgumentException(
           "cannot %s a %s task, only a dead letter or a waiting task"
               .formatted(word(resolution), word(state)));

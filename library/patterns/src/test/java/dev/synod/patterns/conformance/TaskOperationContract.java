@@ -120,6 +120,43 @@ public interface TaskOperationContract extends TaskStoreUnderTest {
     assertUnresolvable(unclaimed);
   }
 
+  private TaskLease claimAndExpire(String id) {
+    TaskLease lease = poll(1, SHORT).claimed().getFirst().lease();
+    await("the lease expires", () -> stored(id).dueIn().isZero());
+    return lease;
+  }
+
+  @Test
+  default void cancelingATaskWithAnExpiredLeaseReleasesItsKeyAndFencesItsWorker() {
+    add(task("a", "key"), task("b", "key"));
+    TaskLease lease = claimOnly("a");
+    renew(lease, SHORT);
+    await("the lease expires", () -> stored("a").dueIn().isZero());
+
+    assertThat(store().resolve(stored("a"), TaskStore.Resolution.RETRY, "ann")).isFalse();
+    assertThat(store().resolve(stored("a"), TaskStore.Resolution.CANCEL, "ann")).isTrue();
+
+    assertThat(renew(lease, LONG)).containsExactly(lease);
+    assertThat(complete(lease)).isFalse();
+    assertThat(settle(new Settlement.Retry(lease, SHORT, "late"))).containsExactly(lease);
+    assertThat(stored("a")).extracting("state", "note").containsExactly(TaskState.CANCELED, "ann");
+    claimOnly("b");
+    assertThat(store().cleanUp(QUEUE, Duration.ZERO, 9)).isOne();
+  }
+
+  @Test
+  default void anExpiredLeaseThatIsTakenOverOrRenewedPreventsTheCancellation() {
+    add(task("a"));
+    claimAndExpire("a");
+    StoredTask first = stored("a");
+    TaskLease lease = claimAndExpire("a");
+    assertUnresolvable(first);
+
+    StoredTask second = stored("a");
+    assertThat(renew(lease, LONG)).isEmpty();
+    assertUnresolvable(second);
+  }
+
   private void assertUnresolvable(StoredTask seen) {
     for (TaskStore.Resolution resolution : TaskStore.Resolution.values()) {
       assertThat(store().resolve(seen, resolution, "outdated")).isFalse();
@@ -145,5 +182,20 @@ public interface TaskOperationContract extends TaskStoreUnderTest {
     }
     watch.close();
     claimOnly("b");
+  }
+
+  @Test
+  default void onlyTheHolderOfAClaimCanAnnotateItsTask() {
+    add(task("a"));
+    TaskLease first = claimOnly("a");
+    assertThat(store().annotate("other", first, "elsewhere")).isFalse();
+    assertThat(store().annotate(QUEUE, first, "it's €")).isTrue();
+    assertThat(store().annotate(QUEUE, first, "it's €")).isTrue();
+    assertThat(settle(new Settlement.Postponed(first, Duration.ZERO))).isEmpty();
+
+    assertThat(store().annotate(QUEUE, first, "settled")).isFalse();
+    awaitOnly("a");
+    assertThat(store().annotate(QUEUE, first, "taken over")).isFalse();
+    assertThat(stored("a").note()).isEqualTo("it's €");
   }
 }

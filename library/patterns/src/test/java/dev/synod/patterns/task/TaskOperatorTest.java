@@ -205,4 +205,24 @@ class TaskOperatorTest {
     assertThat(operator.payload(find("text"))).contains("Grüße");
     assertThat(operator.payload(find("corrupt"))).contains("\\xffa\\x00");
   }
+
+  @Test
+  void runningTasksCanBeCanceledOnlyAfterTheirLeasesHaveExpired() throws Exception {
+    for (String id : List.of("a", "b", "live")) {
+      add(id, null);
+    }
+    poll(List.of(), 2);
+    now.addAndGet(Duration.ofSeconds(30).toNanos());
+    poll(List.of(), 1);
+    now.addAndGet(Duration.ofSeconds(30).toNanos());
+
+    assertThat(operator.cancel(find("a"), "ann")).isTrue();
+    assertThat(operator.cancelAll(TaskFilter.of("mail", TaskState.RUNNING), 9, "ann"))
+        .isEqualTo(new TaskOperator.Tally(1, 1, true));
+
+    assertThat(find("b").state()).isEqualTo(TaskState.CANCELED);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> operator.cancel(find("live"), "ann"))
+        .withMessageContaining("cannot cancel a running task until its lease expires, in 30 s");
+  }
 }

@@ -100,6 +100,16 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return table.store().annotate(queue, lease, note);
+  }
+
+  @Override
+  public void cancelStatement(Connection connection) {
+    table.store().cancelStatement(connection);
+  }
+
+  @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
     return table.store().resolve(seen, resolution, note);
   }

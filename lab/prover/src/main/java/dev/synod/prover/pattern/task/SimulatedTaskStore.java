@@ -156,6 +156,11 @@ final class SimulatedTaskStore implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return change("annotate " + lease.id(), () -> table.annotate(queue, lease, note));
+  }
+
+  @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
     return change("resolve " + seen.id(), () -> table.resolve(seen, resolution, note));
   }

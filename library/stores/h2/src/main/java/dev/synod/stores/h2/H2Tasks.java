@@ -206,6 +206,11 @@ public final class H2Tasks implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return own("annotate a task", session -> H2Poll.TABLE.annotate(session, queue, lease, note));
+  }
+
+  @Override
   public <R> R transaction(TransactionWork<R> work) throws Exception {
     return calls.transaction(work);
   }

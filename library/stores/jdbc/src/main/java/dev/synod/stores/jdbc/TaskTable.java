@@ -161,10 +161,22 @@ public record TaskTable(String now, String payload, String hint, String bySequen
         .formatted(bySequence, leaving(TaskState.CANCELED));
   }
 
+  /** Replaces the note of a claimed task, and returns whether the token is valid. */
+  public boolean annotate(Connection connection, String queue, TaskLease lease, String note)
+      throws SQLException {
+    String held = " where seq = ? and token = ? and queue = ? and state = 'RUNNING'";
+    String update = "update " + bySequence + " set note = ?" + held;
+    String select = "select 1 from " + bySequence + held;
+    // With useAffectedRows, a driver does not count a row that already has this note.
+    return Sql.update(connection, update, note, lease.sequence(), lease.token(), queue) > 0
+        || !Sql.numbers(connection, select, lease.sequence(), lease.token(), queue).isEmpty();
+  }
+
   /** Applies an operator's decision. */
   public boolean resolve(Connection connection, StoredTask seen, Resolution resolution, String note)
       throws SQLException {
-    if (seen.state() != TaskState.WAITING && seen.state() != TaskState.DEAD) {
+    boolean endsClaim = seen.state() == TaskState.RUNNING && resolution == Resolution.CANCEL;
+    if (seen.state() != TaskState.WAITING && seen.state() != TaskState.DEAD && !endsClaim) {
       return false;
     }
     String change =
@@ -176,8 +188,8 @@ public record TaskTable(String now, String payload, String hint, String bySequen
           case CANCEL -> leaving(TaskState.CANCELED);
         };
     String sql =
-        "update %s set %s, note = ? where seq = ? and state = ? and token = ?"
-            .formatted(bySequence, change);
+        "update %s set %s, note = ? where seq = ? and state = ? and token = ?%s"
+            .formatted(bySequence, change, endsClaim ? " and due_at <= " + now : "");
     return Sql.update(connection, sql, note, seen.sequence(), seen.state(), seen.token()) > 0;
   }
 }

@@ -296,6 +296,11 @@ public final class MariadbTasks implements TaskStore {
   }
 
   @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return own("annotate a task", session -> TABLE.annotate(session, queue, lease, note));
+  }
+
+  @Override
   public <R> R transaction(TransactionWork<R> work) throws Exception {
     return calls.transaction(work);
   }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.postgresql.PGConnection;
 
 /**
  * Task queues in PostgreSQL 14 or later. Create the table first, with {@link PostgresTaskSchema} or
@@ -158,6 +159,22 @@ public final class PostgresTasks implements TaskStore {
   @Override
   public boolean complete(Connection connection, String queue, TaskLease lease) {
     return session.joined("complete a task", connection, c -> TaskRows.complete(c, queue, lease));
+  }
+
+  @Override
+  public boolean annotate(String queue, TaskLease lease, String note) {
+    return session.readCommitted("annotate a task", c -> TaskRows.annotate(c, queue, lease, note));
+  }
+
+  @Override
+  public void cancelStatement(Connection connection) {
+    try {
+      if (connection.isWrapperFor(PGConnection.class)) {
+        connection.unwrap(PGConnection.class).cancelQuery();
+      }
+    } catch (SQLException failure) {
+      throw PostgresDialect.ERRORS.failed("cancel a statement", failure);
+    }
   }
 
   @Override

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of the functions in {@code tasks.sql}, except for the poll. */
+/**
+ * The calls of the functions in {@code tasks.sql}, except for the poll. What the released functions
+ * cannot do is a plain statement, which needs no migration.
+ */
 final class TaskRows {
   private static final int MAX_BATCH_TASKS = 1_000;
   private static final int MAX_BATCH_BYTES = 8 << 20;
@@ -49,6 +52,15 @@ final class TaskRows {
   private static final String ADD_ALL =
       "select synod_task_add(q, id, key, payload, delay)"
           + " from unnest(?::text[], ?, ?, ?, ?) r(q, id, key, payload, delay)";
+
+  private static final String CLAIMED = " where queue = " + QUEUE + " and id = ? and token = ?";
+  private static final String ANNOTATE =
+      "update synod_task set note = ?" + CLAIMED + " and lease_end is not null";
+  private static final String CANCEL_EXPIRED =
+      "update synod_task set note = ?, state = 3, turn = null, listed = ordering_key is not null,"
+          + " due_at = clock_timestamp(), lease_end = null"
+          + CLAIMED
+          + " and lease_end <= clock_timestamp()";
 
   private TaskRows() {}
 
@@ -133,6 +145,9 @@ final class TaskRows {
 
   static boolean resolve(Connection connection, StoredTask seen, Resolution resolution, String note)
       throws SQLException {
+    if (seen.state() == TaskState.RUNNING && resolution == Resolution.CANCEL) {
+      return change(connection, CANCEL_EXPIRED, note, seen.queue(), seen.id(), seen.token());
+    }
     return (seen.state() == TaskState.WAITING || seen.state() == TaskState.DEAD)
         && isTrue(
             connection,
@@ -144,6 +159,18 @@ final class TaskRows {
             code(seen.state()),
             resolution == Resolution.RETRY,
             note);
+  }
+
+  static boolean annotate(Connection connection, String queue, TaskLease lease, String note)
+      throws SQLException {
+    return change(connection, ANNOTATE, note, queue, lease.id(), lease.token());
+  }
+
+  /** Updates one task in an open transaction, with the settings of {@code synod_task_resolve}. */
+  private static boolean change(Connection connection, String sql, Object... parameters)
+      throws SQLException {
+    Sql.update(connection, "set local enable_seqscan = off; set local lock_timeout = '2s'");
+    return Sql.update(connection, sql, parameters) > 0;
   }
 
   static int cleanUp(Connection connection, String queue, Duration retention, int limit)

@@ -1,11 +1,16 @@
 package dev.synod.stores.postgres;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class PostgresTasksTest implements TaskStoreContract {
   private final PostgresTasks store = open();
@@ -33,5 +38,23 @@ class PostgresTasksTest implements TaskStoreContract {
   @Override
   public boolean notifies() {
     return true;
+  }
+
+  @Test
+  void aStatementOfAnotherThreadCanBeCanceled() throws Exception {
+    // A late cancellation must not reach the next user of a pooled connection.
+    try (Connection connection = SharedEngine.engine().dataSource().getConnection()) {
+      FutureTask<?> hung = new FutureTask<>(() -> Sql.numbers(connection, "select pg_sleep(100)"));
+      Thread.ofPlatform().start(hung);
+
+      await(
+          "the statement ends",
+          () -> {
+            store.cancelStatement(connection);
+            return hung.isDone();
+          });
+
+      assertThatThrownBy(hung::get).hasMessageContaining("canceling statement");
+    }
   }
 }

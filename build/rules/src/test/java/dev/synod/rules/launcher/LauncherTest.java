@@ -305,7 +305,7 @@ class LauncherTest {
 
   /** Those that tests of cloud services and rehearsals need. */
   private static final String OTHER_TOOLS =
-      "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping"
+      "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping strace"
           + " promtool";
 
   @Test
@@ -316,7 +316,7 @@ class LauncherTest {
 
     String packages =
         "etcd-server etcd-client mariadb-server-core pgbouncer mariadb-client-core awscli nodejs"
-            + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping";
+            + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping strace";
     assertThat(run.errors()).isEqualTo("synod: installing " + packages + " for the tests ...\n");
     assertThat(packagesLog().lines())
         .hasSize(10)

@@ -1,5 +1,6 @@
 package dev.synod.stores.etcd;
 
+import dev.synod.testing.DiskStall;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.DeleteOption;
@@ -182,6 +183,12 @@ public final class EtcdCluster implements AutoCloseable {
       LockSupport.parkNanos(20_000_000);
     }
     throw new AssertionError("no leader; see " + folder);
+  }
+
+  /** Blocks the writes to the WAL of a server. */
+  DiskStall stallLog(int index) {
+    return DiskStall.of(
+        nodes.get(index).process.children().toList(), folder.resolve("n" + index + "/member/wal"));
   }
 
   /** SIGKILL. */

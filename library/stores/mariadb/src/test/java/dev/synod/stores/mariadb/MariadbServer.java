@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.testing.DiskStall;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -253,6 +254,17 @@ public final class MariadbServer implements AutoCloseable {
     } catch (SQLException failure) {
       throw new AssertionError(failure);
     }
+  }
+
+  /** Blocks the writes to the redo log. */
+  DiskStall stallLog() {
+    return DiskStall.of(
+        process.children().toList(),
+        data().resolve(mysql == null ? "ib_logfile0" : "#innodb_redo"));
+  }
+
+  Path data() {
+    return folder.resolve("data");
   }
 
   void killAndRestart() {

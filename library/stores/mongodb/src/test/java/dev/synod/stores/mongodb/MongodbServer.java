@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
+import dev.synod.testing.DiskStall;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -125,6 +126,11 @@ public final class MongodbServer implements AutoCloseable {
       throw new UncheckedIOException(failure);
     }
     await(() -> admin(new Document("ping", 1)).containsKey("ok"));
+  }
+
+  /** Blocks the writes to the journal. */
+  DiskStall stallLog() {
+    return DiskStall.of(shell.children().toList(), folder.resolve("journal"));
   }
 
   /** SIGKILL. */

@@ -1,5 +1,6 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.testing.DiskStall;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -102,11 +104,20 @@ public final class PostgresEngine implements AutoCloseable {
 
   /** Kills every process of the server, as a crash of the machine would. */
   public void kill() {
+    postmaster().ifPresent(PostgresEngine::kill);
+  }
+
+  /** Blocks the writes to the WAL. */
+  DiskStall stallLog() {
+    return DiskStall.of(List.of(postmaster().orElseThrow()), folder.resolve("data/pg_wal"));
+  }
+
+  private Optional<ProcessHandle> postmaster() {
     try {
       List<String> lines = Files.readAllLines(folder.resolve("data").resolve("postmaster.pid"));
-      ProcessHandle.of(Long.parseLong(lines.getFirst().strip())).ifPresent(PostgresEngine::kill);
+      return ProcessHandle.of(Long.parseLong(lines.getFirst().strip()));
     } catch (IOException notRunning) {
-      // It has been stopped.
+      return Optional.empty();
     }
   }
 

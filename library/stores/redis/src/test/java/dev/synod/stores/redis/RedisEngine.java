@@ -1,5 +1,6 @@
 package dev.synod.stores.redis;
 
+import dev.synod.testing.DiskStall;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
@@ -191,6 +192,11 @@ public final class RedisEngine implements AutoCloseable {
       throw new UncheckedIOException(failure);
     }
     awaitAnswer();
+  }
+
+  /** Blocks the writes to the append-only file. */
+  DiskStall stallLog() {
+    return DiskStall.of(List.of(process.toHandle()), folder.resolve("appendonlydir"));
   }
 
   /** Ends the process with SIGKILL. */

@@ -1,5 +1,6 @@
 package dev.synod.stores.zookeeper;
 
+import dev.synod.testing.DiskStall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -146,6 +147,11 @@ public final class ZooKeeperEngine implements AutoCloseable {
   public void killAndRestart() {
     kill();
     restart();
+  }
+
+  /** Blocks the writes to the transaction log. */
+  DiskStall stallLog() {
+    return DiskStall.of(List.of(process.toHandle()), folder.resolve("data"));
   }
 
   /** Ends the process with SIGKILL. */

@@ -41,7 +41,7 @@ record FaultPlan(
   /**
    * Draws the faults of a seed.
    *
-   * @param store whose replica may take over, or be away
+   * @param store whose replica may take over or be away, or whose only disk may stall
    * @param starves whether processes may lack threads, processors, logins and timely answers
    */
   static FaultPlan draw(Prng random, long healNanos, StoreModel store, boolean starves) {
@@ -64,6 +64,9 @@ record FaultPlan(
     if (store == StoreModel.SYNC) {
       draw.schedule(PatternFault.STANDBY_AWAY, 1, LEASE_NANOS, 3 * LEASE_NANOS);
       draw.loseThePrimaryWhileAlone();
+    }
+    if (store == StoreModel.SINGLE) {
+      draw.split("disk").stallTheDisk();
     }
     if (starves) {
       starve(draw.split("threads"));
@@ -107,6 +110,18 @@ record FaultPlan(
         long at = random.between(0, healNanos - mostNanos);
         int process = (int) random.between(0, processes - 1);
         scheduled.add(new ScheduledFault(kind, at, process, random.between(leastNanos, mostNanos)));
+      }
+    }
+
+    /** Half of the stalls end in a crash, late enough for clients to have retried. */
+    void stallTheDisk() {
+      schedule(PatternFault.DISK_STALL, 1, LEASE_NANOS / 2, 3 * LEASE_NANOS / 2);
+      for (ScheduledFault stall : List.copyOf(scheduled)) {
+        if (stall.kind() == PatternFault.DISK_STALL && random.chance(500_000)) {
+          long tenth = stall.lengthNanos() / 10;
+          long crash = stall.atNanos() + random.between(6 * tenth, 9 * tenth);
+          scheduled.add(new ScheduledFault(PatternFault.STORE_RESTART, crash, 0, tenth));
+        }
       }
     }
 

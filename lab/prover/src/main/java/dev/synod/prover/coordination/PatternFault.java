@@ -38,6 +38,8 @@ public enum PatternFault {
   NO_LOGIN,
   /** The store restarted, and kept only the writes that had to be durable. */
   STORE_RESTART,
+  /** The store's disk stalled, so commits were visible before they were durable. */
+  DISK_STALL,
   /** The store's clock was set back, and stood still until it caught up. */
   STORE_CLOCK_STEP,
   /** A change notification was lost. */
@@ -46,7 +48,7 @@ public enum PatternFault {
   STANDBY_AWAY,
   /** A replica of the store took over. */
   FAIL_OVER,
-  /** An operation was lost in a failover, or in a restart if it did not have to be durable. */
+  /** An operation was lost in a failover, or in a restart if it was not durable. */
   LOST_WRITE,
   /** A process ran an older version of the application than others. */
   OLD_VERSION;

@@ -1,5 +1,8 @@
 package dev.synod.prover.coordination;
 
+import static dev.synod.prover.coordination.TraceText.millis;
+import static dev.synod.prover.coordination.TraceText.words;
+
 import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Mutation;
@@ -10,7 +13,6 @@ import dev.synod.patterns.store.Stored;
 import dev.synod.simulator.LocalClock;
 import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.Scheduler;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ public final class StoreEngine {
   /** The keys with commits that wait for the synchronous standby. Nobody sees these commits. */
   private final Map<String, Runnable> waiting = new LinkedHashMap<>();
 
-  private final ArrayDeque<Unforced> unforced = new ArrayDeque<>();
+  private final StoreDisk disk;
   private Map<String, Stored> rows = new TreeMap<>();
   private LocalClock clock;
   private long lastRevision;
@@ -69,9 +71,6 @@ public final class StoreEngine {
   /** The last writer of a key, and when it wrote. */
   private record Claimed(String who, long atNanos) {}
 
-  /** A write that a restart loses, and the previous entry. */
-  private record Unforced(Stored written, Optional<Stored> last) {}
-
   /**
    * An empty store.
    *
@@ -84,6 +83,7 @@ public final class StoreEngine {
     this.trace = trace;
     this.random = random;
     this.changed = changed;
+    disk = new StoreDisk(scheduler::now);
     longestLagNanos = random.between(1, 2_000) * MILLI;
     clock = clock();
   }
@@ -106,7 +106,7 @@ public final class StoreEngine {
   }
 
   /**
-   * Applies an operation; empty if the store is down, or does not answer without its standby.
+   * Applies an operation; empty if the store is down, or waits for its disk or its standby.
    *
    * @param forced whether it is durable, with all before it
    */
@@ -125,11 +125,15 @@ public final class StoreEngine {
             } else {
               commit.run();
             }
+            if (forced && disk.isFlushing()) {
+              yield new Result.Unknown("visible, but waiting for the disk");
+            }
             yield waiting.containsKey(next.key())
                 ? new Result.Unknown("waiting for the standby")
                 : new Result.Applied(next.entry(nowMicros));
           }
-          case Stored.Decision.Answer(Result answer) -> answer;
+          case Stored.Decision.Answer(Result answer) ->
+              awaitsFlush(forced) ? new Result.Unknown("waiting for the disk") : answer;
         };
     trace.note(NAME, () -> "%s %s: %s".formatted(who, words(operation), words(result)));
     return result instanceof Result.Unknown ? Optional.empty() : Optional.of(result);
@@ -138,8 +142,8 @@ public final class StoreEngine {
   /** Sends a change, with all before it, and commits when the standby has it. */
   private void commitOnStandby(Stored next, Runnable commit) {
     lastRevision = Math.max(lastRevision, next.revision());
-    while (!unforced.isEmpty()) {
-      standby.send(scheduler.now(), unforced.removeLast().written(), () -> {});
+    for (StoreDisk.Write earlier : disk.takeUnflushed()) {
+      standby.send(scheduler.now(), earlier.written(), () -> {});
     }
     waiting.put(next.key(), commit);
     standby.send(scheduler.now(), next, () -> commitWaiting(next.key()));
@@ -170,10 +174,8 @@ public final class StoreEngine {
     lastRevision = Math.max(lastRevision, next.revision());
     if (model == StoreModel.ASYNC) {
       standby.send(scheduler.now() + random.between(0, longestLagNanos), next, () -> {});
-    } else if (forced) {
-      unforced.clear();
     } else {
-      unforced.push(new Unforced(next, Optional.ofNullable(last)));
+      disk.append(new StoreDisk.Write(next, Optional.ofNullable(last)), forced);
     }
   }
 
@@ -197,7 +199,7 @@ public final class StoreEngine {
 
   /** Reads an entry; empty like {@link #apply}. */
   public Optional<Optional<Entry>> read(String key, boolean forced) {
-    if (isSilent(forced)) {
+    if (isSilent(forced) || awaitsFlush(forced)) {
       return Optional.empty();
     }
     long nowMicros = nowMicros();
@@ -207,7 +209,7 @@ public final class StoreEngine {
   /** Reads the matching entries in an order; empty like {@link #apply}. */
   Optional<List<Entry>> scan(
       Predicate<Entry> which, Comparator<Stored> order, int limit, boolean forced) {
-    if (isSilent(forced)) {
+    if (isSilent(forced) || awaitsFlush(forced)) {
       return Optional.empty();
     }
     long nowMicros = nowMicros();
@@ -239,9 +241,9 @@ public final class StoreEngine {
         && claimed.atNanos() >= sinceNanos;
   }
 
-  /** Deletes expired entries; empty if the store is down, or its synchronous standby is away. */
+  /** Deletes expired entries; empty if the store is down, or waits for its disk or its standby. */
   Optional<Integer> cleanUp(int limit) {
-    if (isSilent(true) || !standby.isHere(scheduler.now())) {
+    if (isSilent(true) || disk.isFlushing() || !standby.isHere(scheduler.now())) {
       return Optional.empty();
     }
     long nowMicros = nowMicros();
@@ -282,6 +284,22 @@ public final class StoreEngine {
     return forced && unconfirmed;
   }
 
+  /** An answer that writes nothing must not reveal a commit that a crash can still undo. */
+  private boolean awaitsFlush(boolean forced) {
+    return forced && disk.isFlushing();
+  }
+
+  /** Stalls the disk for a span, or until the next restart. */
+  void stallDisk(long lengthNanos) {
+    disk.stall(lengthNanos);
+    trace.fault(PatternFault.DISK_STALL, NAME, () -> millis(lengthNanos));
+  }
+
+  /** When the latest stall of the disk ends, in virtual time; 0 if there has been none. */
+  public long diskStalledUntil() {
+    return disk.stalledUntil();
+  }
+
   /** Cuts the synchronous standby off for a span. */
   void loseStandby(long lengthNanos) {
     standby.leaveUntil(scheduler.now() + lengthNanos);
@@ -295,11 +313,10 @@ public final class StoreEngine {
   public void restart(long lengthNanos) {
     awayUntil = Math.max(awayUntil, scheduler.now() + lengthNanos);
     trace.fault(PatternFault.STORE_RESTART, NAME, () -> millis(lengthNanos));
-    while (!unforced.isEmpty()) {
-      Unforced lost = unforced.pop();
+    for (StoreDisk.Write lost : disk.crash()) {
       trace.fault(PatternFault.LOST_WRITE, NAME, () -> words(lost.written()));
       rows.remove(lost.written().key());
-      lost.last().ifPresent(last -> rows.put(last.key(), last));
+      lost.replaced().ifPresent(last -> rows.put(last.key(), last));
     }
     List.copyOf(waiting.keySet()).forEach(this::commitWaiting);
     unconfirmed = model == StoreModel.SYNC;
@@ -339,7 +356,7 @@ public final class StoreEngine {
       trace.fault(PatternFault.LOST_WRITE, NAME, () -> words(lost));
     }
     waiting.clear();
-    unforced.clear();
+    disk.crash();
     rows = standby.rows();
     lastRevision = rows.values().stream().mapToLong(Stored::revision).max().orElse(0);
     awayUntil = Math.max(awayUntil, scheduler.now() + lengthNanos);
@@ -356,36 +373,5 @@ public final class StoreEngine {
   /** Reads the store's clock. */
   public long nowMicros() {
     return Math.floorDiv(clock.read(scheduler.now()), MICRO);
-  }
-
-  // ---- words
-
-  private static String words(Operation operation) {
-    String verb =
-        switch (operation.mutation()) {
-          case Mutation.Put put -> "puts";
-          case Mutation.Renew renew -> "renews";
-          case Mutation.Release release -> "releases";
-        };
-    return verb + " " + operation.key();
-  }
-
-  private static String words(Result result) {
-    return switch (result) {
-      case Result.Applied(Entry entry) ->
-          "applied, revision %d, lease left %s".formatted(entry.revision(), entry.leaseLeft());
-      case Result.Refused(Optional<Entry> entry) ->
-          "refused" + entry.map(found -> ", revision " + found.revision()).orElse("");
-      case Result.Unknown(String reason) -> "unknown, " + reason;
-    };
-  }
-
-  private static String words(Stored stored) {
-    return "revision %d of %s%s"
-        .formatted(stored.revision(), stored.key(), stored.released() ? ", its release" : "");
-  }
-
-  private static String millis(long nanos) {
-    return nanos / MILLI + " ms";
   }
 }

@@ -19,8 +19,9 @@ public enum StoreModel {
   LINEARIZABLE(Replication.LINEARIZABLE, Revisions.STORE_COUNTER),
 
   /**
-   * One server, such as H2 or PostgreSQL. A restart loses writes that need not be durable. Its
-   * revisions start from its clock.
+   * One server, such as MariaDB or PostgreSQL. Its disk stalls at times, while the commits that
+   * wait for it are already visible. A restart loses these, and writes that need not be durable.
+   * Its revisions start from its clock.
    */
   SINGLE(Replication.SINGLE_NODE, Revisions.CLOCK_SEEDED),
 

@@ -94,17 +94,17 @@ public final class StoreWorld {
     this.setting = setting;
     random = new Prng(seed).split("arena");
     scheduler = new Scheduler(seed, new RunLimits(setting.endNanos(), MOST_STEPS, STEP_NANOS));
-    faults =
-        FaultPlan.draw(
-            random.split("weather"), setting.healNanos(), setting.store(), setting.usesLeases());
-    trace = new Trace(scheduler::now, recording);
-
-    watches = new KeyWatches(trace);
-    network = new SimulatedNetwork(scheduler, faults, random.split("wire"), trace, this::crash);
     features =
         setting.usesLeases()
             ? StoreFeatures.draw(setting.store(), random.split("features"))
             : StoreFeatures.usual(setting.store());
+    faults =
+        FaultPlan.draw(
+            random.split("weather"), setting.healNanos(), features.model(), setting.usesLeases());
+    trace = new Trace(scheduler::now, recording);
+
+    watches = new KeyWatches(trace);
+    network = new SimulatedNetwork(scheduler, faults, random.split("wire"), trace, this::crash);
     engine =
         new StoreEngine(
             features.model(),
@@ -275,6 +275,7 @@ public final class StoreWorld {
       }
       case NO_LOGIN -> engine.refuseLogins(fault.lengthNanos());
       case STORE_RESTART -> engine.restart(fault.lengthNanos());
+      case DISK_STALL -> engine.stallDisk(fault.lengthNanos());
       case STORE_CLOCK_STEP -> engine.setBack(fault.lengthNanos());
       case STANDBY_AWAY -> engine.loseStandby(fault.lengthNanos());
       case FAIL_OVER -> engine.failOver(fault.lengthNanos());

@@ -11,8 +11,9 @@
  * leases early, which the patterns do not cover. A failover of the asynchronous store loses the
  * changes that its standby has not received; the clocks of both machines differ by less than its
  * duration. A restart of the single server loses writes that need not be durable, such as releases,
- * unless a later write was. Seeds also draw whether the store sends notifications, how many entries
- * an answer has, and whether the linearizable store is one server.
+ * unless a later write was. While its disk is stalled, commits are visible before they are durable,
+ * and the store answers no client that needs durability. Seeds also draw whether the store sends
+ * notifications, how many entries an answer has, and whether the linearizable store is one server.
  *
  * <h2>Faults</h2>
  *

@@ -122,6 +122,37 @@ class StoreEngineTest {
   }
 
   @Test
+  void aCommitThatWaitsForTheDiskIsVisibleButNotAcknowledgedAndACrashLosesIt() {
+    script(
+        StoreModel.SINGLE,
+        stage -> {
+          Operation claim = claim();
+          stage.engine().stallDisk(SECOND);
+          assertThat(stage.engine().apply("p", claim, true)).isEmpty();
+          assertThat(stage.engine().read("k", false).orElseThrow()).isPresent();
+          assertThat(stage.engine().apply("p", claim, true)).as("the retry").isEmpty();
+          assertThat(stage.engine().read("k", true)).isEmpty();
+          stage.engine().restart(SECOND / 10);
+          stage.sleep(SECOND / 5);
+          assertThat(stage.engine().read("k", true).orElseThrow()).isEmpty();
+        });
+  }
+
+  @Test
+  void aCommitBecomesDurableWhenTheStallEnds() {
+    script(
+        StoreModel.SINGLE,
+        stage -> {
+          stage.engine().stallDisk(SECOND / 10);
+          assertThat(stage.engine().apply("p", claim(), true)).isEmpty();
+          stage.sleep(SECOND / 5);
+          stage.engine().restart(SECOND / 10);
+          stage.sleep(SECOND / 5);
+          assertThat(stage.refuses(claim())).isTrue();
+        });
+  }
+
+  @Test
   void aFailOverLosesWhatTheStandbyHasNotGotAndTokensRiseAllTheSame() {
     int[] lost = {0, 0};
     script(

@@ -63,7 +63,8 @@ public final class Campaigns {
           PatternFault.CUT_OFF);
 
   /** Faults that need a certain workload or store, and that their own tests look for. */
-  private static final List<PatternFault> SPECIAL = List.of(PatternFault.OLD_VERSION);
+  private static final List<PatternFault> SPECIAL =
+      List.of(PatternFault.OLD_VERSION, PatternFault.DISK_STALL);
 
   public static void assertProcessesLackWhatTheyNeed(PatternTotals totals) {
     assertThat(totals.faults().keySet())

@@ -26,6 +26,8 @@ class PatternMutationTest {
   /** Each of these guarantees holds for the original in as many seeds: see the campaigns. */
   @ParameterizedTest
   @CsvSource({
+    "lock, answers-before-the-flush, linearizable, one-holder, 400",
+    "idempotency, answers-before-the-flush, linearizable, one-effect, 400",
     "lock, new-nonce-on-retry, linearizable, own-claim, 400",
     "lock, renew-after-expiry, linearizable, lost-stays-lost, 200",
     "lock, counter-over-fail-over, async, guarded-exclusion, 800",
@@ -110,6 +112,8 @@ class PatternMutationTest {
   @Tag("soak")
   @ParameterizedTest
   @CsvSource({
+    "commit, answers-before-the-flush, linearizable, one-end, 400",
+    "saga, answers-before-the-flush, linearizable, one-end, 400",
     "lock, deletes-on-release, linearizable, tokens-rise, 100",
     "lock, lease-by-client-clock, linearizable, one-holder, 100",
     "lock, release-without-owner, linearizable, one-holder, 200",

@@ -94,6 +94,7 @@ public final class SimulatedRun {
 
   <T extends @Nullable Object> Request<T> requestIn(Node node, String name, Callable<T> work) {
     threads.enter();
+    threads.faults().expect();
     Request<T> request =
         Request.start(threads, node, name, threads.resources().decorate(node, work));
     requests.add(request);
@@ -140,6 +141,7 @@ public final class SimulatedRun {
   }
 
   SimulatedProcess processOf(Node node) {
+    threads.faults().expect();
     SimulatedProcess process = new SimulatedProcess(this, threads, node);
     if (processes.putIfAbsent(node.name(), process) != null) {
       throw new IllegalArgumentException("the run already has a process named " + node.name());
@@ -162,6 +164,7 @@ public final class SimulatedRun {
    * eventually.
    */
   public void settle(Duration duration) throws InterruptedException {
+    threads.faults().expect();
     join();
     threads.faults().stop();
     sleep(duration);
@@ -250,6 +253,7 @@ public final class SimulatedRun {
    */
   public DataSource jdbc(DataSource dataSource) {
     threads.enter();
+    threads.faults().expect();
     SimulatedDataSource simulated = SimulatedDataSource.of(dataSource);
     simulated.join();
     return simulated;
@@ -262,6 +266,7 @@ public final class SimulatedRun {
    */
   public CoordinationStore store() {
     threads.enter();
+    threads.faults().expect();
     return new RunStore(threads);
   }
 
@@ -271,6 +276,7 @@ public final class SimulatedRun {
    */
   public TaskStore taskStore() {
     threads.enter();
+    threads.faults().expect();
     return new RunTaskStore(threads);
   }
 
@@ -281,6 +287,7 @@ public final class SimulatedRun {
    */
   public Host host() {
     threads.enter();
+    threads.faults().expect();
     return RunHost.ofCaller(threads);
   }
 

@@ -66,6 +66,7 @@ public final class Simulation {
   private final List<String> ignored;
   private final Set<Fault> faults;
   private final int faultLimit;
+  private final boolean expectsFaults;
 
   private Simulation(
       int seeds,
@@ -73,17 +74,26 @@ public final class Simulation {
       long steps,
       List<String> ignored,
       Set<Fault> faults,
-      int faultLimit) {
+      int faultLimit,
+      boolean expectsFaults) {
     this.seeds = seeds;
     this.replayed = replayed;
     this.steps = steps;
     this.ignored = ignored;
     this.faults = faults;
     this.faultLimit = faultLimit;
+    this.expectsFaults = expectsFaults;
   }
 
   private Simulation(int seeds, OptionalLong replayed) {
-    this(seeds, replayed, USUAL_STEPS, List.of(), EnumSet.allOf(Fault.class), DEFAULT_FAULT_LIMIT);
+    this(
+        seeds,
+        replayed,
+        USUAL_STEPS,
+        List.of(),
+        EnumSet.allOf(Fault.class),
+        DEFAULT_FAULT_LIMIT,
+        false);
   }
 
   /**
@@ -118,7 +128,7 @@ public final class Simulation {
     if (limit < 1) {
       throw new IllegalArgumentException("step limit must be positive: " + limit);
     }
-    return new Simulation(seeds, replayed, limit, ignored, faults, faultLimit);
+    return new Simulation(seeds, replayed, limit, ignored, faults, faultLimit, expectsFaults);
   }
 
   /**
@@ -131,7 +141,7 @@ public final class Simulation {
    */
   public Simulation ignoring(String... names) {
     List<String> more = Stream.concat(ignored.stream(), Stream.of(names)).toList();
-    return new Simulation(seeds, replayed, steps, more, faults, faultLimit);
+    return new Simulation(seeds, replayed, steps, more, faults, faultLimit, expectsFaults);
   }
 
   /**
@@ -141,7 +151,7 @@ public final class Simulation {
   public Simulation withFaults(Fault... kinds) {
     Set<Fault> only = EnumSet.noneOf(Fault.class);
     only.addAll(List.of(kinds));
-    return new Simulation(seeds, replayed, steps, ignored, only, faultLimit);
+    return new Simulation(seeds, replayed, steps, ignored, only, faultLimit, true);
   }
 
   /** Returns a new simulation that does not draw the given kinds of fault. */
@@ -160,7 +170,7 @@ public final class Simulation {
       throw new IllegalArgumentException(
           "fault limit must be positive: " + limit + "; use withFaults() to draw no faults");
     }
-    return new Simulation(seeds, replayed, steps, ignored, faults, limit);
+    return new Simulation(seeds, replayed, steps, ignored, faults, limit, true);
   }
 
   /**
@@ -192,21 +202,30 @@ public final class Simulation {
     System.out.println(line);
   }
 
-  /** Runs the test as {@link #run} does, and returns its coverage instead of printing it. */
+  /**
+   * Runs the test as {@link #run} does, and returns its coverage instead of printing it. Unlike
+   * {@code run}, it injects {@linkplain Fault#PAUSE pauses} into every test by default.
+   */
   public Coverage explore(Test test) {
     StackFrame caller = caller();
-    return search(caller.getDeclaringClass(), caller.getMethodName(), test, false);
+    return expectingFaults()
+        .search(caller.getDeclaringClass(), caller.getMethodName(), test, false);
   }
 
   /** Runs the test on behalf of a test method, for JUnit extensions. */
   @Internal
   public Coverage explore(Class<?> testClass, String method, Test test) {
-    return search(testClass, method, test, true);
+    return expectingFaults().search(testClass, method, test, true);
+  }
+
+  private Simulation expectingFaults() {
+    return new Simulation(seeds, replayed, steps, ignored, faults, faultLimit, true);
   }
 
   private Coverage search(Class<?> testClass, String method, Test test, boolean annotated) {
     RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
-    RunSettings settings = new RunSettings(limits, faults, faultLimit, ControlledRun.ifInstalled());
+    RunSettings settings =
+        new RunSettings(limits, faults, faultLimit, expectsFaults, ControlledRun.ifInstalled());
     OptionalLong only = replayed.isPresent() ? replayed : property(SEED_PROPERTY);
     FailureReport report =
         new FailureReport(name(testClass, method), FailurePage.usualFolder(), annotated);

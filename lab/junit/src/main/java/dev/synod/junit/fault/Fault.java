@@ -9,6 +9,9 @@ public enum Fault {
   /**
    * A thread or its whole process stops for up to 11 minutes before a statement or a remote call,
    * as in a garbage collection pause. With the agent, any thread can also be late by up to 65 ms.
+   *
+   * <p>Without the agent, {@code Simulation.run} injects no pauses by default until the test uses a
+   * request, a process, a database, a store, a host or {@code settle}.
    */
   PAUSE("pause"),
 

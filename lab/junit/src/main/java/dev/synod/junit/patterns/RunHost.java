@@ -27,7 +27,11 @@ public final class RunHost implements SimulationHook.ProcessHost {
   public static void install() {
     SimulationHook.install(() -> {
       RunThreads threads = RunThreads.current();
-      return threads == null ? null : new RunHost(threads, threads.me().node());
+      if (threads == null) {
+        return null;
+      }
+      threads.faults().expect();
+      return new RunHost(threads, threads.me().node());
     });
   }
 

@@ -39,11 +39,13 @@ public final class RunFaults {
   private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
   private final Set<Fault> possible = EnumSet.noneOf(Fault.class);
   private boolean stopped;
+  private boolean expected;
 
   RunFaults(RunThreads threads, Decider decider, RunSettings settings) {
     this.threads = threads;
     this.decider = decider;
     this.enabled = settings.faults();
+    this.expected = settings.expectsFaults() || settings.instrumented();
     this.pauseSteps = settings.limits().steps() / PAUSE_SHARE;
   }
 
@@ -111,6 +113,14 @@ public final class RunFaults {
     return Collections.unmodifiableSet(possible);
   }
 
+  /**
+   * Notes that the test uses a feature that comes with faults. Until then no thread is paused,
+   * because a test of threads and remote calls alone may rely on the delays of its network.
+   */
+  public void expect() {
+    expected = true;
+  }
+
   /** Draws no more faults in this run. */
   public void stop() {
     stopped = true;
@@ -118,6 +128,12 @@ public final class RunFaults {
 
   /** May pause the thread or crash its process. */
   void beforeStep(Runner me) {
+    if (!expected) {
+      if (allows(Fault.PAUSE)) {
+        threads.scope().caveat("long pauses; to inject them, use withFaults(Fault.PAUSE)");
+      }
+      return;
+    }
     Fault fault = me.node.canCrash() ? draw(Fault.PAUSE, Fault.CRASH) : draw(Fault.PAUSE);
     if (fault == Fault.PAUSE) {
       pause(me);

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param faults the faults that may be drawn
  * @param faultLimit the most faults that are drawn in one run
+ * @param expectsFaults whether pauses are drawn without a call of {@link RunFaults#expect}
  * @param control creates the control of each run; null if the JVM runs without the agent
  */
 public record RunSettings(
     RunLimits limits,
     Set<Fault> faults,
     int faultLimit,
+    boolean expectsFaults,
     @Nullable Function<RunThreads, ThreadControl> control) {
 
   /** Returns whether the agent controls the JVM's waits, clocks and threads. */

@@ -15,6 +15,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Makes saga steps idempotent in a participant's relational database. Each step takes effect at
@@ -62,6 +63,8 @@ public final class StepGuard {
 
   /** The error of SQLite for a violated constraint; its driver gives no SQL state. */
   private static final int SQLITE_CONSTRAINT = 19;
+
+  private static final List<String> SHOWING_UNFLUSHED_COMMITS = List.of("MariaDB", "MySQL", "H2");
 
   private StepGuard() {}
 
@@ -258,7 +261,27 @@ public final class StepGuard {
           throw new SQLTransactionRollbackException(
               "step '" + key + "' was recorded after this transaction began; retry", CONFLICT);
         }
-        return row.getInt(1) == 1;
+        boolean undone = row.getInt(1) == 1;
+        flushAtCommit(connection, key);
+        return undone;
+      }
+    }
+  }
+
+  /**
+   * Some engines show the row of an earlier attempt before its commit is on disk, and a crash would
+   * then undo a step that this attempt has reported as done. A commit that has changed a row waits
+   * for all earlier commits, so the row's display name is cleared and restored.
+   */
+  private static void flushAtCommit(Connection connection, String key) throws SQLException {
+    if (SHOWING_UNFLUSHED_COMMITS.contains(connection.getMetaData().getDatabaseProductName())) {
+      String sql = "update synod_step set step = ? where step_hash = ?";
+      try (PreparedStatement update = connection.prepareStatement(sql)) {
+        update.setString(2, hash(key));
+        for (String name : List.of("", shown(key))) {
+          update.setString(1, name);
+          update.executeUpdate();
+        }
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.synod.patterns.store;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -7,12 +8,22 @@ import java.util.Optional;
  * package documentation specifies the contract.
  *
  * <p>Implementations are thread-safe. Calls never wait for a lease to become available, and take
- * one round trip on most engines.
+ * one round trip on most engines. Every entry that a call returns is durable, even if another call
+ * wrote it; see "Durability" in the package documentation.
  */
 public interface CoordinationStore extends AutoCloseable {
 
   /** Returns the store's capabilities without contacting the engine. */
   Capabilities capabilities();
+
+  /**
+   * Returns messages for operators about defects of the engine that can break the {@link
+   * #capabilities}, and that the store cannot prevent. This method does not contact the engine. The
+   * package documentation of each store lists its other limits.
+   */
+  default List<String> limitations() {
+    return List.of();
+  }
 
   /**
    * Atomically evaluates a guard and, if it holds, changes one entry.

@@ -1,7 +1,9 @@
 package dev.synod.stores.etcd;
 
 import dev.synod.patterns.conformance.RestartContract;
+import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.DiskStall;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool("etcd")
-class EtcdRestartTest implements RestartContract {
+class EtcdRestartTest implements RestartContract, StalledDiskContract {
 
   private EtcdCluster server;
   private EtcdSession session;
@@ -40,5 +42,10 @@ class EtcdRestartTest implements RestartContract {
   public void killAndRestart() {
     server.kill(0);
     server.restart(0);
+  }
+
+  @Override
+  public DiskStall stallLog() {
+    return server.stallLog(0);
   }
 }

@@ -6,6 +6,7 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.Stored;
 import dev.synod.stores.jdbc.Dialect;
+import dev.synod.stores.jdbc.DurableEntries;
 import dev.synod.stores.jdbc.Errors;
 import dev.synod.stores.jdbc.Selection;
 import java.sql.Connection;
@@ -26,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * @param sync group commit of all writers of this store
  * @param forcing whether an answer waits until it is on the device. H2 itself, when it commits,
  *     gives the data to the operating system and no further.
+ * @param known the entries known to be durable, if other sessions write to the file: H2 shows their
+ *     commits before it writes them, and {@code sync} knows only this store's commits
  */
-record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements Dialect {
+record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing, @Nullable Known known)
+    implements Dialect {
 
   /**
    * Each lost race is a success of another operation. So many in a row only happen if the snapshot
@@ -44,6 +48,13 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
 
   static final Errors ERRORS =
       new Errors("H2", ATTEMPTS, H2Dialect::isLostRace, H2Dialect::isPermanent);
+
+  /** The entries that have reached the operating system, and those that have reached the device. */
+  record Known(DurableEntries written, DurableEntries forced) {
+    Known() {
+      this(new DurableEntries(), new DurableEntries());
+    }
+  }
 
   @Override
   public Errors errors() {
@@ -76,7 +87,32 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
 
   @Override
   public H2Dialect unforced() {
-    return new H2Dialect(sessions, sync, false);
+    return new H2Dialect(sessions, sync, false, known);
+  }
+
+  @Override
+  public void makeDurable(Connection connection, List<Entry> seen, boolean joined)
+      throws SQLException {
+    if (known == null
+        || (forcing && !joined ? known.forced() : known.written()).containsAll(seen)) {
+      return;
+    }
+    if (joined || !forcing) {
+      H2Rows.writeAtCommit(connection);
+    }
+    if (!joined) {
+      finish(connection, true);
+      remember(seen);
+    }
+  }
+
+  private void remember(List<Entry> entries) {
+    if (known != null) {
+      known.written().addAll(entries);
+      if (forcing) {
+        known.forced().addAll(entries);
+      }
+    }
   }
 
   @Override
@@ -120,6 +156,7 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
       Optional<Entry> written = Overwrite.apply(connection, operation);
       if (written.isPresent()) {
         finish(connection, true);
+        remember(List.of(written.get()));
         return new Result.Applied(written.get());
       }
       connection.commit(); // a new transaction, with a new time; see applyAll
@@ -139,6 +176,13 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing) implements 
       if (attempt.isPresent()) {
         if (!joined) {
           finish(connection, attempt.get().wrote());
+        }
+        if (attempt.get().answer() instanceof Answer.AllApplied(List<Entry> entries)) {
+          if (!attempt.get().wrote()) {
+            makeDurable(connection, entries, joined);
+          } else if (!joined) {
+            remember(entries);
+          }
         }
         return attempt.get().answer();
       }

@@ -3,6 +3,7 @@ package dev.synod.stores.h2;
 import dev.synod.patterns.store.Stored;
 import dev.synod.stores.jdbc.Row;
 import dev.synod.stores.jdbc.Selection;
+import dev.synod.stores.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -206,6 +207,19 @@ final class H2Rows {
       throw new SQLException("the row just written for '" + inserted.key() + "' is missing");
     }
     return raised;
+  }
+
+  /**
+   * Makes the commit of the transaction write all earlier commits to the file, by inserting and
+   * deleting a row. {@code CHECKPOINT} would need an administrator.
+   */
+  static void writeAtCommit(Connection connection) throws SQLException {
+    String key = "stringtoutf8('synod-wait/' || session_id())";
+    Sql.update(
+        connection,
+        "merge into synod_entry (%s) key (entry_key) values (%s, X'', 1, 0, 0, true, 0, 0)"
+            .formatted(COLUMNS, key));
+    Sql.update(connection, "delete from synod_entry where entry_key = " + key);
   }
 
   private record Forgettable(String key, long revision, long leaseEndMicros) {}

@@ -47,7 +47,13 @@ public final class H2Store
         new Capabilities(
             Replication.SINGLE_NODE, Revisions.CLOCK_SEEDED, durability, Limits.STANDARD);
     boolean forcing = durability == Durability.POWER_LOSS;
-    H2Dialect dialect = new H2Dialect(sessions, new GroupSync(sessions::yieldToOthers), forcing);
+    boolean sharedFile = durability != Durability.MEMORY && sessions instanceof BorrowedSessions;
+    H2Dialect dialect =
+        new H2Dialect(
+            sessions,
+            new GroupSync(sessions::yieldToOthers),
+            forcing,
+            sharedFile ? new H2Dialect.Known() : null);
     return new H2Store(new JdbcStore(dialect, capabilities, schema), sessions);
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.stores.jdbc;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
@@ -62,7 +63,18 @@ public interface Dialect {
   /** Returns the queries that select entries, in either the caller's or the store's transaction. */
   Selection selection(boolean joined);
 
-  /** Applies an operation. Never returns {@link Result.Unknown}. */
+  /**
+   * Makes the entries of a read, scan or rejection durable: before this method returns, or in a
+   * joined transaction before its commit returns. The default suits an engine that flushes a commit
+   * before it shows it.
+   */
+  default void makeDurable(Connection connection, List<Entry> seen, boolean joined)
+      throws SQLException {}
+
+  /**
+   * Applies an operation. Never returns {@link Result.Unknown}. If an earlier attempt has applied
+   * the operation, this method makes that write as durable as one of its own.
+   */
   Result apply(Connection connection, Operation operation, boolean joined) throws SQLException;
 
   /** Applies the operations atomically. Never returns {@link Answer.Unknown}. */

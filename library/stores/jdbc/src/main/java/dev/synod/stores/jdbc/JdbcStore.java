@@ -108,7 +108,13 @@ public final class JdbcStore
     capabilities.limits().check(operation);
     return write(
         "apply an operation",
-        c -> dialect.apply(c, operation, joined != null),
+        c -> {
+          Result result = dialect.apply(c, operation, joined != null);
+          if (result instanceof Result.Refused refused) {
+            durable(c, refused.entry());
+          }
+          return result;
+        },
         Result.Unknown::new);
   }
 
@@ -117,7 +123,13 @@ public final class JdbcStore
     capabilities.limits().checkAll(operations);
     return write(
         "apply operations",
-        c -> dialect.applyAll(c, operations, joined != null),
+        c -> {
+          Answer answer = dialect.applyAll(c, operations, joined != null);
+          if (answer instanceof Answer.NoneApplied refused) {
+            durable(c, refused.entry());
+          }
+          return answer;
+        },
         Answer.Unknown::new);
   }
 
@@ -136,7 +148,7 @@ public final class JdbcStore
   @Override
   public Optional<Entry> read(String key) {
     capabilities.limits().checkKey(key);
-    return read("read", c -> dialect.selection(joined != null).read(c, key));
+    return read("read", c -> durable(c, dialect.selection(joined != null).read(c, key)));
   }
 
   @Override
@@ -145,7 +157,8 @@ public final class JdbcStore
     capabilities.limits().checkPrefix(after);
     capabilities.limits().checkRows(limit);
     return read(
-        "scan by key", c -> dialect.selection(joined != null).byKey(c, prefix, after, limit));
+        "scan by key",
+        c -> durable(c, dialect.selection(joined != null).byKey(c, prefix, after, limit)));
   }
 
   @Override
@@ -153,7 +166,18 @@ public final class JdbcStore
     capabilities.limits().checkPrefix(prefix);
     capabilities.limits().checkRows(limit);
     return read(
-        "scan for expired entries", c -> dialect.selection(joined != null).due(c, prefix, limit));
+        "scan for expired entries",
+        c -> durable(c, dialect.selection(joined != null).due(c, prefix, limit)));
+  }
+
+  private Optional<Entry> durable(Connection connection, Optional<Entry> seen) throws SQLException {
+    durable(connection, seen.map(List::of).orElse(List.of()));
+    return seen;
+  }
+
+  private List<Entry> durable(Connection connection, List<Entry> seen) throws SQLException {
+    dialect.makeDurable(connection, seen, joined != null);
+    return seen;
   }
 
   private <T> T read(String what, Dialect.Action<T> action) {

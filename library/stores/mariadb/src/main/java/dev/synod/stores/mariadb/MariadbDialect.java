@@ -1,16 +1,14 @@
 package dev.synod.stores.mariadb;
 
-import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
-import dev.synod.patterns.store.Mutation;
-import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Dialect;
 import dev.synod.stores.jdbc.Dialect.Action;
+import dev.synod.stores.jdbc.DurableEntries;
 import dev.synod.stores.jdbc.Errors;
 import dev.synod.stores.jdbc.Row;
 import dev.synod.stores.jdbc.Selection;
@@ -21,14 +19,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.sql.Types;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +33,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param connections to the primary, with auto-commit on
  * @param replicated whether commits wait for a replica
+ * @param flushed the entries known to be on disk; null if visible commits need no flush
  * @param inSnapshot whether it runs in a caller's transaction above READ COMMITTED
  * @param timeoutMillis the timeout of a call; 0 leaves that of the connection
  */
 record MariadbDialect(
-    DataSource connections, boolean replicated, boolean inSnapshot, int timeoutMillis)
+    DataSource connections,
+    boolean replicated,
+    @Nullable DurableEntries flushed,
+    boolean inSnapshot,
+    int timeoutMillis)
     implements Dialect {
 
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int DEADLOCK = 1213;
+  private static final int READ_ONLY_TRANSACTION = 1792;
 
   /** The error code for too many connections. Its SQL state is the same as for missing rights. */
   private static final int TOO_MANY_USER_CONNECTIONS = 1203;
@@ -88,28 +89,16 @@ record MariadbDialect(
    */
   private static final String CONFIRM = "update synod_floor set revision = revision + 1";
 
-  /**
-   * The same inside a transaction. It writes a row of this connection, and so blocks no other
-   * transaction.
-   */
-  private static final String INSERT_OWN_ROW =
-      "insert into synod_entry (entry_key, entry_value, revision, nonce_high, nonce_low, released,"
-          + " lease_end, retention) select concat('synod-wait/', connection_id()), '', 1, 0, 0,"
-          + " true, 0, 0 from dual where ";
-
-  private static final String DELETE_OWN_ROW =
-      "delete from synod_entry where entry_key = concat('synod-wait/', connection_id())";
-
-  private static final String COMMIT = "commit and no chain";
+  static final String COMMIT = "commit and no chain";
   private static final String ROLLBACK = "rollback and no chain";
 
   MariadbDialect(DataSource connections, boolean replicated) {
-    this(connections, replicated, false, 0);
+    this(connections, replicated, null, false, 0);
   }
 
   @Override
   public MariadbDialect insideSnapshot(Connection joined) {
-    return new MariadbDialect(connections, replicated, true, timeoutMillis);
+    return new MariadbDialect(connections, replicated, flushed, true, timeoutMillis);
   }
 
   @Override
@@ -182,16 +171,44 @@ record MariadbDialect(
   public <T> T join(Connection joined, Action<T> action) throws SQLException {
     T answer = action.run(joined);
     if (replicated && !(answer instanceof Result.Applied)) {
-      confirmAtCommit(joined, "@synod_replicated is null");
+      LogFlush.atCommit(joined, "@synod_replicated is null");
     }
     return answer;
   }
 
-  private static void confirmAtCommit(Connection connection, String condition) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      if (statement.executeUpdate(INSERT_OWN_ROW + condition) > 0) {
-        statement.executeUpdate(DELETE_OWN_ROW);
+  @Override
+  public void makeDurable(Connection connection, List<Entry> seen, boolean joined)
+      throws SQLException {
+    if (flushed == null || flushed.containsAll(seen)) {
+      return;
+    }
+    try {
+      flush(connection, joined);
+    } catch (SQLException failure) {
+      if (!joined || failure.getErrorCode() != READ_ONLY_TRANSACTION) {
+        throw failure;
       }
+      // Only the statement has failed, so the caller's transaction continues.
+      run(own -> {
+        makeDurable(own, seen, false);
+        return true;
+      });
+    }
+    remember(seen, joined);
+  }
+
+  private static void flush(Connection connection, boolean within) throws SQLException {
+    if (within) {
+      LogFlush.atCommit(connection, "true");
+    } else {
+      LogFlush.now(connection);
+    }
+  }
+
+  /** An open transaction has flushed nothing yet, and may still roll back. */
+  private void remember(List<Entry> entries, boolean within) {
+    if (flushed != null && !within) {
+      flushed.addAll(entries);
     }
   }
 
@@ -224,84 +241,25 @@ record MariadbDialect(
     }
     String last = checking ? WHEN_REPLICATED.formatted(within) : String.valueOf(within);
     String sql = "call synod_apply(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, " + last + ")";
-    try (PreparedStatement call = connection.prepareStatement(sql)) {
-      call.setBytes(1, utf8(operation.key()));
-      call.setLong(2, operation.nonce().high());
-      call.setLong(3, operation.nonce().low());
-      setGuard(call, operation.guard());
-      setMutation(call, operation.mutation());
-      long calledNanos = System.nanoTime();
-      try (ResultSet answer = call.executeQuery()) {
+    // An earlier attempt may still wait for the disk, or an administrator may have canceled its
+    // wait for the replica. A simulation causes neither, and must not store a random tag.
+    boolean retriesWait = (flushed != null || replicated) && SimulationHook.current() == null;
+    ApplyCall call = ApplyCall.of(operation, retriesWait);
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      call.bind(statement);
+      try (ResultSet answer = statement.executeQuery()) {
         answer.next();
         Optional<Row> row = Row.ifPresent(answer);
         if (!answer.getBoolean("is_applied")) {
           return new Result.Refused(row.map(Row::entry));
         }
-        if (replicated && !isWrittenSince(calledNanos, operation, row.orElseThrow())) {
-          // An administrator may have cancelled the wait of the earlier write, so wait for the
-          // replica again.
-          if (within) {
-            confirmAtCommit(connection, "true");
-          } else {
-            execute(connection, CONFIRM);
-          }
+        if (retriesWait && !call.hasWritten(row.orElseThrow())) {
+          flush(connection, within);
         }
-        return new Result.Applied(row.orElseThrow().entry());
+        Entry entry = row.orElseThrow().entry();
+        remember(List.of(entry), within);
+        return new Result.Applied(entry);
       }
-    }
-  }
-
-  /**
-   * Whether an applied operation was written by this call, and not by an earlier attempt: its lease
-   * then began during the call. A new entry is read again after it is written, so that its lease is
-   * a little shorter.
-   */
-  private static boolean isWrittenSince(long calledNanos, Operation operation, Row row) {
-    long lease =
-        switch (operation.mutation()) {
-          case Mutation.Put put -> Row.micros(put.lease());
-          case Mutation.Renew renew -> Row.micros(renew.lease());
-          case Mutation.Release release -> 0;
-        };
-    long sinceMicros = row.nowMicros() + lease - row.stored().leaseEndMicros();
-    long callNanos = System.nanoTime() - calledNanos;
-    return sinceMicros >= 0 && sinceMicros <= TimeUnit.NANOSECONDS.toMicros(callNanos);
-  }
-
-  private static void setGuard(PreparedStatement call, Guard guard) throws SQLException {
-    switch (guard) {
-      case Guard.AbsentOrExpired() -> setGuard(call, "free", 0, 0, 0);
-      case Guard.Owner(Nonce nonce, long revision) ->
-          setGuard(call, "owner", nonce.high(), nonce.low(), revision);
-      case Guard.Revision(long revision) -> setGuard(call, "revision", 0, 0, revision);
-    }
-  }
-
-  private static void setGuard(
-      PreparedStatement call, String name, long high, long low, long revision) throws SQLException {
-    call.setString(4, name);
-    call.setLong(5, high);
-    call.setLong(6, low);
-    call.setLong(7, revision);
-  }
-
-  /** Unused parameters of a mutation are null. */
-  private static void setMutation(PreparedStatement call, Mutation mutation) throws SQLException {
-    call.setNull(9, Types.BLOB);
-    call.setNull(10, Types.BIGINT);
-    call.setNull(11, Types.BIGINT);
-    switch (mutation) {
-      case Mutation.Put(Bytes value, Duration lease, Duration retention) -> {
-        call.setString(8, "put");
-        call.setBytes(9, value.toArray());
-        call.setLong(10, Row.micros(lease));
-        call.setLong(11, Row.micros(retention));
-      }
-      case Mutation.Renew(Duration lease) -> {
-        call.setString(8, "renew");
-        call.setLong(10, Row.micros(lease));
-      }
-      case Mutation.Release() -> call.setString(8, "release");
     }
   }
 
@@ -321,6 +279,9 @@ record MariadbDialect(
     try {
       Answer answer = applyInOrder(connection, operations, replicated);
       execute(connection, answer instanceof Answer.AllApplied ? COMMIT : ROLLBACK);
+      if (answer instanceof Answer.AllApplied(List<Entry> entries)) {
+        remember(entries, false);
+      }
       return answer;
     } catch (SQLException failure) {
       rollBackAfter(connection, failure);
@@ -348,7 +309,7 @@ record MariadbDialect(
     return first != null ? first : new Answer.AllApplied(Arrays.asList(entries));
   }
 
-  private static void rollBackAfter(Connection connection, SQLException failure) {
+  static void rollBackAfter(Connection connection, SQLException failure) {
     try {
       execute(connection, ROLLBACK);
     } catch (SQLException another) {
@@ -356,7 +317,7 @@ record MariadbDialect(
     }
   }
 
-  private static void execute(Connection connection, String sql) throws SQLException {
+  static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,11 +35,16 @@ record MariadbSettings(Map<String, String> values, int replicas) {
           + " ('basedir', 'binlog_format', 'binlog_storage_engine', 'group_replication_group_name',"
           + " 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
           + " 'log_bin', 'max_allowed_packet', 'read_only', 'sync_binlog', 'wsrep_on',"
-          + " 'group_replication_single_primary_mode', 'innodb_snapshot_isolation')";
+          + " 'group_replication_single_primary_mode', 'innodb_snapshot_isolation', 'version')";
 
   private static final String STATUS =
       "show global status where variable_name in"
           + " ('rpl_semi_sync_master_status', 'rpl_semi_sync_source_status', 'slaves_connected')";
+
+  private static final String STALE_REDO =
+      "In rare crashes, MariaDB's recovery replays stale redo log records, which loses acknowledged"
+          + " writes or corrupts tables (seen in 10.11.19 and 11.8.9). Run CHECK TABLE after a"
+          + " crash.";
 
   static MariadbSettings of(Connection connection) throws SQLException {
     Map<String, String> values = new TreeMap<>();
@@ -98,6 +104,36 @@ record MariadbSettings(Map<String, String> values, int replicas) {
               .formatted(
                   multiPrimary ? "group_replication_single_primary_mode=OFF" : "wsrep_on=ON"));
     }
+  }
+
+  /**
+   * Whether the store's commits can be visible before they are durable. InnoDB releases the locks
+   * of a transaction before it flushes the commit. With a separate binary log, it has flushed the
+   * prepared transaction by then.
+   */
+  boolean showsUnflushedCommits() {
+    return durability() != Durability.MEMORY
+        && (!is("log_bin", "ON") || is("binlog_storage_engine", "innodb"));
+  }
+
+  /**
+   * The same for the database of a connection, which the binary log may exclude.
+   *
+   * @param write commits a change in that database
+   */
+  boolean showsUnflushedCommits(Connection connection, LogFlush.Write write) throws SQLException {
+    if (showsUnflushedCommits()) {
+      return true;
+    }
+    // The probe would block while no semisynchronous replica is available.
+    return durability() != Durability.MEMORY
+        && replication() != Replication.LINEARIZABLE
+        && LogFlush.bypassesBinaryLog(connection, write);
+  }
+
+  /** The known defects of this server that no setting prevents. */
+  List<String> limitations() {
+    return value("version").contains("MariaDB") ? List.of(STALE_REDO) : List.of();
   }
 
   /** Whether a session can make it an error to lock a row that is newer than its snapshot. */

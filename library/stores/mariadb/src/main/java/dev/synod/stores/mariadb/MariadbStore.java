@@ -12,6 +12,7 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.DurableEntries;
 import dev.synod.stores.jdbc.JdbcStore;
 import dev.synod.stores.jdbc.Schema;
 import java.sql.Connection;
@@ -29,14 +30,17 @@ public final class MariadbStore
     implements CoordinationStore, OrderedScan, SeveralKeys, JdbcTransactions {
 
   private final JdbcStore rows;
+  private final List<String> limitations;
 
-  private MariadbStore(JdbcStore rows) {
+  private MariadbStore(JdbcStore rows, List<String> limitations) {
     this.rows = rows;
+    this.limitations = limitations;
   }
 
   /**
    * Opens a store in a database that has been initialized with {@link #createSchema}. The tables,
-   * procedures and server settings are checked once, in three round trips (four on MySQL).
+   * procedures and server settings are checked once, in three round trips (four on MySQL). If the
+   * server has a binary log, a write that leaves no row checks that the log covers this database.
    *
    * @param connections a pooled data source with auto-commit enabled; the driver's {@code
    *     socketTimeout} is the timeout of a call
@@ -59,18 +63,21 @@ public final class MariadbStore
     int timeoutMillis = Math.toIntExact(timeout.toMillis());
     DataSource connections = schema.qualifying(server);
     try {
-      Capabilities capabilities =
-          new MariadbDialect(connections, false)
-              .run(connection -> {
-                MariadbSchema.check(connection, schema);
-                return MariadbSettings.of(connection).capabilities();
-              });
-      boolean replicated = capabilities.replication() == Replication.LINEARIZABLE;
-      return new MariadbStore(
-          new JdbcStore(
-              new MariadbDialect(connections, replicated, false, timeoutMillis),
-              capabilities,
-              schema));
+      return new MariadbDialect(connections, false)
+          .run(connection -> {
+            MariadbSchema.check(connection, schema);
+            MariadbSettings settings = MariadbSettings.of(connection);
+            Capabilities capabilities = settings.capabilities();
+            boolean replicated = capabilities.replication() == Replication.LINEARIZABLE;
+            DurableEntries flushed =
+                settings.showsUnflushedCommits(connection, LogFlush::now)
+                    ? new DurableEntries()
+                    : null;
+            MariadbDialect dialect =
+                new MariadbDialect(connections, replicated, flushed, false, timeoutMillis);
+            return new MariadbStore(
+                new JdbcStore(dialect, capabilities, schema), settings.limitations());
+          });
     } catch (SQLException failure) {
       throw MariadbDialect.ERRORS.failed("check its settings and tables", failure);
     }
@@ -87,7 +94,7 @@ public final class MariadbStore
     // This dialect does not wait for a semisynchronous replica, which would take a write.
     MariadbDialect dialect =
         new MariadbDialect(
-            schema.qualifying(server), false, false, Math.toIntExact(timeout.toMillis()));
+            schema.qualifying(server), false, null, false, Math.toIntExact(timeout.toMillis()));
     try {
       dialect.read(connection -> MariadbSchema.checkForListing(connection, schema));
     } catch (SQLException failure) {
@@ -127,6 +134,11 @@ public final class MariadbStore
   @Override
   public Capabilities capabilities() {
     return rows.capabilities();
+  }
+
+  @Override
+  public List<String> limitations() {
+    return limitations;
   }
 
   @Override

@@ -49,6 +49,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bson.Document;
 import org.bson.conversions.Bson;
+import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
 
 /** The commands on the collection. The driver's exceptions pass through. */
@@ -83,10 +84,13 @@ final class Entries {
             .withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
             .withReadPreference(ReadPreference.primary())
             .withReadConcern(ReadConcern.LOCAL)
-            .withWriteConcern(WriteConcern.MAJORITY.withJournal(true))
             .withTimeout(settings.timeout().toMillis(), MILLISECONDS);
-    this.documents = database.getCollection(settings.collection());
     this.deployment = Deployment.of(hello());
+    // A standalone MongoDB 8.0 acknowledges "majority" before the journal is written, even with
+    // j: true.
+    WriteConcern members = deployment.replicaSet() ? WriteConcern.MAJORITY : WriteConcern.W1;
+    this.documents =
+        database.getCollection(settings.collection()).withWriteConcern(members.withJournal(true));
   }
 
   Deployment deployment() {
@@ -202,14 +206,31 @@ final class Entries {
   }
 
   private List<Entry> scan(Bson filter, int limit, String... order) {
-    return newest()
-        .find(filter)
-        .sort(Indexes.ascending(order))
-        .projection(Fields.asOfNow())
-        .limit(limit)
-        .batchSize(limit)
-        .map(document -> Fields.entry(document).orElseThrow())
-        .into(new ArrayList<>());
+    List<Entry> entries =
+        newest()
+            .find(filter)
+            .sort(Indexes.ascending(order))
+            .projection(Fields.asOfNow())
+            .limit(limit)
+            .batchSize(limit)
+            .map(document -> Fields.entry(document).orElseThrow())
+            .into(new ArrayList<>());
+    if (!deployment.replicaSet() && !entries.isEmpty()) {
+      awaitJournal();
+    }
+    return entries;
+  }
+
+  /** The journal is sequential, so a journaled write waits for all writes that a scan has seen. */
+  private void awaitJournal() {
+    try {
+      documents.updateOne(eq(FLOOR_KEY), Updates.set(Fields.CHECKED_BY, new ObjectId()));
+    } catch (MongoException failure) {
+      // A role that cannot write runs no pattern, and can still list the entries.
+      if (failure.getCode() != ServerErrors.UNAUTHORIZED) {
+        throw failure;
+      }
+    }
   }
 
   /** Reads for which a majority confirms that the server is still the primary. */

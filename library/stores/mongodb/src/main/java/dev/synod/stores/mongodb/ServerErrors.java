@@ -11,7 +11,7 @@ import java.util.Set;
  */
 final class ServerErrors {
 
-  private static final int UNAUTHORIZED = 13;
+  static final int UNAUTHORIZED = 13;
 
   /** The server rejected the command itself, and would reject every retry. */
   private static final Set<Integer> REJECTED =

@@ -2,11 +2,14 @@ package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.patterns.conformance.RestartContract;
+import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.DiskStall;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 
-class PostgresRestartTest implements RestartContract {
+class PostgresRestartTest implements RestartContract, StalledDiskContract {
 
   private final PostgresEngine engine = PostgresEngine.start(Map.of());
   private final HikariDataSource pool = SharedEngine.pool(engine.dataSource());
@@ -31,4 +34,14 @@ class PostgresRestartTest implements RestartContract {
 
   @Override
   public void tick() {}
+
+  @Override
+  public DiskStall stallLog() {
+    return engine.stallLog();
+  }
+
+  @Override
+  public DataSource database() {
+    return pool;
+  }
 }

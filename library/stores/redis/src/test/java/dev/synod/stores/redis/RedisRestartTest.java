@@ -1,12 +1,14 @@
 package dev.synod.stores.redis;
 
 import dev.synod.patterns.conformance.RestartContract;
+import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.DiskStall;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-class RedisRestartTest implements RestartContract {
+class RedisRestartTest implements RestartContract, StalledDiskContract {
 
   private RedisEngine engine;
   private RedisStore store;
@@ -36,4 +38,9 @@ class RedisRestartTest implements RestartContract {
 
   @Override
   public void tick() {}
+
+  @Override
+  public DiskStall stallLog() {
+    return engine.stallLog();
+  }
 }

@@ -1,11 +1,13 @@
 package dev.synod.stores.zookeeper;
 
 import dev.synod.patterns.conformance.RestartContract;
+import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.DiskStall;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-class ZooKeeperRestartTest implements RestartContract {
+class ZooKeeperRestartTest implements RestartContract, StalledDiskContract {
 
   private ZooKeeperEngine engine;
   private ZooKeeperStore store;
@@ -34,4 +36,9 @@ class ZooKeeperRestartTest implements RestartContract {
 
   @Override
   public void tick() {}
+
+  @Override
+  public DiskStall stallLog() {
+    return engine.stallLog();
+  }
 }

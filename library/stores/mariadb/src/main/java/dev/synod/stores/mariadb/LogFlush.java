@@ -1,0 +1,81 @@
+package dev.synod.stores.mariadb;
+
+import dev.synod.stores.jdbc.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Waits for the commits that a session has seen, by committing a write after them. The logs are
+ * sequential, so that commit returns only when the earlier ones are on disk, and on a
+ * semisynchronous replica if there is one.
+ *
+ * <p>{@code FLUSH ENGINE LOGS} needs a global privilege, and an update that changes no value is not
+ * logged. The write therefore inserts and deletes a row. Each connection has its own key, so
+ * flushes do not block each other, and share an fsync.
+ */
+final class LogFlush {
+
+  private static final String INSERT_OWN_ROW =
+      "insert into synod_entry (entry_key, entry_value, revision, nonce_high, nonce_low, released,"
+          + " lease_end, retention) select concat('synod-wait/', connection_id()), '', 1, 0, 0,"
+          + " true, 0, 0 from dual where ";
+
+  private static final String DELETE_OWN_ROW =
+      "delete from synod_entry where entry_key = concat('synod-wait/', connection_id())";
+
+  private static final int TABLE_ACCESS_DENIED = 1142;
+
+  private LogFlush() {}
+
+  /** A transaction that changes a row. */
+  interface Write {
+    void commit(Connection connection) throws SQLException;
+  }
+
+  /** Makes the commit of the open transaction flush, if an SQL condition holds. */
+  static void atCommit(Connection connection, String condition) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      if (statement.executeUpdate(INSERT_OWN_ROW + condition) > 0) {
+        statement.executeUpdate(DELETE_OWN_ROW);
+      }
+    }
+  }
+
+  /** Flushes in a new transaction. The connection must have auto-commit enabled. */
+  static void now(Connection connection) throws SQLException {
+    MariadbDialect.execute(connection, "start transaction read write");
+    try {
+      atCommit(connection, "true");
+      MariadbDialect.execute(connection, MariadbDialect.COMMIT);
+    } catch (SQLException failure) {
+      MariadbDialect.rollBackAfter(connection, failure);
+      throw failure;
+    }
+  }
+
+  /**
+   * Whether the store's commits bypass the server's binary log, because of {@code binlog_do_db},
+   * {@code binlog_ignore_db} or {@code sql_log_bin}. Reading the filters needs a privilege, so this
+   * method commits a write and checks whether the server prepared it for the binary log.
+   */
+  static boolean bypassesBinaryLog(Connection connection, Write write) throws SQLException {
+    long before = prepares(connection);
+    try {
+      write.commit(connection);
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == TABLE_ACCESS_DENIED) {
+        // A user who cannot write runs no pattern, and can still inspect the store.
+        return false;
+      }
+      throw failure;
+    }
+    return prepares(connection) == before;
+  }
+
+  private static long prepares(Connection connection) throws SQLException {
+    return Sql.query(
+            connection, "show session status like 'Handler_prepare'", row -> row.getLong(2))
+        .getFirst();
+  }
+}

@@ -73,6 +73,13 @@ public final class SimulatedHost implements Host {
     return new HostTask(process, process.startPlatformThread(name, delayed));
   }
 
+  @Override
+  public Task startWorker(String name, Runnable work) {
+    Runnable delayed =
+        leftovers.during("the thread", name, delayed(name, mayLackThread(name, work)));
+    return new HostTask(process, process.startPlatformThread(name, delayed));
+  }
+
   private Runnable delayed(String name, Runnable work) {
     long delay = delays.applyAsLong(name);
     if (delay == 0) {

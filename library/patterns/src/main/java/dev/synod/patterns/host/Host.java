@@ -1,6 +1,7 @@
 package dev.synod.patterns.host;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -86,6 +87,19 @@ public interface Host {
     return start(name, work);
   }
 
+  /**
+   * Runs application code, which may compute for a long time, in a thread that cannot starve other
+   * threads. In all other respects it is like {@link #start}, but it can be more expensive.
+   */
+  default Task startWorker(String name, Runnable work) {
+    return startWatch(name, work);
+  }
+
+  /** Like {@link #start}, but the thread inherits none of the caller's thread-local values. */
+  default Task startDetached(String name, Runnable work) {
+    return start(name, work);
+  }
+
   /** Returns a handle to the calling thread, which other threads can use to interrupt it. */
   Task current();
 
@@ -153,6 +167,11 @@ public interface Host {
      * @throws InterruptedException if the calling thread is interrupted before or during the wait
      */
     boolean joinUntil(long deadline) throws InterruptedException;
+
+    /** Returns the thread's stack, innermost frame first, or an empty list if it is unknown. */
+    default List<StackTraceElement> stackTrace() {
+      return List.of();
+    }
   }
 
   /** An application transaction. Instances that represent the same transaction are equal. */

@@ -3,6 +3,7 @@ package dev.synod.patterns.host;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * The {@link Host} for production use, backed by the JVM's monotonic clock and a secure random
- * number generator. It runs ordinary tasks in virtual threads and time-critical tasks in platform
- * threads. No other class in the pattern library reads the system clock.
+ * number generator. It runs ordinary tasks in virtual threads, and workers and time-critical tasks
+ * in platform threads. No other class in the pattern library reads the system clock.
  *
  * <p>In a thread of a simulated test, it uses the simulation's time and threads instead.
  */
@@ -101,6 +102,24 @@ public final class JvmHost implements Host {
   }
 
   @Override
+  public Task startWorker(String name, Runnable work) {
+    Host simulated = SimulationHook.current();
+    return simulated == null
+        ? new ThreadTask(Thread.ofPlatform().daemon().name(name).start(work))
+        : simulated.startWorker(name, work);
+  }
+
+  @Override
+  public Task startDetached(String name, Runnable work) {
+    Host simulated = SimulationHook.current();
+    if (simulated != null) {
+      return simulated.startDetached(name, work);
+    }
+    return new ThreadTask(
+        Thread.ofVirtual().name(name).inheritInheritableThreadLocals(false).start(work));
+  }
+
+  @Override
   public Task current() {
     Host simulated = SimulationHook.current();
     return simulated == null ? new ThreadTask(Thread.currentThread()) : simulated.current();
@@ -161,6 +180,11 @@ public final class JvmHost implements Host {
     @Override
     public void interrupt() {
       thread.interrupt();
+    }
+
+    @Override
+    public List<StackTraceElement> stackTrace() {
+      return List.of(thread.getStackTrace());
     }
 
     @Override

@@ -49,18 +49,21 @@ final class GroupAttempt<T> {
   private final class Branch {
     final int index;
     final Step.Single<T> step;
+    final StuckSteps.Call call;
     Host.@Nullable Task thread;
     boolean late;
     volatile @Nullable T result;
     volatile @Nullable Throwable thrown;
 
-    Branch(int index) {
+    Branch(int index, StuckSteps stuck, String id) {
       this.index = index;
       this.step = group.branches().get(index);
+      this.call = stuck.call(id, step.name(), start.phase().isForward());
     }
 
     void run(StepKey key, Map<String, String> context) {
       try {
+        call.begin();
         Scope restored = DiagnosticContext.INSTALLED.restore(saga.name(), context);
         try (restored) {
           T data = decode(input);
@@ -74,6 +77,8 @@ final class GroupAttempt<T> {
         }
       } catch (Throwable failure) { // Errors count too: the step may have had its effect.
         thrown = failure;
+      } finally {
+        call.end();
       }
     }
 
@@ -87,6 +92,13 @@ final class GroupAttempt<T> {
       }
     }
 
+    void timeOut() {
+      if (thread != null) {
+        thread.interrupt();
+        call.timedOut(thread);
+      }
+    }
+
     StepFailure failure() {
       Throwable failure = Objects.requireNonNullElseGet(thrown, InterruptedException::new);
       return late
@@ -96,7 +108,8 @@ final class GroupAttempt<T> {
   }
 
   /** Starts the branches that have not finished. */
-  GroupAttempt(Host host, Saga<T> saga, Step.Group<T> group, String id, Progress start) {
+  GroupAttempt(
+      Host host, StuckSteps stuck, Saga<T> saga, Step.Group<T> group, String id, Progress start) {
     this.host = host;
     this.saga = saga;
     this.group = group;
@@ -105,11 +118,11 @@ final class GroupAttempt<T> {
     this.deadline = host.nanoTime() + saga.stepTimeout().toNanos();
     Map<String, String> context = start.texts().context();
     for (int index : start.group().pending(group.branches().size())) {
-      Branch branch = new Branch(index);
+      Branch branch = new Branch(index, stuck, id);
       StepKey key = start.key(saga.name(), id, branch.step.name());
       branches.add(branch);
       try {
-        branch.thread = host.start("step " + key, () -> branch.run(key, context));
+        branch.thread = stuck.startThread("step " + key, () -> branch.run(key, context));
       } catch (RuntimeException | Error noThread) {
         branch.thrown = noThread;
       }
@@ -131,7 +144,7 @@ final class GroupAttempt<T> {
         }
         expired = true;
         abandonAt = host.nanoTime() + grace.toNanos();
-        branches.stream().filter(branch -> branch.late).forEach(Branch::interrupt);
+        branches.stream().filter(branch -> branch.late).forEach(Branch::timeOut);
       }
       for (Branch branch : branches) {
         branch.joinUntil(abandonAt);

@@ -128,7 +128,7 @@ final class SagaRun<T> {
   Host.Task start() {
     runner.running.incrementAndGet();
     try {
-      return leases.host().start("saga " + entry.key(), this::runAlone);
+      return runner.stuck.startThread("saga " + entry.key(), this::runAlone);
     } catch (RuntimeException | Error noThread) {
       runner.running.decrementAndGet();
       keeper.stop();
@@ -203,7 +203,7 @@ final class SagaRun<T> {
       if (progress.version() != saga.codec().version()) {
         progress = progress.recoded(saga.codec());
       }
-      branches = new GroupAttempt<>(leases.host(), saga, group, id, progress);
+      branches = new GroupAttempt<>(leases.host(), runner.stuck, saga, group, id, progress);
     }
     GroupAttempt.Result result = branches.await(options.lease(), limits());
     branches = null;
@@ -218,11 +218,13 @@ final class SagaRun<T> {
 
   private void runSingle(Step.Single<T> step) throws InterruptedException, RunStoppedException {
     StepKey key = progress.key(saga.name(), id, step.name());
+    StuckSteps.Call call = runner.stuck.call(id, step.name(), progress.phase().isForward());
     StepLimit limit =
-        StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), keeper::stop);
+        StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), call, keeper::stop);
     T result = data;
     Progress next;
     try {
+      call.begin();
       if (progress.phase() == Phase.FORWARD) {
         result = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
         next = succeeded(result);

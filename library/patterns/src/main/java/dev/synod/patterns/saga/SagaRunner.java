@@ -42,6 +42,8 @@ final class SagaRunner<T> {
   /** The sagas that threads of this process are executing. */
   final AtomicInteger running = new AtomicInteger();
 
+  final StuckSteps stuck;
+
   /** The result of an attempt to begin a saga. */
   sealed interface Beginning<T> {}
 
@@ -70,6 +72,7 @@ final class SagaRunner<T> {
     this.leases = leases;
     this.options = options;
     this.definitions = definitions;
+    this.stuck = new StuckSteps(leases.host(), SagaOperator.PREFIX + name());
     checkOptions();
   }
 
@@ -314,7 +317,7 @@ final class SagaRunner<T> {
   void resumeIn(long nanos, String key) {
     Host host = leases.host();
     String name = "saga " + key;
-    host.startAt(name, host.nanoTime() + nanos, () -> host.start(name, () -> resume(key)));
+    host.startAt(name, host.nanoTime() + nanos, () -> stuck.startThread(name, () -> resume(key)));
   }
 
   private void resume(String key) {

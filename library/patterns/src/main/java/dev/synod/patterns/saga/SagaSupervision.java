@@ -2,8 +2,10 @@ package dev.synod.patterns.saga;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.task.TaskProblem;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Recovers sagas while their queue's worker runs, since no caller is there to notice that a started
@@ -16,6 +18,11 @@ record SagaSupervision(SagaRunner<?> runner) implements TaskQueues.Companion {
   @Override
   public Scope start() {
     return runner.recoverEvery(runner.options().lease().dividedBy(3))::close;
+  }
+
+  @Override
+  public List<TaskProblem> problems() {
+    return runner.stuck.problems();
   }
 
   @Override

@@ -266,7 +266,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
   }
 
   private void requireRoom(int most, Duration otherwise) {
-    if (runner.running.get() >= most) {
+    if (Math.max(runner.running.get(), runner.stuck.count()) >= most) {
       throw new TaskPostponedException(otherwise);
     }
   }

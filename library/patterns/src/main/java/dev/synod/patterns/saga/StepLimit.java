@@ -11,15 +11,17 @@ final class StepLimit {
 
   private final Host host;
   private final Host.Task thread;
+  private final StuckSteps.Call call;
   private final Runnable onExpiry;
   private Runnable cancel = () -> {};
   private final ReentrantLock lock = new ReentrantLock();
   private boolean running = true;
   private boolean expired;
 
-  private StepLimit(Host host, Runnable onExpiry) {
+  private StepLimit(Host host, StuckSteps.Call call, Runnable onExpiry) {
     this.host = host;
     this.thread = host.current();
+    this.call = call;
     this.onExpiry = onExpiry;
   }
 
@@ -28,8 +30,9 @@ final class StepLimit {
    *
    * @param onExpiry called if the step takes too long, in another thread
    */
-  static StepLimit begin(Host host, String step, Duration limit, Runnable onExpiry) {
-    StepLimit begun = new StepLimit(host, onExpiry);
+  static StepLimit begin(
+      Host host, String step, Duration limit, StuckSteps.Call call, Runnable onExpiry) {
+    StepLimit begun = new StepLimit(host, call, onExpiry);
     begun.cancel = host.startAt("limit " + step, host.nanoTime() + limit.toNanos(), begun::expire);
     return begun;
   }
@@ -46,6 +49,7 @@ final class StepLimit {
       lock.unlock();
     }
     onExpiry.run();
+    call.timedOut(thread);
   }
 
   /**
@@ -62,6 +66,7 @@ final class StepLimit {
     } finally {
       lock.unlock();
     }
+    call.end();
     if (inTime) {
       cancel.run();
       return false;

@@ -9,7 +9,9 @@ import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
+import dev.synod.patterns.task.TaskProblem.Kind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -20,9 +22,16 @@ record Delivery<T>(
     String queue,
     ResultCodec<T> codec,
     TaskOptions options,
-    Handler<T> handler) {
+    Execution execution,
+    Handler<T> handler,
+    QueueProblems problems) {
   private static final int MAX_REASON_CHARS = 1_000;
   private static final String ELLIPSIS = "...";
+  private static final long MIN_REREAD_MILLIS = 1_000;
+  private static final long MAX_REREAD_MILLIS = 10_000;
+
+  /** Limits the claims of tasks that are known to be unreadable to about 100 per second. */
+  private static final long REREAD_MILLIS_PER_TASK = 10;
 
   /** The application's code. */
   sealed interface Handler<T> {}
@@ -43,20 +52,15 @@ record Delivery<T>(
   /** Returns the settlement to send, or empty if the task's row needs no further change. */
   Optional<Settlement> run(HeldTask held) {
     ClaimedTask claimed = held.task();
-    if (claimed.attempt() > options.attempts()) {
-      String reason =
-          "attempt %d did not finish; its process crashed or lost the lease"
-              .formatted(claimed.attempt() - 1);
-      return Optional.of(dead(claimed.lease(), reason));
-    }
     Envelope envelope;
     T payload;
     try {
       envelope = Envelope.decode(claimed.payload());
       payload = envelope.open(codec);
-    } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
-      return Optional.of(
-          dead(claimed.lease(), "unreadable payload: " + Failure.describe(unreadable)));
+    } catch (Envelope.CorruptException corrupt) {
+      return Optional.of(dead(claimed.lease(), "unreadable payload: " + Failure.describe(corrupt)));
+    } catch (Throwable unreadable) { // A codec in Kotlin can throw checked exceptions too.
+      return Optional.of(leaveToOthers(held, unreadable));
     }
     Scope context = DiagnosticContext.INSTALLED.restoreForTask(queue, envelope.context());
     try (context) {
@@ -64,50 +68,93 @@ record Delivery<T>(
     }
   }
 
+  /** Returns a task to the queue, because a newer instance may be able to read it. */
+  private Settlement leaveToOthers(HeldTask held, Throwable unreadable) {
+    TaskLease lease = held.task().lease();
+    long byAge = Math.clamp(held.task().age().toMillis() / 4, MIN_REREAD_MILLIS, MAX_REREAD_MILLIS);
+    Duration delay = Duration.ofMillis(byAge + REREAD_MILLIS_PER_TASK * problems.waitingCount());
+    String reason =
+        storable(
+            "unreadable payload, waiting for a worker that can read it: "
+                + Failure.describe(unreadable));
+    problems.remind(
+        Kind.UNREADABLE,
+        "Cannot read the payload of "
+            + name(held)
+            + ". It waits for a worker that can, and so do"
+            + " the later tasks of its key. If no deployment is in progress, deploy such a worker"
+            + " or cancel the task",
+        unreadable);
+    if (problems.waiting(Kind.UNREADABLE, lease.id(), reason, delay)) {
+      try {
+        annotate(held, held.history.note(reason));
+      } catch (StoreException failure) {
+        problems.forget(lease.id()); // The next claim writes the note.
+      }
+    }
+    return new Settlement.Postponed(lease, delay);
+  }
+
   /** Events are reported before the span ends, so that their log lines have its trace ID. */
   private Optional<Settlement> attempt(HeldTask held, T payload) {
-    ClaimedTask claimed = held.task();
-    TaskLease lease = claimed.lease();
+    String id = held.task().lease().id();
     Observer observer = runtime.observer();
-    Observer.Span span = observer.beginTask(queue, lease.id(), claimed.attempt());
-    long began = runtime.host().nanoTime();
+    Observer.Span span = observer.beginTask(queue, id, held.task().attempt());
     Throwable error = null;
     try {
-      Optional<Settlement> settlement = call(claimed, payload);
-      observer.happened(new TaskEvent.Succeeded(queue, lease.id(), since(began)));
+      Optional<Settlement> settlement = call(held, payload);
+      if (!held.tryDecide()) {
+        return Optional.empty();
+      }
+      observer.happened(new TaskEvent.Succeeded(queue, id, nanos(held)));
       return settlement;
     } catch (TaskPostponedException postponed) {
-      return Optional.of(postponed(lease, postponed.delay(), began));
-    } catch (TakenOverException takenOver) {
-      error = takenOver;
-      observer.happened(new TaskEvent.LeaseLost(queue, lease.id()));
-      return Optional.empty();
+      return held.tryDecide() ? Optional.of(postponed(held, postponed.delay())) : Optional.empty();
     } catch (Throwable failure) { // An error in one handler must not stop the queue.
       error = failure;
-      return switch (held.interruption()) {
-        case NONE -> Optional.of(failed(claimed, failure, began));
-        case TIMEOUT -> Optional.of(failed(claimed, timeout(failure), began));
-        case SHUTDOWN -> Optional.of(postponed(lease, Duration.ZERO, began));
-        case LEASE_LOST -> {
-          observer.happened(new TaskEvent.LeaseLost(queue, lease.id()));
-          yield Optional.empty();
-        }
-      };
+      return held.tryDecide() ? threw(held, failure) : Optional.empty();
     } finally {
       span.end(error);
     }
   }
 
-  private long since(long began) {
-    return runtime.host().nanoTime() - began;
+  private Optional<Settlement> threw(HeldTask held, Throwable failure) {
+    if (failure instanceof TakenOverException) {
+      return lost(held);
+    }
+    return switch (held.interruption()) {
+      case NONE -> Optional.of(failed(held, failure));
+      case TIMEOUT -> Optional.of(failed(held, timeout(failure)));
+      case SHUTDOWN -> Optional.of(postponed(held, Duration.ZERO));
+      case LEASE_LOST -> lost(held);
+    };
   }
 
-  private Settlement postponed(TaskLease lease, Duration delay, long began) {
-    runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), since(began)));
+  private long nanos(HeldTask held) {
+    return runtime.host().nanoTime() - held.startedAt;
+  }
+
+  String name(HeldTask held) {
+    return "task '%s' in queue '%s'".formatted(held.task().lease().id(), queue);
+  }
+
+  boolean annotate(HeldTask held, String note) {
+    return runtime.store().annotate(queue, held.task().lease(), note);
+  }
+
+  Optional<Settlement> lost(HeldTask held) {
+    runtime.observer().happened(new TaskEvent.LeaseLost(queue, held.task().lease().id()));
+    return Optional.empty();
+  }
+
+  Settlement postponed(HeldTask held, Duration delay) {
+    TaskLease lease = held.task().lease();
+    runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), nanos(held)));
     return new Settlement.Postponed(lease, delay);
   }
 
-  private Optional<Settlement> call(ClaimedTask claimed, T payload) throws Exception {
+  private Optional<Settlement> call(HeldTask held, T payload) throws Exception {
+    ClaimedTask claimed = held.task();
     TaskLease lease = claimed.lease();
     Optional<String> key = Optional.ofNullable(claimed.key());
     Task task = new Task(queue, lease.id(), key, claimed.attempt(), lease.token(), claimed.age());
@@ -122,15 +169,21 @@ record Delivery<T>(
           runtime
               .transactions()
               .inNew(connection -> {
-                runtime
-                    .store()
-                    .runHandler(
-                        connection,
-                        lease,
-                        lent -> {
-                          code.handle(payload, task, lent);
-                          return true;
-                        });
+                try (OpenTransaction open = new OpenTransaction(runtime, connection)) {
+                  held.transaction = open;
+                  if (held.isStuck()) {
+                    throw new TimeoutException("the wait for a connection outlasted the attempt");
+                  }
+                  runtime
+                      .store()
+                      .runHandler(
+                          connection,
+                          lease,
+                          lent -> {
+                            code.handle(payload, task, lent);
+                            return true;
+                          });
+                }
                 if (!runtime.store().complete(connection, queue, lease)) {
                   throw new TakenOverException();
                 }
@@ -145,36 +198,40 @@ record Delivery<T>(
     return timeout;
   }
 
-  private Settlement failed(ClaimedTask claimed, Throwable failure, long began) {
-    TaskLease lease = claimed.lease();
+  Settlement failed(HeldTask held, Throwable failure) {
+    TaskLease lease = held.task().lease();
+    int attempt = held.task().attempt();
     runtime
         .observer()
-        .happened(
-            new TaskEvent.Failed(queue, lease.id(), claimed.attempt(), failure, since(began)));
+        .happened(new TaskEvent.Failed(queue, lease.id(), attempt, failure, nanos(held)));
     String reason = Failure.describe(failure);
-    if (failure instanceof TaskRejectedException || claimed.attempt() >= options.attempts()) {
+    AttemptHistory history = held.history.returned(attempt);
+    if (failure instanceof TaskRejectedException || history.failed() >= options.attempts()) {
       return dead(lease, reason);
     }
-    long pause = options.backoff().pauseNanos(claimed.attempt(), runtime.host()::randomLong);
-    return new Settlement.Retry(lease, Duration.ofNanos(pause), storable(reason));
+    long pause = options.backoff().pauseNanos(attempt, runtime.host()::randomLong);
+    return new Settlement.Retry(lease, Duration.ofNanos(pause), history.note(reason));
   }
 
-  private Settlement dead(TaskLease lease, String reason) {
+  Settlement dead(TaskLease lease, String reason) {
     boolean blocksKey = options.afterDeadLetter() == AfterDeadLetter.BLOCK_KEY;
     return new Settlement.Dead(lease, blocksKey, storable(reason));
   }
 
   /** A reason that the database rejected would fail the whole poll, again and again. */
   static String storable(String reason) {
+    return storable(reason, "");
+  }
+
+  static String storable(String reason, String suffix) {
     StringBuilder text = new StringBuilder();
+    int room = MAX_REASON_CHARS - suffix.length();
     String kept =
-        reason.length() <= MAX_REASON_CHARS
-            ? reason
-            : reason.substring(0, MAX_REASON_CHARS - ELLIPSIS.length()) + ELLIPSIS;
+        reason.length() <= room ? reason : reason.substring(0, room - ELLIPSIS.length()) + ELLIPSIS;
     kept.codePoints()
         .map(
             c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? ' ' : c)
         .forEach(text::appendCodePoint);
-    return text.toString();
+    return text.append(suffix).toString();
   }
 }

@@ -45,19 +45,26 @@ final class Dispatcher {
   private long pauseNanos;
   private int failures;
 
-  private Dispatcher(Delivery<?> delivery) {
+  /** What the dispatchers of a process take turns to use. */
+  record Shared(Isolation isolation, HandlerThreads.Carriers carriers) {
+    Shared() {
+      this(new Isolation(), new HandlerThreads.Carriers());
+    }
+  }
+
+  private Dispatcher(Delivery<?> delivery, Shared shared) {
     this.delivery = delivery;
     this.runtime = delivery.runtime();
     this.host = runtime.host();
     this.wake = host.signal();
-    this.held = new HeldTasks(delivery, wake::raise);
+    this.held = new HeldTasks(delivery, shared, wake::raise);
     this.cleanUp = new CleanUp(runtime, delivery.queue(), delivery.options().retention());
     this.searchAt = host.nanoTime();
     this.pauseNanos = delivery.options().pollInterval().toNanos();
   }
 
-  static Dispatcher start(Delivery<?> delivery) {
-    Dispatcher dispatcher = new Dispatcher(delivery);
+  static Dispatcher start(Delivery<?> delivery, Shared shared) {
+    Dispatcher dispatcher = new Dispatcher(delivery, shared);
     dispatcher.thread = dispatcher.host.startWatch("tasks " + delivery.queue(), dispatcher::run);
     return dispatcher;
   }
@@ -88,12 +95,12 @@ final class Dispatcher {
     wake.raise();
   }
 
-  /** Waits for the end after {@link #stopBy}, and returns whether no handler was interrupted. */
+  /** Waits for the end after {@link #stopBy}, and returns whether all handlers finished in time. */
   boolean awaitStop() throws InterruptedException {
     long deadline = stopDeadline + 2 * LINGER_NANOS;
     boolean ended = thread == null || thread.joinUntil(deadline);
     cleanUp.awaitStop(deadline);
-    return ended && !interruptedAny;
+    return ended && !interruptedAny && delivery.problems().stuck().isEmpty();
   }
 
   private void run() {

@@ -83,6 +83,15 @@ record Envelope(String codec, int version, Map<String, String> context, Bytes bo
     return Bytes.of(bytes.toByteArray());
   }
 
+  /** A stored payload that no version of any worker can read. */
+  static final class CorruptException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    CorruptException(IOException cause) {
+      super("the stored payload is truncated or corrupt", cause);
+    }
+  }
+
   /**
    * Reads a stored payload.
    *
@@ -106,7 +115,7 @@ record Envelope(String codec, int version, Map<String, String> context, Bytes bo
       }
       return new Envelope(codec, version, context, Bytes.of(in.readAllBytes()));
     } catch (IOException broken) {
-      throw new IllegalArgumentException("the stored payload is truncated or corrupt", broken);
+      throw new CorruptException(broken);
     }
   }
 }

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -27,9 +26,6 @@ import java.util.function.Supplier;
  * tasks than can run at once. The surplus is what the handlers finish in {@link #PREFETCH_NANOS} at
  * their recent speed. Slow handlers get none, which leaves the tasks to other processes. A
  * prefetched task that does not start soon is returned to the queue.
- *
- * <p>The host is never called under the lock, because a simulation can switch threads in any of its
- * methods.
  */
 final class HeldTasks {
   private static final long PREFETCH_NANOS = Duration.ofMillis(20).toNanos();
@@ -42,7 +38,10 @@ final class HeldTasks {
   private final Runnable onFinish;
   private final long renewalNanos;
   private final long waitNanos;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Watchdog watchdog;
+  private final CrashCheck crashes;
+  private final HandlerThreads threads;
+  private final Mutex mutex = new Mutex();
   private final Deque<HeldTask> ready = new ArrayDeque<>();
   private final List<HeldTask> running = new ArrayList<>();
   private final List<Settlement> settlements = new ArrayList<>();
@@ -65,11 +64,14 @@ final class HeldTasks {
   record Report(
       List<Settlement> settlements, List<TaskLease> renewals, boolean anyFinished, int room) {}
 
-  HeldTasks(Delivery<?> delivery, Runnable onFinish) {
+  HeldTasks(Delivery<?> delivery, Dispatcher.Shared shared, Runnable onFinish) {
     this.delivery = delivery;
     this.host = delivery.runtime().host();
     this.options = delivery.options();
     this.onFinish = onFinish;
+    this.watchdog = new Watchdog(delivery);
+    this.crashes = new CrashCheck(delivery, shared.isolation());
+    this.threads = new HandlerThreads(delivery, shared.carriers());
     this.renewalNanos = options.lease().toNanos() / 3;
     this.waitNanos = Math.min(MAX_WAIT_NANOS, renewalNanos);
   }
@@ -77,15 +79,18 @@ final class HeldTasks {
   /** Enforces timeouts, and takes the settlements that have accumulated. */
   Report report() {
     long now = host.nanoTime();
-    interrupt(Interruption.TIMEOUT, held -> now - held.startedAt >= options.timeout().toNanos());
+    for (HeldTask held : running(each -> now - watchdog.nextCheck(each) >= 0)) {
+      if (watchdog.check(held, now)) {
+        finish(held, held.tryDecide() ? watchdog.abandon(held) : Optional.empty());
+      }
+    }
     return locked(() -> {
       returnStale(now);
       settlements.addAll(skipped);
       skipped.clear();
       List<TaskLease> renewals = new ArrayList<>();
       for (HeldTask held : running) {
-        // A handler that ignores its interrupt loses the lease to another worker.
-        if (held.interruption() == Interruption.NONE && now - held.leasedAt >= renewalNanos) {
+        if (held.needsLease() && now - held.leasedAt >= renewalNanos) {
           renewals.add(held.task().lease());
         }
       }
@@ -97,9 +102,17 @@ final class HeldTasks {
   }
 
   private int room() {
-    long surplus = options.concurrency() * (PREFETCH_NANOS / Math.max(1, attemptNanos));
-    long room = options.concurrency() + surplus - running.size() - ready.size();
+    long surplus = watchdog.slots() * (PREFETCH_NANOS / Math.max(1, attemptNanos));
+    long room = freeSlots() + surplus - ready.size();
     return Math.clamp(room, 0, Math.max(0, Poll.MAX_TASKS - ready.size()));
+  }
+
+  private int freeSlots() {
+    int free = watchdog.slots() - running.size();
+    for (HeldTask stuck : delivery.problems().stuck()) {
+      free += running.contains(stuck) ? 1 : 0;
+    }
+    return free;
   }
 
   /**
@@ -140,8 +153,7 @@ final class HeldTasks {
     long now = host.nanoTime();
     for (HeldTask held : locked(() -> takeReady(now))) {
       try {
-        // Each attempt has its own thread, so a late interrupt cannot reach the next task.
-        host.start("task " + delivery.queue(), () -> run(held));
+        threads.start(() -> run(held), now);
       } catch (OutOfMemoryError noThread) {
         Settlement later = new Settlement.Postponed(held.task().lease(), NO_THREAD_DELAY);
         locked(() -> running.remove(held) && settlements.add(later));
@@ -152,7 +164,7 @@ final class HeldTasks {
 
   private List<HeldTask> takeReady(long now) {
     List<HeldTask> taken = new ArrayList<>();
-    while (!ready.isEmpty() && running.size() < options.concurrency()) {
+    for (int free = freeSlots(); free > 0 && !ready.isEmpty(); free--) {
       HeldTask held = ready.remove();
       held.startedAt = now;
       running.add(held);
@@ -165,17 +177,26 @@ final class HeldTasks {
     Optional<Settlement> settlement = Optional.empty();
     try {
       held.thread = host.current();
-      // After a pause, another worker may already have run this task and later ones of its key.
-      boolean late = hasExpired(held, host.nanoTime()) || held.interruption() != Interruption.NONE;
-      settlement = late ? Optional.of(unstarted(held)) : delivery.run(held);
+      settlement = objection(held).or(() -> delivery.run(held));
     } finally {
+      held.returned = true;
+      delivery.problems().returned(held);
       finish(held, settlement);
       startReady();
       onFinish.run();
     }
   }
 
+  /** Returns the settlement of a task whose handler must not start. */
+  private Optional<Settlement> objection(HeldTask held) {
+    Optional<Settlement> objection = crashes.objection(held).or(() -> watchdog.objection(held));
+    // After a pause, another worker may already have run this task and later ones of its key.
+    boolean late = hasExpired(held, host.nanoTime()) || held.interruption() != Interruption.NONE;
+    return late && objection.isEmpty() ? Optional.of(unstarted(held)) : objection;
+  }
+
   private void finish(HeldTask held, Optional<Settlement> settlement) {
+    settlement.ifPresent(end -> crashes.settled(held, end));
     long took = Math.min(host.nanoTime() - held.startedAt, 4 * PREFETCH_NANOS);
     locked(() -> {
       running.remove(held);
@@ -209,13 +230,18 @@ final class HeldTasks {
 
   /** Interrupts the running handlers, and returns whether there were any. */
   boolean interruptAll() {
+    watchdog.stopWaiting();
     return interrupt(Interruption.SHUTDOWN, held -> true);
   }
 
   private boolean interrupt(Interruption why, Predicate<HeldTask> which) {
-    List<HeldTask> found = locked(() -> running.stream().filter(which).toList());
-    found.forEach(held -> held.interrupt(why));
+    List<HeldTask> found = running(which);
+    found.forEach(held -> held.interrupt(why, host.nanoTime()));
     return !found.isEmpty();
+  }
+
+  private List<HeldTask> running(Predicate<HeldTask> which) {
+    return locked(() -> running.stream().filter(which).toList());
   }
 
   boolean isIdle() {
@@ -233,9 +259,9 @@ final class HeldTasks {
     return locked(() -> {
       long next = settlements.isEmpty() ? latest : now;
       for (HeldTask held : running) {
-        if (held.interruption() == Interruption.NONE) {
+        next = earliest(next, watchdog.nextCheck(held));
+        if (held.needsLease()) {
           next = earliest(next, held.leasedAt + renewalNanos);
-          next = earliest(next, held.startedAt + options.timeout().toNanos());
         }
       }
       return ready.isEmpty() ? next : earliest(next, ready.getFirst().leasedAt + waitNanos);
@@ -243,11 +269,6 @@ final class HeldTasks {
   }
 
   private <R> R locked(Supplier<R> work) {
-    lock.lock();
-    try {
-      return work.get();
-    } finally {
-      lock.unlock();
-    }
+    return mutex.locked(work);
   }
 }

@@ -7,7 +7,8 @@ import java.util.Optional;
  * One attempt to run a task, as its handler sees it.
  *
  * @param key the ordering key, if the task has one
- * @param attempt the number of this attempt, from 1; a crash counts as an attempt
+ * @param attempt the number of this attempt, from 1; it includes attempts that ended in a crash,
+ *     and can therefore exceed {@link TaskOptions#attempts}
  * @param fencingToken greater than the token of every earlier attempt of this task, and of every
  *     earlier task with the same key
  * @param age the time from the addition of the task to this claim

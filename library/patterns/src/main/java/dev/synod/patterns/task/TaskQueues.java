@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * The task queues of one process. See the package documentation for guarantees. This class is
@@ -32,6 +33,7 @@ public final class TaskQueues implements AutoCloseable {
   private final List<Scope> accompanying = new ArrayList<>();
   private final Set<String> declared = ConcurrentHashMap.newKeySet();
   private final List<Runnable> handlerListeners = new CopyOnWriteArrayList<>();
+  private final Dispatcher.Shared shared = new Dispatcher.Shared();
   private volatile boolean running;
 
   /** Background work that runs while the handlers do. */
@@ -42,6 +44,11 @@ public final class TaskQueues implements AutoCloseable {
 
     /** Waits for work that has outlived its handler, and returns whether it has all finished. */
     boolean awaitIdle(long deadline) throws InterruptedException;
+
+    /** Returns the problems of the work. */
+    default List<TaskProblem> problems() {
+      return List.of();
+    }
   }
 
   /** Creates queues whose handlers do not run before {@link #start}. */
@@ -86,7 +93,7 @@ public final class TaskQueues implements AutoCloseable {
   public <T> Tasks<T> of(String name, ResultCodec<T> codec) {
     NewTask.checkQueue(name);
     declared.add(name);
-    return new Tasks<>(this, name, codec, null, null, () -> Duration.ZERO);
+    return new Tasks<>(this, name, codec, null, null, () -> Duration.ZERO, Execution.DEFAULT);
   }
 
   /** Returns the store and the other parts that the queues share. */
@@ -103,6 +110,23 @@ public final class TaskQueues implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Returns the tasks that are not making progress in this process. This does not access the
+   * database, so a waiting task is listed for a short time after it has run elsewhere or was
+   * canceled. At most 10,000 waiting tasks are listed for each queue.
+   */
+  public List<TaskProblem> problems() {
+    List<Supplier<List<TaskProblem>>> sources = new ArrayList<>();
+    lock.lock();
+    try {
+      deliveries.values().forEach(delivery -> sources.add(delivery.problems()::list));
+      companions.forEach(companion -> sources.add(companion::problems));
+    } finally {
+      lock.unlock();
+    }
+    return sources.stream().flatMap(source -> source.get().stream()).toList();
   }
 
   /** Returns the names that have been passed to {@link #of}, in ascending order. */
@@ -187,7 +211,7 @@ public final class TaskQueues implements AutoCloseable {
       running = true;
       deliveries.forEach((queue, delivery) -> {
         if (!dispatchers.containsKey(queue)) {
-          dispatchers.put(queue, Dispatcher.start(delivery));
+          dispatchers.put(queue, Dispatcher.start(delivery, shared));
         }
       });
       while (accompanying.size() < companions.size()) {

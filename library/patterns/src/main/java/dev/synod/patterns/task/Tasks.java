@@ -44,6 +44,7 @@ public final class Tasks<T> {
   private final @Nullable Connection connection;
   private final @Nullable String key;
   private final Supplier<Duration> delay;
+  private final Execution execution;
 
   Tasks(
       TaskQueues queues,
@@ -51,13 +52,15 @@ public final class Tasks<T> {
       ResultCodec<T> codec,
       @Nullable Connection connection,
       @Nullable String key,
-      Supplier<Duration> delay) {
+      Supplier<Duration> delay,
+      Execution execution) {
     this.queues = queues;
     this.name = name;
     this.codec = codec;
     this.connection = connection;
     this.key = key;
     this.delay = delay;
+    this.execution = execution;
   }
 
   /** Returns the name of the queue. */
@@ -71,13 +74,13 @@ public final class Tasks<T> {
    */
   public Tasks<T> in(Connection transaction) {
     Objects.requireNonNull(transaction, "the connection is null");
-    return new Tasks<>(queues, name, codec, transaction, key, delay);
+    return new Tasks<>(queues, name, codec, transaction, key, delay, execution);
   }
 
   /** Returns a view whose tasks run one at a time, after the earlier tasks with the same key. */
   public Tasks<T> inOrderOf(String orderingKey) {
     NewTask.checkText("key", Objects.requireNonNull(orderingKey, "the key is null"));
-    return new Tasks<>(queues, name, codec, connection, orderingKey, delay);
+    return new Tasks<>(queues, name, codec, connection, orderingKey, delay, execution);
   }
 
   /**
@@ -87,7 +90,7 @@ public final class Tasks<T> {
    * @param wait from zero to ten years
    */
   public Tasks<T> after(Duration wait) {
-    return new Tasks<>(queues, name, codec, connection, key, () -> wait);
+    return new Tasks<>(queues, name, codec, connection, key, () -> wait, execution);
   }
 
   /**
@@ -97,7 +100,7 @@ public final class Tasks<T> {
    * @see #after
    */
   public Tasks<T> at(Instant due) {
-    return new Tasks<>(queues, name, codec, connection, key, () -> until(due));
+    return new Tasks<>(queues, name, codec, connection, key, () -> until(due), execution);
   }
 
   private Duration until(Instant due) {
@@ -247,6 +250,31 @@ public final class Tasks<T> {
   }
 
   /**
+   * Returns a view whose handler always runs in virtual threads. Use it for a concurrency in the
+   * thousands, or to let an interrupt end a wait for a {@link java.net.Socket}. A handler that
+   * computes for a long time then delays all virtual threads of the JVM.
+   */
+  public Tasks<T> inVirtualThreads() {
+    Execution virtual = new Execution(true, execution.crashLimit());
+    return new Tasks<>(queues, name, codec, connection, key, delay, virtual);
+  }
+
+  /**
+   * Returns a view whose handler has the given crash limit. After two consecutive attempts that did
+   * not finish, a task runs in isolation from other such tasks. It becomes a dead letter when this
+   * number of isolated attempts have not finished either.
+   *
+   * @param crashes at least 1; the default is 3
+   */
+  public Tasks<T> withCrashLimit(int crashes) {
+    if (crashes < 1) {
+      throw new IllegalArgumentException("the crash limit must be at least 1, but was " + crashes);
+    }
+    Execution limited = new Execution(execution.virtualThreads(), crashes);
+    return new Tasks<>(queues, name, codec, connection, key, delay, limited);
+  }
+
+  /**
    * Runs the queue's tasks in this process, at least once each. A queue has at most one handler per
    * process.
    *
@@ -279,7 +307,8 @@ public final class Tasks<T> {
   private Tasks<T> handle(Optional<TaskOptions> declared, Delivery.Handler<T> handler) {
     TaskRuntime runtime = queues.runtime();
     TaskOptions options = runtime.settings().options(name, declared);
-    queues.register(new Delivery<>(runtime, name, codec, options, handler));
+    QueueProblems problems = new QueueProblems(runtime.host(), name);
+    queues.register(new Delivery<>(runtime, name, codec, options, execution, handler, problems));
     return this;
   }
 }

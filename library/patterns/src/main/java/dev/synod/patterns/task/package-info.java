@@ -21,9 +21,12 @@
  *       dev.synod.patterns.task.TransactionalTaskHandler} commit exactly once.
  *   <li>Tasks with the same key run one at a time, in the order in which they were added. If the
  *       transactions that add them overlap, they may run in commit order instead. A process that is
- *       paused for longer than its lease can repeat an earlier task of the key; its fencing token
- *       is then lower.
- *   <li>A task that cannot be completed becomes a dead letter, and is kept.
+ *       paused for longer than its lease, or a handler that ignores its interrupt, can repeat an
+ *       earlier task of the key; its fencing token is then lower.
+ *   <li>A task that cannot be completed becomes a dead letter, and is kept. A task whose payload a
+ *       worker cannot decode waits for one that can.
+ *   <li>A handler that hangs, computes or crashes its process does not stop the tasks of other
+ *       keys. See {@link dev.synod.patterns.task.TaskProblem}.
  * </ul>
  *
  * <h2>How it works</h2>

@@ -3,7 +3,6 @@ package dev.synod.patterns.task;
 import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
@@ -126,21 +125,19 @@ class DeliveryTest {
   }
 
   @Test
-  void anUnreadablePayloadIsKeptAsADeadLetter() {
+  void aCorruptPayloadIsKeptAsADeadLetter() {
     world.host.run(() -> {
       Connection transaction = world.store.connect();
       world.store.add(
           transaction,
           List.of(
               new NewTask("mail", "corrupt", null, Bytes.of((byte) 1, (byte) 0), Duration.ZERO)));
-      world.process().of("mail", ResultCodec.text()).in(transaction).add("text", "hello");
       transaction.commit();
       add(world.mails().handle(world::record), "good");
       world.pass(1);
       assertThat(world.handled).containsExactly("good");
       assertThat(world.task("corrupt").note()).contains("truncated or corrupt");
-      assertThat(world.task("text").note()).contains("format 'text' version 1");
-      assertThat(world.store.statistics("mail").dead()).isEqualTo(2);
+      assertThat(world.store.statistics("mail").dead()).isEqualTo(1);
     });
   }
 
@@ -156,9 +153,12 @@ class DeliveryTest {
   }
 
   @Test
-  void aTaskThatCrashesItsProcessesBecomesADeadLetter() {
+  void crashesUseUpAttemptsIfTheStoreCannotWriteNotes() {
     world.host.run(() -> {
-      Tasks<Mail> mails = world.mails();
+      Tasks<Mail> mails =
+          world.mails(
+              world.process(
+                  (method, request) -> method.equals("annotate") ? false : request.call()));
       add(mails, "poison");
       for (int crash = 0; crash < 2; crash++) {
         world.store.poll(new Poll("mail", List.of(), List.of(), Duration.ofSeconds(1), 1, 0));

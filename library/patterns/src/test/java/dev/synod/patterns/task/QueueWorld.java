@@ -1,5 +1,6 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.host.ScarceThreads;
 import dev.synod.patterns.host.VirtualHost;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
@@ -23,6 +24,7 @@ final class QueueWorld implements Observer {
   final VirtualHost host = new VirtualHost(1);
   final MemoryTaskStore store = new MemoryTaskStore(host);
   final List<TaskEvent> events = new ArrayList<>();
+  final ScarceThreads reporting = new ScarceThreads(host);
   final List<String> handled = new ArrayList<>();
 
   /** Stands between a process and the store. */
@@ -50,7 +52,11 @@ final class QueueWorld implements Observer {
     TaskQueues queues =
         new TaskQueues(
             new TaskRuntime(
-                remote, TaskTransactions.explicit(remote), host, this, TaskRuntime.Settings.NONE));
+                remote,
+                TaskTransactions.explicit(remote),
+                reporting,
+                this,
+                TaskRuntime.Settings.NONE));
     queues.start();
     return queues;
   }
@@ -79,6 +85,18 @@ final class QueueWorld implements Observer {
   /** Waits like a handler, which an interrupt ends. */
   void work(Duration time) throws InterruptedException {
     host.signal().awaitUntil(host.nanoTime() + time.toNanos());
+  }
+
+  /** Waits like a handler that ignores interrupts. */
+  void hang(Duration time) {
+    long end = host.nanoTime() + time.toNanos();
+    while (host.nanoTime() - end < 0) {
+      try {
+        host.signal().awaitUntil(end);
+      } catch (InterruptedException ignored) {
+        // That is what makes it hang.
+      }
+    }
   }
 
   void pass(long seconds) {

@@ -27,7 +27,7 @@ class WorkerFaultTest {
     AtomicBoolean lacking = new AtomicBoolean(true);
     InvocationHandler calls =
         (proxy, method, arguments) -> {
-          if (method.getName().equals("start")
+          if (method.getName().startsWith("start")
               && arguments[0].equals(name)
               && lacking.getAndSet(false)) {
             throw new OutOfMemoryError("unable to create native thread");

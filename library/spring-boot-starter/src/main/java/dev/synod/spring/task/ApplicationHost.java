@@ -28,6 +28,21 @@ record ApplicationHost(Host jvm, ClassLoader loader) implements Host {
   }
 
   @Override
+  public Task startWorker(String name, Runnable work) {
+    return jvm.startWorker(name, withLoader(work));
+  }
+
+  @Override
+  public Task startDetached(String name, Runnable work) {
+    return jvm.startDetached(name, withLoader(work));
+  }
+
+  @Override
+  public void report(String what, Throwable failure) {
+    jvm.report(what, failure);
+  }
+
+  @Override
   public Runnable startAt(String name, long instant, Runnable work) {
     return jvm.startAt(name, instant, withLoader(work));
   }

@@ -99,9 +99,18 @@ record OutboxProducer(
     }
   }
 
-  /** Cancels the unreadable dead letters, and retries the others after fixing their cause. */
+  /** Cancels the unreadable tasks, and retries the dead letters after fixing their cause. */
   void resolveDeadLetters() {
     TaskStore store = queues.runtime().store();
+    for (TrackedTask task : checker.unfinished()) {
+      if (task.kind == Kind.UNREADABLE) {
+        task.resolved = true;
+        store
+            .find(task.queue, task.id)
+            .filter(found -> found.token() > 0 && checker.unfinished().contains(task))
+            .ifPresent(found -> store.resolve(found, Resolution.CANCEL, member.name()));
+      }
+    }
     for (String queue : OutboxHandlers.QUEUES) {
       for (StoredTask dead : store.list(queue, TaskState.DEAD, 0, 100)) {
         checker
@@ -110,8 +119,7 @@ record OutboxProducer(
               member.world().trace().counted("dead-letters");
               member.note(() -> "resolves the dead letter " + task + ": " + dead.note());
               task.resolved = true;
-              boolean unreadable = task.kind == Kind.UNREADABLE;
-              store.resolve(dead, unreadable ? Resolution.CANCEL : Resolution.RETRY, member.name());
+              store.resolve(dead, Resolution.RETRY, member.name());
             });
       }
     }

@@ -231,12 +231,15 @@ final class TaskChecker {
     return List.copyOf(unfinished);
   }
 
-  /** The unfinished tasks that are neither dead letters nor blocked by one. */
+  /** The unfinished tasks that are neither dead nor unreadable, nor blocked by such a task. */
   List<TrackedTask> runnable() {
     List<TrackedTask> dead = unfinished.stream().filter(t -> isIn(TaskState.DEAD, t)).toList();
+    List<TrackedTask> unreadable =
+        unfinished.stream().filter(t -> t.kind == TrackedTask.Kind.UNREADABLE).toList();
     boolean blocks = policy == AfterDeadLetter.BLOCK_KEY;
     return unfinished.stream()
-        .filter(task -> !dead.contains(task))
+        .filter(task -> !dead.contains(task) && !unreadable.contains(task))
+        .filter(task -> unreadable.stream().noneMatch(task::sharesKeyWith))
         .filter(task -> !(blocks && dead.stream().anyMatch(task::sharesKeyWith)))
         .toList();
   }

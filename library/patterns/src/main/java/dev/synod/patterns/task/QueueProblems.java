@@ -1,0 +1,111 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.task.TaskProblem.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/** The problems of one queue in this process. They outlast a restart of its dispatcher. */
+final class QueueProblems {
+  private static final int MAX_WAITING = 10_000;
+  private static final long REMINDER_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** A task that has not come back this long after it was due has run elsewhere or is canceled. */
+  private static final Duration OVERDUE = Duration.ofSeconds(10);
+
+  private final Host host;
+  private final String queue;
+  private final Mutex mutex = new Mutex();
+  private final Map<HeldTask, Seen> running = new LinkedHashMap<>();
+  private final SequencedMap<String, Waiting> waiting = new LinkedHashMap<>();
+  private final Map<Kind, Long> loggedAt = new EnumMap<>(Kind.class);
+
+  private record Seen(Kind kind, String id, String reason, long since) {}
+
+  private record Waiting(Seen seen, long until) {}
+
+  QueueProblems(Host host, String queue) {
+    this.host = host;
+    this.queue = queue;
+  }
+
+  /** Records a problem that lasts until the handler returns. */
+  void running(HeldTask held, Kind kind, String reason) {
+    Seen seen = new Seen(kind, held.task().lease().id(), reason, host.nanoTime());
+    mutex.locked(() -> !held.returned && running.put(held, seen) == null);
+  }
+
+  void returned(HeldTask held) {
+    mutex.locked(() -> running.remove(held) != null);
+  }
+
+  /** Returns the attempts whose handlers have ignored an interrupt and are still running. */
+  List<HeldTask> stuck() {
+    return mutex.locked(() ->
+        running.isEmpty()
+            ? List.of()
+            : running.keySet().stream().filter(HeldTask::isStuck).toList());
+  }
+
+  /** Records the problem of a task that returns to the queue, and returns whether it is new. */
+  boolean waiting(Kind kind, String id, String reason, Duration delay) {
+    long now = host.nanoTime();
+    long until = now + delay.multipliedBy(2).plus(OVERDUE).toNanos();
+    return mutex.locked(() -> {
+      Waiting before = waiting.remove(id);
+      long since = before == null ? now : before.seen().since();
+      waiting.put(id, new Waiting(new Seen(kind, id, reason, since), until));
+      while (waiting.size() > MAX_WAITING || now - waiting.firstEntry().getValue().until() > 0) {
+        waiting.pollFirstEntry();
+      }
+      return before == null || !before.seen().reason().equals(reason);
+    });
+  }
+
+  void forget(String id) {
+    mutex.locked(() -> waiting.remove(id) != null);
+  }
+
+  int waitingCount() {
+    return mutex.locked(waiting::size);
+  }
+
+  /** Logs a problem that many tasks can have at once, at most once in ten minutes for each kind. */
+  void remind(Kind kind, String message, Throwable cause) {
+    long now = host.nanoTime();
+    boolean due =
+        mutex.locked(() -> {
+          Long last = loggedAt.get(kind);
+          if (last != null && now - last < REMINDER_NANOS) {
+            return false;
+          }
+          loggedAt.put(kind, now);
+          return true;
+        });
+    if (due) {
+      host.report(message, cause);
+    }
+  }
+
+  List<TaskProblem> list() {
+    long now = host.nanoTime();
+    List<Seen> all =
+        mutex.locked(() -> {
+          waiting.values().removeIf(task -> now - task.until() > 0);
+          List<Seen> found = new ArrayList<>(running.values());
+          waiting.values().forEach(task -> found.add(task.seen()));
+          return found;
+        });
+    return all.stream().map(seen -> problem(seen, now)).toList();
+  }
+
+  private TaskProblem problem(Seen seen, long now) {
+    Duration duration = Duration.ofNanos(Math.max(0, now - seen.since()));
+    return new TaskProblem(seen.kind(), queue, seen.id(), duration, seen.reason());
+  }
+}

@@ -1,12 +1,12 @@
 package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.store.Bytes;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the components of a record with their names, so that a later version of the record can
  * add, remove and reorder them.
  */
-final class RecordCodec<R extends Record> implements ResultCodec<R> {
+record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
 
   static final int VERSION = 1;
   private static final int MOST_DEPTH = 20;
@@ -49,10 +49,7 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
   /** Types that are written as the text that {@code toString} gives. */
   private static final Map<Class<?>, Function<String, Object>> TEXTS = texts();
 
-  private final Class<R> type;
-
-  RecordCodec(Class<R> type) {
-    this.type = type;
+  RecordCodec {
     check(type.getSimpleName(), type, 0);
   }
 
@@ -219,20 +216,24 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
   @Override
   public R decode(Bytes result, int version) {
     if (version != VERSION) {
-      throw new IllegalArgumentException(
+      throw new VersionMismatchException(
           "the stored data (%s) has version %d, expected %d".formatted(result, version, VERSION));
     }
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(result.toArray()))) {
-      if (!(read(in, 0) instanceof Map<?, ?> components)) {
-        throw new IOException("the stored data is not a record");
-      }
-      return type.cast(construct(type, components));
-    } catch (IOException | RuntimeException broken) {
-      throw new IllegalArgumentException(
-          "the stored data (%s) is corrupt or not of type %s: %s"
-              .formatted(result, type.getSimpleName(), broken),
-          broken);
+    if (!(RecordTrees.parse(result) instanceof Map<?, ?> components)) {
+      throw new IllegalArgumentException("the stored data is corrupt: it is not a record");
     }
+    try {
+      return type.cast(construct(type, components));
+    } catch (IllegalArgumentException misfit) {
+      throw new VersionMismatchException(
+          "the stored data does not fit this version of %s: %s"
+              .formatted(type.getSimpleName(), misfit.getMessage()),
+          misfit);
+    }
+  }
+
+  StoredValue parse(Bytes stored) {
+    return new StoredValue(type, RecordTrees.parse(stored));
   }
 
   /** Numbers as Long or Double, texts and enums as String, records as maps. */
@@ -293,7 +294,12 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
     if (text != null) {
       return text.apply((String) read);
     }
-    return known == int.class || known == Integer.class ? Math.toIntExact((Long) read) : read;
+    if (known == int.class || known == Integer.class) {
+      return Math.toIntExact((Long) read);
+    }
+    // A constructor widens a long. Nothing but this cast checks the elements of a collection.
+    boolean widens = known == double.class && read instanceof Long;
+    return widens ? read : MethodType.methodType(known).wrap().returnType().cast(read);
   }
 
   private static Object collection(List<?> read, ParameterizedType type) {
@@ -325,8 +331,24 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
         return constant;
       }
     }
-    throw new IllegalArgumentException(
-        "'%s' is no longer a constant of %s".formatted(name, type.getSimpleName()));
+    throw new VersionMismatchException(
+        "'%s' is not a known constant of %s".formatted(name, type.getSimpleName()));
+  }
+
+  private static @Nullable Object component(StoredComponents stored, RecordComponent component) {
+    try {
+      return convert(stored.value(component), component.getGenericType());
+    } catch (VersionMismatchException explained) {
+      throw explained;
+    } catch (RuntimeException misfit) {
+      throw new VersionMismatchException(
+          "the value of %s.%s is not of type %s"
+              .formatted(
+                  stored.type().getSimpleName(),
+                  component.getName(),
+                  component.getGenericType().getTypeName()),
+          misfit);
+    }
   }
 
   private static Object construct(Class<?> type, Map<?, ?> read) {
@@ -337,14 +359,14 @@ final class RecordCodec<R extends Record> implements ResultCodec<R> {
     @Nullable Object[] values = new Object[components.length];
     for (int index = 0; index < components.length; index++) {
       types[index] = components[index].getType();
-      values[index] = convert(stored.value(components[index]), components[index].getGenericType());
+      values[index] = component(stored, components[index]);
     }
     try {
       var constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
       return constructor.newInstance(values);
     } catch (InvocationTargetException refused) {
-      throw new IllegalArgumentException(
+      throw new VersionMismatchException(
           "the constructor of %s rejected the stored data: %s"
               .formatted(type.getSimpleName(), refused.getCause()),
           refused);

@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares components that were intentionally removed from a record. This annotation is required
- * only if a new component takes the place of a removed one, because {@link ResultCodec#of} cannot
- * distinguish that change from a rename.
+ * Declares components that were intentionally removed from a record. Without this annotation, a
+ * saga keeps their stored values, because a newer version could have added them. It is required if
+ * a new component takes the place of a removed one, which looks like a rename, and where a saga
+ * cannot keep a value: in the payload of a signal, and in a list element that a step changes.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

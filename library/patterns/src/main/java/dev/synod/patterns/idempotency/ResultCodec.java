@@ -18,7 +18,10 @@ public interface ResultCodec<T> {
   /** Returns the format ID, 1 to 64 characters. Records with a different ID are rejected. */
   String id();
 
-  /** Returns the format version that this codec writes, which must not be negative. */
+  /**
+   * Returns the format version that this codec writes, which must not be negative. Increase it when
+   * you add a field: a process does not continue a saga whose data has a later version.
+   */
   int version();
 
   /**
@@ -33,7 +36,8 @@ public interface ResultCodec<T> {
    *
    * @param version the format version of the stored result, which is the current version or an
    *     earlier one
-   * @throws IllegalArgumentException if the result cannot be decoded
+   * @throws IllegalArgumentException if the result cannot be decoded; preferably a {@link
+   *     VersionMismatchException} if it is well formed
    */
   T decode(Bytes result, int version);
 

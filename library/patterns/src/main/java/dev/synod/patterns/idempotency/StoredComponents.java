@@ -3,9 +3,12 @@ package dev.synod.patterns.idempotency;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +25,45 @@ record StoredComponents(Class<?> type, Map<?, ?> stored) {
 
   /** Returns the stored value of a component; null if it is new. */
   @Nullable Object value(RecordComponent component) {
-    for (String name : names(component)) {
-      if (stored.containsKey(name)) {
-        return stored.get(name);
+    return storedName(component).<Object>map(stored::get).orElse(null);
+  }
+
+  Optional<String> storedName(RecordComponent component) {
+    return stored.containsKey(component.getName())
+        ? Optional.of(component.getName())
+        : names(component).stream().filter(stored::containsKey).findFirst();
+  }
+
+  /** Returns the stored components that the class neither reads nor declares removed. */
+  Map<Object, @Nullable Object> unknown() {
+    Map<Object, @Nullable Object> unknown = new LinkedHashMap<>(stored);
+    for (RecordComponent component : type.getRecordComponents()) {
+      storedName(component).ifPresent(unknown::remove);
+    }
+    RemovedComponents removed = type.getAnnotation(RemovedComponents.class);
+    if (removed != null) {
+      List.of(removed.value()).forEach(unknown::remove);
+    }
+    return unknown;
+  }
+
+  /** Describes a stored value that the class cannot hold. An absent component reads as null. */
+  Optional<String> hidden() {
+    for (Map.Entry<Object, @Nullable Object> component : unknown().entrySet()) {
+      if (component.getValue() != null) {
+        return Optional.of(
+            ("the component '%1$s', which this version of %2$s does not have. If it was removed,"
+                    + " annotate %2$s with @RemovedComponents(\"%1$s\")")
+                .formatted(component.getKey(), type.getSimpleName()));
       }
     }
-    return null;
+    return Arrays.stream(type.getRecordComponents())
+        .filter(each -> each.getType().isPrimitive())
+        .filter(each -> storedName(each).isPresent() && value(each) == null)
+        .findFirst()
+        .map(each ->
+            "a null in %s.%s, which has a primitive type in this version"
+                .formatted(type.getSimpleName(), each.getName()));
   }
 
   private static List<String> names(RecordComponent component) {
@@ -52,12 +88,8 @@ record StoredComponents(Class<?> type, Map<?, ?> stored) {
       return;
     }
     List<Object> order = new ArrayList<>(stored.keySet());
-    List<Object> lost = new ArrayList<>(order);
+    List<Object> lost = new ArrayList<>(unknown().keySet());
     declared.forEach(each -> lost.removeAll(names(each)));
-    RemovedComponents removed = type.getAnnotation(RemovedComponents.class);
-    if (removed != null) {
-      lost.removeAll(List.of(removed.value()));
-    }
     boolean onlyDifference = gained.size() == 1 && lost.size() == 1;
     for (RecordComponent component : gained) {
       for (Object name : lost) {
@@ -89,7 +121,7 @@ record StoredComponents(Class<?> type, Map<?, ?> stored) {
   }
 
   private IllegalArgumentException renamed(Object before, String now) {
-    return new IllegalArgumentException(
+    return new VersionMismatchException(
         ("the stored data has '%1$s' and lacks '%2$s'. If the component was renamed, annotate"
                 + " %3$s.%2$s with @RenamedFrom(\"%1$s\"); otherwise annotate %3$s with"
                 + " @RemovedComponents(\"%1$s\")")

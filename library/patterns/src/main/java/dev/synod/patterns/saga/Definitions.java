@@ -1,8 +1,6 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.ResultCodec;
-import dev.synod.patterns.queue.StoredTask;
-import dev.synod.patterns.store.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -87,8 +85,11 @@ record Definitions<T>(List<Saga<T>> all) {
    * @throws RuntimeException if this process cannot continue the saga
    */
   Resolved<T> resolve(Progress found) {
-    Saga<T> saga =
-        next(found).orElseThrow(() -> new IllegalStateException(unknownSteps(found).orElse("")));
+    reservation(found)
+        .ifPresent(reason -> {
+          throw new IllegalStateException(reason);
+        });
+    Saga<T> saga = next(found).orElseThrow();
     Progress progress = migration(found).map(known -> known.apply(found, saga)).orElse(found);
     return new Resolved<>(saga, progress, saga.codec().decode(progress.data(), progress.version()));
   }
@@ -118,40 +119,8 @@ record Definitions<T>(List<Saga<T>> all) {
     return migration(progress).isPresent() ? Optional.of(newest()) : definition(progress);
   }
 
-  /** The outcome that an entry of the store shows. */
-  SagaOutcome<T> outcome(Entry entry) {
-    Progress progress = Progress.decode(entry.key(), entry.value());
-    return switch (progress.phase()) {
-      case COMPLETED -> new SagaOutcome.Completed<>(data(progress));
-      case COMPENSATED -> new SagaOutcome.Compensated<>(data(progress), progress.cause());
-      case PARKED_FORWARD, PARKED_BACKWARD ->
-          new SagaOutcome.Parked<>(progress.step(), progress.reason());
-      case FORWARD, BACKWARD ->
-          new SagaOutcome.UnderWay<>(
-              progress
-                  .waits()
-                  .visible()
-                  .map(SagaWait::describe)
-                  .or(() -> unknownSteps(progress))
-                  .orElse(
-                      progress.attempt().failed()
-                          ? SagaRun.AGAIN + progress.reason()
-                          : "running in another process, or awaiting recovery"));
-    };
-  }
-
-  /** The outcome of a saga that has a start but no entry. */
-  Optional<SagaOutcome<T>> outcome(StoredTask start) {
-    return switch (start.state()) {
-      case WAITING, RUNNING -> Optional.of(new SagaOutcome.UnderWay<>("waiting for a worker"));
-      case DEAD ->
-          Optional.of(new SagaOutcome.Parked<>(newest().steps().getFirst().name(), start.note()));
-      case COMPLETED, CANCELED -> Optional.empty();
-    };
-  }
-
   /** The data of a saga that has ended. */
-  private T data(Progress progress) {
+  T data(Progress progress) {
     Optional<Migration<?, T>> migration = migration(progress);
     ResultCodec<T> codec = definition(progress).orElse(newest()).codec();
     return migration.isPresent()
@@ -159,11 +128,26 @@ record Definitions<T>(List<Saga<T>> all) {
         : codec.decode(progress.data(), progress.version());
   }
 
-  /** Why this process cannot continue an unfinished saga; empty if it can. */
-  Optional<String> unknownSteps(Progress progress) {
-    return progress.phase().isUnderWay() && next(progress).isEmpty()
+  /** Why an unfinished saga is for other versions of the application; empty if it is not. */
+  Optional<String> reservation(Progress progress) {
+    return next(progress).isEmpty()
         ? Optional.of(
             "this process has no definition with the steps %s".formatted(progress.definition()))
-        : Optional.empty();
+        : definition(progress)
+            .flatMap(saga -> new SagaData<>(saga.codec(), progress).reservation());
+  }
+
+  /** Why this process cannot read, migrate or continue an unfinished saga; empty if it can. */
+  Optional<String> obstacle(Progress progress) {
+    try {
+      Optional<String> reserved = reservation(progress);
+      if (reserved.isEmpty()) {
+        resolve(progress);
+      }
+      return reserved;
+    } catch (RuntimeException unreadable) {
+      return Optional.of(
+          Objects.requireNonNullElse(unreadable.getMessage(), unreadable.toString()));
+    }
   }
 }

@@ -168,6 +168,8 @@ final class GroupAttempt<T> {
       try {
         Progress next = start.phase().isForward() ? merged(progress, result, limits) : progress;
         progress = next.with(next.group().finishing(List.of(branch.index)));
+      } catch (HandOverException lossy) {
+        throw lossy;
       } catch (Throwable conflict) { // The merge function and the codec are application code.
         failures.add(new StepFailure(branch.step.name(), mergeFailure(progress, conflict)));
       }
@@ -186,8 +188,9 @@ final class GroupAttempt<T> {
 
   private Progress merged(Progress progress, T result, Limits limits) {
     T merged = group.merge().merge(decode(input), decode(progress), result);
-    Progress next =
-        progress.with(saga.codec(), Objects.requireNonNull(merged, "the merge returned null"));
+    Objects.requireNonNull(merged, "the merge returned null");
+    // One branch can move a record that another has removed, so all changes apply to the start.
+    Progress next = new SagaData<>(saga.codec(), start).replacedBy(merged).with(progress.group());
     next.check(limits);
     return next;
   }

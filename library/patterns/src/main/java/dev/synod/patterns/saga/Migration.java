@@ -59,11 +59,18 @@ record Migration<S, T>(
       }
     }
     checkPendingBranches(old, saga, index);
-    Progress migrated = old.within(saga.definition(), index).with(saga.codec(), next.data());
+    Progress migrated = converted(old.within(saga.definition(), index), saga, next.data());
     checkWait(old, migrated);
     return saga.steps().get(index) instanceof Step.Group<T> group
         ? migrated.with(groupProgress(old, saga, group))
         : migrated;
+  }
+
+  /** If the record type changes, the application's function alone decides what is kept. */
+  private Progress converted(Progress old, Saga<T> saga, T data) {
+    return codec.equals(saga.codec())
+        ? new SagaData<>(saga.codec(), old).replacedBy(data)
+        : old.with(saga.codec(), data);
   }
 
   /** The names of the actions of a step. A wait has none, so a definition can drop it. */
@@ -125,7 +132,11 @@ record Migration<S, T>(
     List<Integer> done =
         finished.stream().map(group.names()::indexOf).filter(branch -> branch >= 0).toList();
     Optional<Bytes> before =
-        old.group().before().map(data -> saga.codec().encode(position(old, data).data()));
+        old.group()
+            .before()
+            .map(data ->
+                converted(old.holding(old.version(), data), saga, position(old, data).data())
+                    .data());
     return GroupProgress.NONE.finishing(done).from(before);
   }
 

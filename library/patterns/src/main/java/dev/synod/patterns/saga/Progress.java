@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The progress of a saga: the value of its entry in the store.
@@ -53,13 +52,14 @@ record Progress(
    *
    * @param number from 1
    * @param failed whether the next one begins after a pause, in any process
+   * @param handedOver whether the next one needs a process that knows all of the data
    */
-  record Attempt(int number, boolean failed) {
+  record Attempt(int number, boolean failed, boolean handedOver) {
 
-    static final Attempt FIRST = new Attempt(1, false);
+    static final Attempt FIRST = new Attempt(1, false, false);
 
     Attempt next() {
-      return new Attempt(number + 1, false);
+      return new Attempt(number + 1, false, false);
     }
   }
 
@@ -254,7 +254,12 @@ record Progress(
 
   /** After a failed attempt of this step. */
   Progress postponed() {
-    return with(texts.with(new Attempt(attempt().number(), true)));
+    return with(texts.with(new Attempt(attempt().number(), true, false)));
+  }
+
+  /** After an attempt whose result would have lost data of another version. */
+  Progress handedOver(String why) {
+    return because(why).with(texts.with(new Attempt(attempt().number(), true, true)));
   }
 
   Progress with(StoredTexts others) {
@@ -275,23 +280,13 @@ record Progress(
         definition, next, Math.max(0, step), why, why, first, version, data, GroupProgress.NONE);
   }
 
+  /** Discards the stored data. To change it, use {@link SagaData}. */
   <T> Progress with(ResultCodec<T> codec, T result) {
-    return new Progress(
-        definition,
-        phase,
-        index,
-        cause,
-        reason,
-        texts,
-        codec.version(),
-        codec.encode(result),
-        group);
+    return holding(codec.version(), codec.encode(result));
   }
 
-  /** The same progress with all its data in the current version of the codec. */
-  <T> Progress recoded(ResultCodec<T> codec) {
-    Optional<Bytes> before = group.before().map(old -> codec.encode(codec.decode(old, version)));
-    return with(codec, codec.decode(data, version)).with(group.from(before));
+  Progress holding(int format, Bytes encoded) {
+    return new Progress(definition, phase, index, cause, reason, texts, format, encoded, group);
   }
 
   /**

@@ -7,7 +7,13 @@ import dev.synod.patterns.saga.SagaOperator.Overview;
 import dev.synod.patterns.saga.SagaOperator.Page;
 import dev.synod.patterns.saga.SagaOperator.Summary;
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.KeyScan;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.Mutation;
+import dev.synod.patterns.store.Operation;
+import dev.synod.patterns.store.Result;
+import dev.synod.patterns.store.StoreException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,17 +21,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads the entries of sagas for an operator. */
+/** Reads and writes the entries of sagas for an operator. */
 final class SagaCases {
 
   private SagaCases() {}
 
+  static KeyScan keyScan(Leases leases) {
+    return leases
+        .store()
+        .keyScan()
+        .orElseThrow(() -> new IllegalStateException("this store does not support key scans"));
+  }
+
   static Overview scan(Leases leases, String after, int most, Predicate<Progress> which) {
-    KeyScan scan =
-        leases
-            .store()
-            .keyScan()
-            .orElseThrow(() -> new IllegalStateException("this store does not support key scans"));
+    KeyScan scan = keyScan(leases);
+    StrandedReports reports = new StrandedReports(leases);
     List<Case> cases = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
     List<String> parked = new ArrayList<>();
@@ -45,7 +55,7 @@ final class SagaCases {
               cancellable.add(entry.key());
             }
             progress.waits().visible().ifPresent(wait -> waits.put(entry.key(), wait));
-            return cases.add(toCase(entry, progress));
+            return cases.add(toCase(entry, progress, reports));
           } catch (IllegalStateException broken) {
             return unreadable.add(entry.key());
           }
@@ -81,14 +91,20 @@ final class SagaCases {
         : Optional.of(Progress.decode(entry.key(), entry.value()));
   }
 
-  static Case toCase(Entry entry, Progress progress) {
+  static Case toCase(Entry entry, Progress progress, StrandedReports reports) {
     return new Case(
         entry.key(),
         entry.revision(),
         progress.step(),
         progress.phase() == Phase.PARKED_BACKWARD || progress.phase() == Phase.BACKWARD,
-        isParked(progress) ? progress.reason() : waitsFor(entry, progress),
+        isParked(progress) ? progress.reason() : state(entry, progress, reports),
         progress.interventions());
+  }
+
+  private static String state(Entry entry, Progress progress, StrandedReports reports) {
+    return isAtWork(entry, progress)
+        ? "running"
+        : reports.describe(entry.key(), progress.definition(), waitsFor(entry, progress));
   }
 
   private static String waitsFor(Entry entry, Progress progress) {
@@ -99,6 +115,29 @@ final class SagaCases {
     if (!entry.held()) {
       return "not running in any process; steps: " + progress.definition();
     }
-    return isAtWork(entry, progress) ? "running" : SagaRun.AGAIN + progress.reason();
+    return SagaRun.AGAIN + progress.reason();
+  }
+
+  /** Stores a decision, and makes the saga due. Returns false if the saga has changed. */
+  static boolean write(Leases leases, SagaOptions options, Case open, Progress next)
+      throws InterruptedException {
+    Limits limits = leases.store().capabilities().limits();
+    Mutation.Put usual = SagaRunner.put(limits, options, next);
+    Mutation.Put put =
+        next.phase().isUnderWay()
+            ? new Mutation.Put(usual.value(), limits.leastLease(), usual.retention())
+            : usual;
+    Guard guard = new Guard.Revision(open.token());
+    Operation operation = new Operation(open.key(), leases.nonce(), guard, put);
+    return switch (leases.apply(operation, leases.deadline())) {
+      case Result.Applied applied -> true;
+      case Result.Refused refused -> false;
+      case Result.Unknown(String reason) ->
+          throw new StoreException(
+              "the store did not confirm the operator action on '%s': %s"
+                  .formatted(open.key(), reason),
+              true,
+              null);
+    };
   }
 }

@@ -5,12 +5,6 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
-import dev.synod.patterns.store.Limits;
-import dev.synod.patterns.store.Mutation;
-import dev.synod.patterns.store.Operation;
-import dev.synod.patterns.store.Result;
-import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +30,32 @@ public final class SagaOperator {
   private final Leases leases;
   private final SagaOptions options;
   private final @Nullable TaskQueues queues;
+  private final boolean dryRun;
 
   /** Creates an operator for the sagas in a store. */
   public SagaOperator(Leases leases, SagaOptions options) {
-    this(leases, options, null);
+    this(leases, options, null, false);
   }
 
-  private SagaOperator(Leases leases, SagaOptions options, @Nullable TaskQueues queues) {
+  private SagaOperator(
+      Leases leases, SagaOptions options, @Nullable TaskQueues queues, boolean dryRun) {
     this.leases = leases;
     this.options = options;
     this.queues = queues;
+    this.dryRun = dryRun;
   }
 
   /** Returns an operator that can also {@linkplain #signal send signals}. */
   public SagaOperator withQueues(TaskQueues others) {
-    return new SagaOperator(leases, options, others);
+    return new SagaOperator(leases, options, others, dryRun);
+  }
+
+  /**
+   * Returns an operator whose {@code retry}, {@code skip}, {@code force} and {@code cancel} perform
+   * their checks but change nothing. It cannot send signals.
+   */
+  public SagaOperator dryRun() {
+    return new SagaOperator(leases, options, queues, true);
   }
 
   /** Creates an operator with the default options. */
@@ -193,6 +199,11 @@ public final class SagaOperator {
     return SagaCases.scan(leases, after, most, SagaCases::isOpen);
   }
 
+  /** Returns the latest count of {@linkplain Sagas#stranded stranded sagas} for each saga name. */
+  public List<StrandedSagas> stranded() {
+    return new StrandedReports(leases).all();
+  }
+
   /**
    * Returns what a saga waits for, or empty if it does not wait or has changed since it was read.
    */
@@ -213,7 +224,9 @@ public final class SagaOperator {
   public Optional<SignalResult> signal(Case open, Map<String, String> fields, String who)
       throws InterruptedException {
     requireName(open, who, "signal");
-    if (queues == null) {
+    if (dryRun) {
+      throw new IllegalStateException("a signal has no dry run");
+    } else if (queues == null) {
       throw new IllegalStateException("sending a signal requires task queues; call withQueues()");
     }
     SagaAddress saga = SagaAddress.of(open.key());
@@ -257,7 +270,7 @@ public final class SagaOperator {
         .flatMap(entry ->
             SagaCases.progress(entry)
                 .filter(which)
-                .map(progress -> SagaCases.toCase(entry, progress)));
+                .map(progress -> SagaCases.toCase(entry, progress, new StrandedReports(leases))));
   }
 
   /**
@@ -330,10 +343,6 @@ public final class SagaOperator {
     return progress.at(end, progress.index());
   }
 
-  private interface Decision {
-    Progress from(Progress underWay);
-  }
-
   private static void requireName(Case open, String who, String verb) {
     if (who.isBlank()) {
       throw new IllegalArgumentException(
@@ -345,7 +354,7 @@ public final class SagaOperator {
     return leases.read(open.key(), leases.deadline()).filter(e -> e.revision() == open.token());
   }
 
-  private boolean decide(Case open, String who, String verb, Decision decision)
+  private boolean decide(Case open, String who, String verb, UnaryOperator<Progress> decision)
       throws InterruptedException {
     requireName(open, who, verb);
     Optional<Entry> entry = unchanged(open);
@@ -363,33 +372,15 @@ public final class SagaOperator {
     }
     Phase phase = open.compensating() ? Phase.BACKWARD : Phase.FORWARD;
     String intervention = "%s %s: %s".formatted(verb, open.step(), who);
-    Progress next = decision.from(progress.at(phase, progress.index())).after(intervention);
-    boolean written = written(open, next);
+    Progress next = decision.apply(progress.at(phase, progress.index())).after(intervention);
+    if (dryRun) {
+      return true;
+    }
+    boolean written = SagaCases.write(leases, options, open, next);
     if (written && queues != null) {
       SagaAddress saga = SagaAddress.of(open.key());
       new SagaQueue(queues, saga.name()).tidy(saga.id(), progress, next);
     }
     return written;
-  }
-
-  private boolean written(Case open, Progress next) throws InterruptedException {
-    Limits limits = leases.store().capabilities().limits();
-    Mutation.Put usual = SagaRunner.put(limits, options, next);
-    Mutation.Put put =
-        next.phase().isUnderWay()
-            ? new Mutation.Put(usual.value(), limits.leastLease(), usual.retention())
-            : usual;
-    Guard guard = new Guard.Revision(open.token());
-    Operation operation = new Operation(open.key(), leases.nonce(), guard, put);
-    return switch (leases.apply(operation, leases.deadline())) {
-      case Result.Applied applied -> true;
-      case Result.Refused refused -> false;
-      case Result.Unknown(String reason) ->
-          throw new StoreException(
-              "the store did not confirm the operator action on '%s': %s"
-                  .formatted(open.key(), reason),
-              true,
-              null);
-    };
   }
 }

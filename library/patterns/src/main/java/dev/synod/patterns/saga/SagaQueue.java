@@ -203,7 +203,7 @@ final class SagaQueue {
     }
   }
 
-  private void makeDue(StoredTask task) {
+  void makeDue(StoredTask task) {
     if (task.state() == TaskState.WAITING || task.state() == TaskState.DEAD) {
       store.resolve(task, TaskStore.Resolution.RETRY, "");
     }

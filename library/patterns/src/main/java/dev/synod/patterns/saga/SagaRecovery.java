@@ -171,7 +171,10 @@ public final class SagaRecovery implements AutoCloseable {
     try {
       Optional<? extends SagaRun<?>> run = sagas.takeOver(entry);
       if (run.isEmpty() && !entry.held() && !entry.released()) {
-        sagas.unknownSteps(entry).ifPresent(reason -> tell(entry, reason));
+        SagaCases.progress(entry)
+            .filter(progress -> progress.phase().isUnderWay())
+            .flatMap(sagas.definitions()::reservation)
+            .ifPresent(reason -> tell(entry, reason));
       }
       return run.map(SagaRun::start);
     } catch (StoreException failure) {
@@ -203,6 +206,7 @@ public final class SagaRecovery implements AutoCloseable {
           pass(new TreeMap<>());
           failures = 0;
           remind();
+          countStranded(pause);
         } catch (RuntimeException | Error failure) { // any cause may be fixed later
           if (failure instanceof StoreException store && store.isClosed()) {
             return;
@@ -215,6 +219,21 @@ public final class SagaRecovery implements AutoCloseable {
       }
     } catch (InterruptedException ended) {
       // Only a shutdown of the process interrupts this thread.
+    }
+  }
+
+  /** Continues the census for at most one pause, and rests three times as long as it works. */
+  private void countStranded(Duration pause) throws InterruptedException {
+    long until = leases.deadlineIn(pause);
+    long began = leases.host().nanoTime();
+    while (!closed && sagas.census.advance()) {
+      long now = leases.host().nanoTime();
+      long rested = now + 3 * (now - began);
+      if (rested - until >= 0) {
+        return;
+      }
+      leases.host().signal().awaitUntil(rested);
+      began = leases.host().nanoTime();
     }
   }
 

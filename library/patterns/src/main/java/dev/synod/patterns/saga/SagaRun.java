@@ -55,15 +55,6 @@ final class SagaRun<T> {
   /** The running branches, which a background thread awaits if the caller is interrupted. */
   private @Nullable GroupAttempt<T> branches;
 
-  /** The saga continues in another process, or later. */
-  private static final class RunStoppedException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    RunStoppedException(String reason) {
-      super(reason, null, false, false);
-    }
-  }
-
   /**
    * Continues from a claimed entry.
    *
@@ -103,7 +94,7 @@ final class SagaRun<T> {
       while (progress.phase().isUnderWay()) {
         step();
       }
-      return outcome();
+      return SagaOutcomes.ended(progress, () -> data);
     } catch (InterruptedException interrupt) {
       try {
         start();
@@ -161,21 +152,17 @@ final class SagaRun<T> {
     }
   }
 
-  private SagaOutcome<T> outcome() {
-    return switch (progress.phase()) {
-      case COMPLETED -> new SagaOutcome.Completed<>(data);
-      case COMPENSATED -> new SagaOutcome.Compensated<>(data, progress.cause());
-      case PARKED_FORWARD, PARKED_BACKWARD ->
-          new SagaOutcome.Parked<>(progress.step(), progress.reason());
-      case FORWARD, BACKWARD -> throw new IllegalStateException("the saga has not ended");
-    };
-  }
-
   private void step() throws InterruptedException, RunStoppedException {
-    switch (saga.steps().get(progress.index())) {
-      case Step.Single<T> single -> runSingle(single);
-      case Step.Group<T> group -> runGroup(group);
-      case Step.Pause<T> pause -> runWait();
+    try {
+      switch (saga.steps().get(progress.index())) {
+        case Step.Single<T> single -> runSingle(single);
+        case Step.Group<T> group -> runGroup(group);
+        case Step.Pause<T> pause -> runWait();
+      }
+    } catch (HandOverException lossy) {
+      Progress left = progress.handedOver(progress.step() + ": " + lossy.getMessage());
+      release(left, limits().leastLease());
+      throw new RunStoppedException(AGAIN + left.reason());
     }
   }
 
@@ -200,9 +187,7 @@ final class SagaRun<T> {
 
   private void runGroup(Step.Group<T> group) throws InterruptedException, RunStoppedException {
     if (branches == null) {
-      if (progress.version() != saga.codec().version()) {
-        progress = progress.recoded(saga.codec());
-      }
+      progress = new SagaData<>(saga.codec(), progress).recoded();
       branches = new GroupAttempt<>(leases.host(), runner.stuck, saga, group, id, progress);
     }
     GroupAttempt.Result result = branches.await(options.lease(), limits());
@@ -232,6 +217,9 @@ final class SagaRun<T> {
         step.undo(data, key);
         next = progress.advanced();
       }
+    } catch (HandOverException lossy) {
+      limit.end();
+      throw lossy;
     } catch (Throwable failure) { // errors too: the step may have had its effect
       if (limit.end()) {
         write(progress); // renews the lease, whose keeper the timeout has stopped
@@ -250,7 +238,7 @@ final class SagaRun<T> {
 
   /** Checks the data here, because data that cannot be stored are a failure of the step. */
   private Progress succeeded(T result) {
-    Progress done = progress.with(saga.codec(), result);
+    Progress done = new SagaData<>(saga.codec(), progress).changed(data, result);
     done.check(limits());
     return done.advanced();
   }
@@ -331,13 +319,16 @@ final class SagaRun<T> {
     long pause = options.backoff().pauseNanos(failed.attempt().number(), host::randomLong);
     if (pause > options.lease().toNanos()) {
       Progress later = failed.postponed();
-      Duration retention = limits().greatestRetention();
-      write(later, new Mutation.Put(later.encode(), Duration.ofNanos(pause), retention));
+      release(later, Duration.ofNanos(pause));
       runner.resumeIn(pause, entry.key());
       throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
     host.signal().awaitUntil(host.nanoTime() + pause);
+  }
+
+  private void release(Progress next, Duration dueIn) throws RunStoppedException {
+    write(next, new Mutation.Put(next.encode(), dueIn, limits().greatestRetention()));
   }
 
   private boolean turnsBack(Kind kind, StepFailure failure) {

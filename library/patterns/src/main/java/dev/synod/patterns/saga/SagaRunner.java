@@ -43,6 +43,8 @@ final class SagaRunner<T> {
   final AtomicInteger running = new AtomicInteger();
 
   final StuckSteps stuck;
+  final SagaCensus census;
+  final LossyCodecWarning codecWarning;
 
   /** The result of an attempt to begin a saga. */
   sealed interface Beginning<T> {}
@@ -73,6 +75,8 @@ final class SagaRunner<T> {
     this.options = options;
     this.definitions = definitions;
     this.stuck = new StuckSteps(leases.host(), SagaOperator.PREFIX + name());
+    this.census = new SagaCensus(leases, definitions);
+    this.codecWarning = new LossyCodecWarning(leases.host());
     checkOptions();
   }
 
@@ -284,17 +288,17 @@ final class SagaRunner<T> {
       return Optional.empty();
     }
     Optional<Migration<?, T>> migration = definitions.migration(found);
-    Optional<Saga<T>> known = definitions.next(found);
-    if (!found.phase().isUnderWay() || known.isEmpty()) {
+    if (!found.phase().isUnderWay() || definitions.reservation(found).isPresent()) {
       return Optional.empty();
     }
-    Saga<T> saga = known.get();
+    Saga<T> saga = definitions.next(found).orElseThrow();
     Progress left = nextAttempt(found, saga);
     Progress next = migration.isPresent() ? migration.get().apply(left, saga) : left;
     if (migration.isPresent() && left.phase() == Phase.FORWARD) {
       Migration.checkLaterSteps(left, lastToUndo(leases, left), saga);
     }
     T data = saga.codec().decode(next.data(), next.version());
+    codecWarning.check(saga, next);
     String id = entry.key().substring(prefix().length());
     Claim claim = claim(id, next, new Guard.Revision(entry.revision()));
     long sent = leases.host().nanoTime();
@@ -332,11 +336,6 @@ final class SagaRunner<T> {
         leases.host().report("saga '" + key + "' was left to recovery", failure);
       }
     }
-  }
-
-  /** Why this process cannot continue an unfinished saga; empty if it can. */
-  Optional<String> unknownSteps(Entry entry) {
-    return definitions.unknownSteps(Progress.decode(entry.key(), entry.value()));
   }
 
   /**

@@ -93,7 +93,7 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
     String id = start.id();
     requireRoom(MAX_STARTED, clamp(task.age().dividedBy(4), SECOND, MINUTE));
     Definitions.Resolved<T> known =
-        resolved(id, () -> Progress.decode(runner.key(id), start.progress()));
+        resolved(id, 0, () -> Progress.decode(runner.key(id), start.progress()));
     SagaRunner.Reuse reuse =
         () -> {
           rejectRepeatedStart(id, task);
@@ -129,7 +129,8 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
       return;
     }
     boolean retriedByOperator =
-        task.attempt() == 1 && queue.findStart(id).filter(t -> !t.note().isEmpty()).isPresent();
+        task.attempt() == 1
+            && queue.findStart(id).filter(t -> t.note().startsWith("retry by ")).isPresent();
     if (!retriedByOperator) {
       throw new TaskRejectedException(
           ("saga '%s' may have run and finished since this start was added;"
@@ -158,20 +159,12 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
         throw new TaskPostponedException(
             entry.held() ? clamp(task.age().dividedBy(2), SOON, SECOND) : untilNextLook(task));
       }
-      if (wake(signal.id(), entry, found, wait -> receive(wait, signal))
+      if (wake(signal.id(), entry, found, wait -> wait.receive(signal))
           .filter(next -> next.waits().hasReceived(signal.name()))
           .isPresent()) {
         return;
       }
     }
-  }
-
-  /** A newer instance can read what it has sent. An operator's payload may be simply invalid. */
-  private Progress receive(WaitAttempt<T> wait, Signal signal) {
-    if (signal.operator().isEmpty()) {
-      readable(signal.id(), () -> wait.step().until().signal().orElseThrow().payload(signal));
-    }
-    return wait.receive(signal);
   }
 
   /** Returns the entry of a signal's saga. Without one, the signal is postponed or rejected. */
@@ -241,8 +234,13 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
       String id, Entry entry, Progress found, Function<WaitAttempt<T>, Progress> decision)
       throws InterruptedException {
     requireRoom(MAX_WOKEN, SECOND);
-    Definitions.Resolved<T> known = resolved(id, () -> found);
-    Progress next = decision.apply(runner.waitAt(known.saga(), id, known.progress()));
+    Definitions.Resolved<T> known = resolved(id, entry.revision(), () -> found);
+    Progress next;
+    try {
+      next = decision.apply(runner.waitAt(known.saga(), id, known.progress()));
+    } catch (HandOverException lossy) {
+      throw declined(id, entry.revision(), lossy);
+    }
     long sent = leases.host().nanoTime();
     Optional<Entry> written = runner.replace(entry, next);
     if (written.isEmpty()) {
@@ -279,8 +277,19 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
     }
   }
 
-  private Definitions.Resolved<T> resolved(String id, Supplier<Progress> progress) {
-    return readable(id, () -> runner.definitions().resolve(progress.get()));
+  private Definitions.Resolved<T> resolved(String id, long revision, Supplier<Progress> progress) {
+    try {
+      Definitions.Resolved<T> known = runner.definitions().resolve(progress.get());
+      runner.codecWarning.check(known.saga(), known.progress());
+      return known;
+    } catch (RuntimeException unreadable) {
+      throw declined(id, revision, unreadable);
+    }
+  }
+
+  private TaskPostponedException declined(String id, long revision, RuntimeException why) {
+    runner.census.declined(runner.key(id), revision, String.valueOf(why.getMessage()));
+    return leftToOthers(id, why);
   }
 
   private Optional<Entry> readable(String id) throws InterruptedException {
@@ -288,24 +297,28 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
     return readable(id, () -> entry.filter(found -> !Progress.isForgotten(found)));
   }
 
-  /** Leaves a saga that this process cannot read to another one, as during a deployment. */
   private <R> R readable(String id, Supplier<R> reader) {
     try {
       return reader.get();
     } catch (RuntimeException unreadable) {
-      String reason = String.valueOf(unreadable.getMessage());
-      long now = leases.host().nanoTime();
-      Long last = told.get(reason);
-      if (last == null || now - last >= REMINDER.toNanos()) {
-        if (told.size() >= MAX_REASONS) {
-          told.clear();
-        }
-        told.put(reason, now);
-        leases
-            .observer()
-            .happened(new TransactionEvent.SagaUnreadable(runner.name(), runner.key(id), reason));
-      }
-      throw new TaskPostponedException(LATER);
+      throw leftToOthers(id, unreadable);
     }
+  }
+
+  /** Leaves a saga that this process cannot read to another one, as during a deployment. */
+  private TaskPostponedException leftToOthers(String id, RuntimeException unreadable) {
+    String reason = String.valueOf(unreadable.getMessage());
+    long now = leases.host().nanoTime();
+    Long last = told.get(reason);
+    if (last == null || now - last >= REMINDER.toNanos()) {
+      if (told.size() >= MAX_REASONS) {
+        told.clear();
+      }
+      told.put(reason, now);
+      leases
+          .observer()
+          .happened(new TransactionEvent.SagaUnreadable(runner.name(), runner.key(id), reason));
+    }
+    return new TaskPostponedException(LATER);
   }
 }

@@ -29,6 +29,7 @@ public final class Sagas<T> {
   private final Definitions<T> definitions;
   private final SagaRunner<T> runner;
   private final SignalSender sender;
+  private final SagaOutcomes<T> outcomes;
   private final boolean producer;
 
   /**
@@ -109,6 +110,7 @@ public final class Sagas<T> {
     this.definitions = definitions;
     this.runner = new SagaRunner<>(leases, options, definitions);
     this.sender = new SignalSender(runner);
+    this.outcomes = new SagaOutcomes<>(runner, producer);
     this.producer = producer;
   }
 
@@ -193,7 +195,7 @@ public final class Sagas<T> {
       case SagaRunner.Begun<T>(SagaRun<T> run) -> run.run();
       case SagaRunner.Existing<T>(Entry entry) -> {
         Optional<SagaRun<T>> takenOver = runner.takeOver(entry);
-        yield takenOver.isPresent() ? takenOver.get().run() : definitions.outcome(entry);
+        yield takenOver.isPresent() ? takenOver.get().run() : outcomes.of(entry);
       }
     };
   }
@@ -262,6 +264,16 @@ public final class Sagas<T> {
     return runner.running.get();
   }
 
+  /**
+   * Returns the unfinished sagas that this process cannot continue, as {@linkplain #recoverEvery
+   * periodic recovery} last counted them. This method does not access the store.
+   *
+   * @return one element for each cause, or an empty optional until the first count is complete
+   */
+  public Optional<List<StrandedSagas>> stranded() {
+    return runner.census.result();
+  }
+
   /** Returns whether two instances use the same name and store for unrelated definitions. */
   @Internal
   public boolean conflictsWith(Sagas<?> other) {
@@ -275,7 +287,8 @@ public final class Sagas<T> {
   }
 
   /**
-   * Looks up the outcome of a saga, in one round trip if the saga has begun.
+   * Looks up the outcome of a saga, in one round trip if the saga has begun. A producer needs a
+   * second one to learn whether a waiting saga is {@linkplain StrandedSagas stranded}.
    *
    * @return the outcome, or empty if there is no saga with this ID or its retention has expired
    */
@@ -291,12 +304,12 @@ public final class Sagas<T> {
       entry = runner.read(id); // The saga may have begun since the first read.
     }
     if (entry.isEmpty()) {
-      return start.flatMap(definitions::outcome);
+      return start.flatMap(outcomes::of);
     }
     if (takeOver) {
       worker().takeOver(entry.get()).ifPresent(SagaRun::start);
     }
-    return entry.map(definitions::outcome);
+    return entry.map(outcomes::of);
   }
 
   /**

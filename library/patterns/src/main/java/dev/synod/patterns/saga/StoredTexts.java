@@ -39,6 +39,8 @@ record StoredTexts(
   private static final Pattern ATTEMPT = Pattern.compile("attempt ([1-9][0-9]{0,8})( failed)?");
   private static final Pattern BEFORE = Pattern.compile("after revision ([1-9][0-9]{0,18})");
 
+  private static final String HANDED_OVER = "handed over";
+
   /** The texts of a new saga. */
   static final StoredTexts NONE =
       new StoredTexts(List.of(), Attempt.FIRST, 0, Map.of(), StoredWaits.NONE);
@@ -102,6 +104,9 @@ record StoredTexts(
     if (!attempt.equals(Attempt.FIRST)) {
       all.add("attempt " + attempt.number() + (attempt.failed() ? " failed" : ""));
     }
+    if (attempt.handedOver()) {
+      all.add(HANDED_OVER);
+    }
     return all;
   }
 
@@ -118,7 +123,9 @@ record StoredTexts(
       Matcher reused = BEFORE.matcher(text);
       Matcher entry = CONTEXT.matcher(text);
       if (tried.matches()) {
-        attempt = new Attempt(Integer.parseInt(tried.group(1)), tried.group(2) != null);
+        boolean failed = tried.group(2) != null;
+        int number = Integer.parseInt(tried.group(1));
+        attempt = new Attempt(number, failed, failed && all.contains(HANDED_OVER));
       } else if (reused.matches()) {
         before = Long.parseLong(reused.group(1));
       } else if (entry.matches()) {
@@ -127,7 +134,7 @@ record StoredTexts(
             URLDecoder.decode(entry.group(2), StandardCharsets.UTF_8));
       } else if (more.isPresent()) {
         waits = more.get();
-      } else {
+      } else if (!text.equals(HANDED_OVER)) {
         interventions.add(text);
       }
     }

@@ -2,6 +2,7 @@ package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.RecordForm;
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.idempotency.VersionedData;
 import dev.synod.patterns.queue.NewTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,30 @@ record Wait<T>(
       return codec.decode(message.payload(), message.version());
     }
 
-    T merged(T data, SagaMessage.Signal message) {
+    /** Why the signal needs another version; empty if this one can read all of its payload. */
+    private Optional<String> obstacle(SagaMessage.Signal message, boolean foreign) {
+      try {
+        return new VersionedData<>(codec, message.payload(), message.version())
+            .hidden()
+            .map(what -> "signal '%s' has %s".formatted(name, what));
+      } catch (IllegalArgumentException unreadable) {
+        // An application can read what it has sent. An operator's payload may be simply invalid.
+        return message.operator().isEmpty() || foreign
+            ? Optional.of("signal '%s': %s".formatted(name, unreadable.getMessage()))
+            : Optional.empty();
+      }
+    }
+
+    /**
+     * Returns the data with the payload, or throws {@link HandOverException}.
+     *
+     * @param offered the form that an operator would have filled in
+     */
+    T merged(T data, SagaMessage.Signal message, Optional<RecordForm> offered) {
+      obstacle(message, offered.filter(other -> !other.equals(form())).isPresent())
+          .ifPresent(reason -> {
+            throw new HandOverException(reason);
+          });
       return merge.apply(data, payload(message));
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.idempotency.RecordForm;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
@@ -53,7 +54,7 @@ record WaitAttempt<T>(
   private Progress orParked(Supplier<Progress> decision) {
     try {
       return decision.get();
-    } catch (StoreException failure) {
+    } catch (StoreException | HandOverException failure) {
       throw failure;
     } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError broken) {
       StepFailure failure = new StepFailure(step.name(), broken);
@@ -75,17 +76,35 @@ record WaitAttempt<T>(
     Optional<StoredTask> decided = signalName().flatMap(name -> queue.findSignal(id, name));
     Optional<Signal> early = decided.flatMap(this::usable);
     if (early.isPresent()) {
-      return received(early.get());
+      return orWaiting(() -> received(early.get()), () -> deferred(decided.orElseThrow()));
     }
     if (decided.map(queue::message).filter(SagaMessage.Closed.class::isInstance).isPresent()) {
-      return timedOut();
+      return orWaiting(this::timedOut, () -> waiting(Duration.ZERO, leases.host().timeOfDay()));
     }
     Optional<Instant> now = leases.host().timeOfDay();
     Duration delay = step.until().delay(data(), now);
     saga.waits().checkWindow(saga.compensationWindow(), step, delay);
-    if (delay.isZero()) {
-      return expired();
+    return delay.isZero()
+        ? orWaiting(this::expired, () -> waiting(delay, now))
+        : waiting(delay, now);
+  }
+
+  /** If only another version can end the wait, it begins, and its tasks go to any process. */
+  private static Progress orWaiting(Supplier<Progress> end, Supplier<Progress> begin) {
+    try {
+      return end.get();
+    } catch (HandOverException lossy) {
+      return begin.get();
     }
+  }
+
+  private Progress deferred(StoredTask signal) {
+    queue.makeDue(signal);
+    Optional<Instant> now = leases.host().timeOfDay();
+    return waiting(step.until().delay(data(), now), now);
+  }
+
+  private Progress waiting(Duration delay, Optional<Instant> now) {
     String token = Long.toHexString(leases.host().randomLong());
     queue.startTimer(new Timer(id, step.name(), token), delay);
     Optional<Instant> deadline = now.map(start -> start.plus(delay));
@@ -117,7 +136,8 @@ record WaitAttempt<T>(
   }
 
   private Progress received(Signal signal) {
-    Progress merged = holding(step.until().signal().orElseThrow().merged(data(), signal));
+    Optional<RecordForm> form = progress.waits().current().flatMap(Waiting::form);
+    Progress merged = holding(step.until().signal().orElseThrow().merged(data(), signal, form));
     if (!signal.operator().isEmpty()) {
       merged = merged.after("signal %s: %s".formatted(step.name(), signal.operator()));
     }
@@ -138,8 +158,8 @@ record WaitAttempt<T>(
   }
 
   private Progress holding(T result) {
-    Progress next =
-        progress.with(saga.codec(), Objects.requireNonNull(result, "the function returned null"));
+    Objects.requireNonNull(result, "the function returned null");
+    Progress next = new SagaData<>(saga.codec(), progress).replacedBy(result);
     next.check(leases.store().capabilities().limits());
     saga.codec().decode(next.data(), next.version());
     return next;

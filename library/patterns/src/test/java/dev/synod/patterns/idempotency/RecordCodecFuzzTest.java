@@ -61,7 +61,10 @@ class RecordCodecFuzzTest {
     } catch (IllegalArgumentException clear) {
       assertThat(clear)
           .as("seed %d", seed)
-          .hasMessageContaining("is corrupt or not of type AllKinds: ");
+          .hasMessageContaining(
+              clear instanceof VersionMismatchException
+                  ? "does not fit this version of AllKinds: "
+                  : "is corrupt: ");
       return false;
     } catch (RuntimeException other) {
       throw new AssertionError("seed " + seed, other);

@@ -86,11 +86,12 @@ class RecordCodecTest {
   void whatDoesNotFitTheLaterVersionIsRefusedWithTheReason() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(Painted.class))
-        .withMessageContaining("not of type Painted")
-        .withMessageContaining("'hat' is no longer a constant of Colour");
+        .isInstanceOf(VersionMismatchException.class)
+        .withMessageNotContaining("corrupt")
+        .withMessageContaining("'hat' is not a known constant of Colour");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(Priced.class))
-        .withMessageContaining("not of type Priced");
+        .withMessageContaining("the value of Priced.");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(Positive.class))
         .withMessageContaining("no such price any more");

@@ -18,6 +18,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.patterns.task.TaskTransactions;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 
 /** Orders that wait for a payment, with their stores and processes, in virtual time. */
 final class Orders implements Observer {
@@ -91,7 +93,9 @@ final class Orders implements Observer {
     /** The calls to the stores that have changed something or tried to. */
     int writes;
 
+    /** The reads of the entries of sagas. */
     int reads;
+
     int diesAtWrite = Integer.MAX_VALUE;
     boolean lastWriteTakesEffect;
     boolean dead;
@@ -99,7 +103,7 @@ final class Orders implements Observer {
     final TaskStore remote = intercepted(TaskStore.class, tasks, this::call);
     final Leases leases =
         new Leases(
-            intercepted(CoordinationStore.class, entries, this::call),
+            intercepted(CoordinationStore.class, entries, this::call, this::count),
             host,
             Orders.this,
             LeaseOptions.DEFAULT);
@@ -116,7 +120,6 @@ final class Orders implements Observer {
       if (List.of("capabilities", "unforced", "orderedScan", "keyScan").contains(method)) {
         return call.call();
       }
-      reads += method.equals("read") ? 1 : 0;
       if (!dead
           && List.of("apply", "transaction", "resolve").contains(method)
           && ++writes == diesAtWrite) {
@@ -129,6 +132,13 @@ final class Orders implements Observer {
         throw StoreException.closed();
       }
       return call.call();
+    }
+
+    private void count(Method method, Object[] arguments) {
+      boolean ofSaga =
+          method.getName().equals("read")
+              && arguments[0].toString().startsWith(SagaOperator.PREFIX);
+      reads += ofSaga ? 1 : 0;
     }
 
     /** Returns sagas whose worker does not run yet. */
@@ -144,11 +154,17 @@ final class Orders implements Observer {
   }
 
   static <I> I intercepted(Class<I> type, I target, Interceptor interceptor) {
+    return intercepted(type, target, interceptor, (method, arguments) -> {});
+  }
+
+  private static <I> I intercepted(
+      Class<I> type, I target, Interceptor interceptor, BiConsumer<Method, Object[]> listener) {
     return type.cast(
         Proxy.newProxyInstance(
             Orders.class.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
+              listener.accept(method, arguments);
               try {
                 return interceptor.call(method.getName(), () -> method.invoke(target, arguments));
               } catch (InvocationTargetException failure) {

@@ -106,7 +106,7 @@ class SagaStartTest {
       assertThat(orders.effects).containsExactly("reserve", "ship");
       assertThat(orders.deadLetters()).singleElement().asString().contains("may have run");
       StoredTask dead = orders.tasks(TaskState.DEAD).getFirst();
-      orders.tasks.resolve(dead, TaskStore.Resolution.RETRY, "retry: Ada");
+      orders.tasks.resolve(dead, TaskStore.Resolution.RETRY, "retry by Ada");
       orders.settle();
       assertThat(orders.effects).hasSize(4);
     });

@@ -1,0 +1,60 @@
+package dev.synod.patterns.saga;
+
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.idempotency.VersionMismatchException;
+import dev.synod.patterns.idempotency.VersionedData;
+import dev.synod.patterns.store.Bytes;
+import java.util.Optional;
+
+/** The data of a saga, which other versions of the application also read and write. */
+record SagaData<T>(ResultCodec<T> codec, Progress progress) {
+
+  VersionedData<T> stored() {
+    return new VersionedData<>(codec, progress.data(), progress.version());
+  }
+
+  /**
+   * Returns the progress with new data, and with the stored values that this version cannot see.
+   *
+   * @throws HandOverException if such a value could be lost
+   */
+  Progress replacedBy(T result) {
+    try {
+      return progress.holding(codec.version(), stored().replacedBy(result));
+    } catch (VersionMismatchException lossy) {
+      throw new HandOverException(String.valueOf(lossy.getMessage()));
+    }
+  }
+
+  /** Like {@link #replacedBy(Object)}, but decodes nothing if {@code before} is all the data. */
+  Progress changed(T before, T result) {
+    return codec.encode(before).equals(progress.data())
+        ? progress.with(codec, result)
+        : replacedBy(result);
+  }
+
+  /** Why only another version may continue the saga, even if this one can decode its data. */
+  Optional<String> reservation() {
+    if (progress.version() > codec.version()) {
+      return Optional.of(
+          "the data has version %d, and this process writes version %d of codec '%s'"
+              .formatted(progress.version(), codec.version(), codec.id()));
+    }
+    return progress.attempt().handedOver()
+        ? stored()
+            .hiddenInNestedValues()
+            .map(what -> "step '%s' could lose %s".formatted(progress.step(), what))
+        : Optional.empty();
+  }
+
+  /** The same progress with all its data in the current version of the codec. */
+  Progress recoded() {
+    int version = progress.version();
+    if (version == codec.version()) {
+      return progress;
+    }
+    GroupProgress group = progress.group();
+    Optional<Bytes> before = group.before().map(old -> codec.encode(codec.decode(old, version)));
+    return progress.with(codec, codec.decode(progress.data(), version)).with(group.from(before));
+  }
+}

@@ -126,14 +126,28 @@ final class OrderChecker {
     outcomes.forEach((number, outcome) -> {
       if (outcome instanceof SagaOutcome.Completed<Order>(Order order)) {
         checkReceipts(order);
+        checkAddedComponents(order);
         checkSignal(order, PAID, order.paid().isEmpty());
         checkSignal(order, RATED, order.rated().isEmpty());
       } else if (outcome instanceof SagaOutcome.Compensated<Order>(Order order, String reason)) {
+        checkAddedComponents(order);
         // A reason begins with the name of the step that has failed.
         checkSignal(order, PAID, reason.startsWith(PAID));
         checkSignal(order, RATED, false);
       }
     });
+  }
+
+  private void checkAddedComponents(Order order) {
+    Order started = Order.begin(order.number());
+    if (order.discount() != started.discount()
+        || !order.wrapped().lines().equals(started.wrapped().lines())) {
+      broke(
+          SagaScenario.NEWER_DATA_KEPT,
+          order.number(),
+          "it started with discount %d and %s, but ended with discount %d and %s"
+              .formatted(started.discount(), started.lines(), order.discount(), order.lines()));
+    }
   }
 
   private void checkReceipts(Order order) {

@@ -8,7 +8,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.SignalResult;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.coordination.Member;
-import dev.synod.prover.pattern.saga.OrderSaga.Note;
+import dev.synod.prover.pattern.saga.OrderSaga.LongNote;
 import dev.synod.prover.pattern.saga.OrderSaga.Order;
 import dev.synod.prover.pattern.task.SimulatedTransaction;
 import dev.synod.prover.pattern.task.TaskDatabase;
@@ -59,9 +59,12 @@ record OrderClient(
   /** Sends a signal in a transaction, which may stay open beyond the timeout, or roll back. */
   void signal(int number, String signal) throws InterruptedException {
     String payload = payload();
+    LongNote note =
+        number % 2 == 0
+            ? new LongNote(payload, null)
+            : new LongNote(payload.substring(0, 2), payload.substring(2));
     try (SimulatedTransaction transaction = database.begin(member)) {
-      SignalResult result =
-          sagas.signal(transaction.connection(), SHAPE.id(number), signal, new Note(payload));
+      SignalResult result = sagas.signal(transaction.connection(), SHAPE.id(number), signal, note);
       member.note(
           () -> "signal %s %s to %s: %s".formatted(signal, payload, SHAPE.id(number), result));
       transaction.write(

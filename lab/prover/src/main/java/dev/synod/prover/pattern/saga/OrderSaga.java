@@ -2,7 +2,9 @@ package dev.synod.prover.pattern.saga;
 
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
+import dev.synod.patterns.saga.Compensation;
 import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.StepAction;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.prover.coordination.Member;
@@ -10,7 +12,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** One process's definition of a saga that branches, waits for signals and sleeps. */
 record OrderSaga(Member member, OrderChecker checker) {
@@ -33,10 +38,23 @@ record OrderSaga(Member member, OrderChecker checker) {
    * @param paid the payloads that were merged, concatenated
    * @param rated the same for the other signal
    */
-  record Order(int number, String first, String second, String paid, String rated) {
+  record Order(
+      int number,
+      String first,
+      String second,
+      String paid,
+      String rated,
+      List<Line> lines,
+      int discount) {
 
     static Order begin(int number) {
-      return new Order(number, "", "", "", "");
+      return new Order(number, "", "", "", "", List.of(new Line(false, 42)), 500);
+    }
+
+    /** An old version cannot store this change, because it replaces the elements of a list. */
+    Order wrapped() {
+      List<Line> wrapped = lines.stream().map(line -> new Line(true, line.size())).toList();
+      return new Order(number, first, second, paid, rated, wrapped, discount);
     }
 
     String received(String signal) {
@@ -44,40 +62,53 @@ record OrderSaga(Member member, OrderChecker checker) {
     }
 
     Order withPaid(Note note) {
-      return new Order(number, first, second, paid + note.text(), rated);
+      return new Order(number, first, second, paid + note.text(), rated, lines, discount);
     }
 
     Order withRated(Note note) {
-      return new Order(number, first, second, paid, rated + note.text());
+      return new Order(number, first, second, paid, rated + note.text(), lines, discount);
     }
 
     Order withReceipt(String step, String receipt) {
       return step.equals("credit") || step.equals("invoice")
-          ? new Order(number, first, second + " " + receipt, paid, rated)
-          : new Order(number, first + " " + receipt, second, paid, rated);
+          ? new Order(number, first, second + " " + receipt, paid, rated, lines, discount)
+          : new Order(number, first + " " + receipt, second, paid, rated, lines, discount);
     }
   }
 
   /** The payload of a signal, which is unique in a run. */
   record Note(String text) {}
 
+  /** The new version's payload, which can have a second part. */
+  record LongNote(String text, @Nullable String rest) {
+    Note whole() {
+      return new Note(rest == null ? text : text + rest);
+    }
+  }
+
+  record Line(boolean wrapped, int size) {}
+
   /** Returns the definition, which can wait twice for the payment before it gives up. */
-  Saga<Order> definition(boolean waitsTwice) {
-    Saga<Order> saga =
-        Saga.of(NAME, Order.class)
+  <T extends Record, P extends Record> Saga<T> definition(
+      OrderVersion<T, P> version, boolean waitsTwice) {
+    StepAction<T> act = (data, key) -> version.write().apply(act(version.read().apply(data), key));
+    Compensation<T> undo = (data, key) -> undo(version.read().apply(data), key);
+    BiFunction<T, P, T> paid = version.merging(Order::withPaid);
+    UnaryOperator<T> unrated = data -> version.write().apply(unrated(version.read().apply(data)));
+    Saga<T> saga =
+        Saga.of(NAME, version.data())
             .withStepTimeout(TIMEOUT.multipliedBy(3))
-            .parallel(both ->
-                both.step("stock", this::act, this::undo).step("credit", this::act, this::undo));
+            .parallel(both -> both.step("stock", act, undo).step("credit", act, undo));
     if (waitsTwice) {
-      saga = saga.await(PAID, Note.class, SLEEP, Order::withPaid, order -> order);
+      saga = saga.await(PAID, version.payload(), SLEEP, paid, order -> order);
     }
     saga =
-        saga.await(PAID, Note.class, TIMEOUT, Order::withPaid)
-            .step("pack", this::act, this::undo)
+        saga.await(PAID, version.payload(), TIMEOUT, paid)
+            .step("pack", act, undo)
             .sleep("cool", SLEEP)
-            .pivot("ship", this::act)
-            .await(RATED, Note.class, TIMEOUT, Order::withRated, this::unrated)
-            .parallel(both -> both.then("mail", this::act).then("invoice", this::act));
+            .pivot("ship", act)
+            .await(RATED, version.payload(), TIMEOUT, version.merging(Order::withRated), unrated)
+            .parallel(both -> both.then("mail", act).then("invoice", act));
     return member.random().chance(700_000) ? saga.withForwardRecovery(4) : saga;
   }
 
@@ -95,7 +126,8 @@ record OrderSaga(Member member, OrderChecker checker) {
       throw new StepRefusedException("not for this order");
     }
     work();
-    return order.withReceipt(key.step(), receipt);
+    boolean wraps = SHAPE.steps().indexOf(key.step()) == order.number() % SHAPE.steps().size();
+    return (wraps ? order.wrapped() : order).withReceipt(key.step(), receipt);
   }
 
   private void undo(Order order, StepKey key) throws IOException, InterruptedException {

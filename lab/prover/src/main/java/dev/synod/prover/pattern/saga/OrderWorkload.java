@@ -17,6 +17,7 @@ import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.prover.coordination.Member;
+import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.SimulatedNetwork;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.pattern.saga.OrderSaga.Order;
@@ -48,6 +49,9 @@ final class OrderWorkload implements StoreWorld.Workload {
   private final OrderChecker checker;
   private final boolean waitsTwice;
 
+  /** When a rolling deployment reaches each process; zero if it always runs the new version. */
+  private final long[] upgradeNanos = new long[PROCESSES];
+
   /** The number of processes that have stopped sending. None crashes after that. */
   private int idle;
 
@@ -58,6 +62,12 @@ final class OrderWorkload implements StoreWorld.Workload {
     database = new TaskDatabase(world);
     checker = new OrderChecker(world.trace(), database);
     waitsTwice = world.random("definition").chance(300_000);
+    Prng versions = world.random("versions");
+    if (versions.chance(500_000)) {
+      for (int process = 1; process < PROCESSES; process++) {
+        upgradeNanos[process] = versions.between(0, SagaScenario.HEAL_NANOS);
+      }
+    }
   }
 
   @Override
@@ -70,8 +80,11 @@ final class OrderWorkload implements StoreWorld.Workload {
             1_000,
             new Backoff(Duration.ofMillis(20), LEASE.multipliedBy(2)),
             member.store().capabilities().replication() == Replication.ASYNC_REPLICA);
+    if (world.now() < upgradeNanos[member.number()]) {
+      runOldVersion(member, leases, options);
+    }
     TaskQueues queues = database.queues(member);
-    Saga<Order> saga = new OrderSaga(member, checker).definition(waitsTwice);
+    Saga<Order> saga = new OrderSaga(member, checker).definition(OrderVersion.NEW, waitsTwice);
     Sagas<Order> sagas = new Sagas<>(leases, options, queues, saga, List.of());
     SagaOperator operator = new SagaOperator(leases, options).withQueues(queues);
     OrderClient client = new OrderClient(member, sagas, operator, database, checker);
@@ -95,6 +108,22 @@ final class OrderWorkload implements StoreWorld.Workload {
     if (member.number() == 0) {
       new ScriptedWaits(member, database, options).run();
     }
+  }
+
+  /** Works on the sagas that new instances start, until the deployment reaches this process. */
+  private void runOldVersion(Member member, Leases leases, SagaOptions options)
+      throws InterruptedException {
+    world
+        .trace()
+        .fault(PatternFault.OLD_VERSION, member.name(), () -> "its records lack components");
+    world.trace().tries(SagaScenario.NEWER_DATA_KEPT);
+    TaskQueues queues = database.queues(member);
+    var saga = new OrderSaga(member, checker).definition(OrderVersion.OLD, waitsTwice);
+    var sagas = new Sagas<>(leases, options, queues, saga, List.of());
+    TaskDatabase.start(queues, member);
+    member.sleep(Math.max(0, upgradeNanos[member.number()] - world.now()));
+    member.note(() -> "is upgraded while it runs " + sagas.running() + " sagas");
+    queues.stop(LEASE);
   }
 
   private void act(OrderClient client, TaskQueues queues) throws InterruptedException {

@@ -90,6 +90,12 @@ public final class SagaScenario {
           "The data of a completed saga contain the result of every parallel branch.",
           "Javadoc of Saga.parallel");
 
+  static final Guarantee NEWER_DATA_KEPT =
+      new Guarantee.Safety(
+          "newer-data-kept",
+          "An old instance does not erase components that a newer version has added to the data.",
+          "saga guide: changing the data");
+
   static final Guarantee IDLE_WAIT =
       new Guarantee.Safety(
           "waiting-is-idle",
@@ -137,6 +143,7 @@ public final class SagaScenario {
             SIGNAL_OR_TIMEOUT,
             NEVER_EARLY,
             BRANCHES_MERGED,
+            NEWER_DATA_KEPT,
             IDLE_WAIT,
             NONE_STRANDED,
             Leftovers.NONE,
@@ -153,6 +160,7 @@ public final class SagaScenario {
             SIGNAL_OR_TIMEOUT,
             NEVER_EARLY,
             BRANCHES_MERGED,
+            NEWER_DATA_KEPT,
             IDLE_WAIT,
             NONE_STRANDED);
   }

@@ -26,6 +26,7 @@ class SagaSimulationTest {
         .containsKeys("compensations", "parked", "refused-steps")
         .containsKeys("calls-to-absent-participants", "hanging-calls")
         .containsKeys("signals-received", "waits-timed-out", "operator-signals");
+    assertThat(totals.faults()).containsKey(PatternFault.OLD_VERSION.label());
     assertThat(totals.tried())
         .containsAll(scenario.occasional().stream().map(Guarantee::id).toList());
     assertThat(totals.activity().get("actions")).isGreaterThan(SEEDS * 60);

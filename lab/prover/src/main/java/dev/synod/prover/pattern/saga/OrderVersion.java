@@ -1,0 +1,50 @@
+package dev.synod.prover.pattern.saga;
+
+import dev.synod.prover.pattern.saga.OrderSaga.Line;
+import dev.synod.prover.pattern.saga.OrderSaga.LongNote;
+import dev.synod.prover.pattern.saga.OrderSaga.Note;
+import dev.synod.prover.pattern.saga.OrderSaga.Order;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The record types of one version of the application. Both versions have the same steps, but the
+ * old one lacks a component of the order, of its lines, and of the signals.
+ */
+record OrderVersion<T extends Record, P extends Record>(
+    Class<T> data,
+    Function<T, Order> read,
+    Function<Order, T> write,
+    Class<P> payload,
+    Function<P, Note> note) {
+
+  static final OrderVersion<Order, LongNote> NEW =
+      new OrderVersion<>(
+          Order.class, order -> order, order -> order, LongNote.class, LongNote::whole);
+
+  static final OrderVersion<OldOrder, Note> OLD =
+      new OrderVersion<>(OldOrder.class, OldOrder::widened, OldOrder::of, Note.class, note -> note);
+
+  record OldLine(boolean wrapped) {}
+
+  record OldOrder(
+      int number, String first, String second, String paid, String rated, List<OldLine> lines) {
+
+    static OldOrder of(Order order) {
+      List<OldLine> lines =
+          order.lines().stream().map(line -> new OldLine(line.wrapped())).toList();
+      return new OldOrder(
+          order.number(), order.first(), order.second(), order.paid(), order.rated(), lines);
+    }
+
+    Order widened() {
+      List<Line> wide = lines.stream().map(line -> new Line(line.wrapped(), 0)).toList();
+      return new Order(number, first, second, paid, rated, wide, 0);
+    }
+  }
+
+  BiFunction<T, P, T> merging(BiFunction<Order, Note, Order> merge) {
+    return (order, signal) -> write.apply(merge.apply(read.apply(order), note.apply(signal)));
+  }
+}

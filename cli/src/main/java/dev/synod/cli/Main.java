@@ -90,7 +90,7 @@ public final class Main {
     all.put("partition", () -> new PartitionCommand(terminal, interrupt));
     all.put("quorum", () -> new QuorumCommand(terminal));
     all.put("request", () -> new RequestCommand(terminal, System.getenv()));
-    all.put("saga", () -> new SagaCommand(terminal, System.getenv()));
+    all.put("saga", () -> new SagaCommand(terminal, interrupt, System.getenv()));
     all.put("task", () -> new TaskCommand(terminal, System.getenv()));
     all.put(
         "transaction",

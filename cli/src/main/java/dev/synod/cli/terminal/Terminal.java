@@ -148,6 +148,11 @@ public final class Terminal {
     return interactive;
   }
 
+  /** Whether results go to the standard output of this process. */
+  boolean isOfProcess() {
+    return destination.equals(System.out);
+  }
+
   /** Whether the terminal can redraw a line. */
   public boolean redrawing() {
     return redrawing;

@@ -1,21 +1,24 @@
 package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.Confirmation;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
-import dev.synod.patterns.saga.SagaOperator.Page;
+import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.report.html.Words;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,20 +40,21 @@ import picocli.CommandLine.Parameters;
       "  cancel   Compensates the saga.",
       "  signal   Sends the signal that the saga waits for.",
       "",
-      "Without SAGA, the action applies to every saga that matches --step, --reason, --open and"
-          + " --waiting. Run list with the same options to preview the selection.",
+      "Without SAGA, the action applies to every saga that matches --name, --step, --reason, --open"
+          + " and --waiting. Preview it with --dry-run. On a terminal, skip, force and cancel ask"
+          + " for confirmation if --waiting or --open selects the sagas.",
       "",
       "Examples:",
       "  ./synod saga list --store jdbc:postgresql://db/shop",
       "  ./synod saga retry saga/checkout/17 --by \"ann: mail server fixed\"",
       "  ./synod saga retry --step email --reason timeout --by \"ann: outage over\"",
+      "  ./synod saga cancel --waiting --name order --dry-run",
       "  ./synod saga signal saga/order/17 paid --field amount=20 --by \"ann: paid in cash\"",
     })
 public final class SagaCommand implements Callable<Integer> {
 
-  private static final int PAGE = 500;
-
   private final Terminal terminal;
+  private final Interrupt interrupt;
   private final Map<String, String> environment;
 
   /** The actions. */
@@ -74,7 +78,7 @@ public final class SagaCommand implements Callable<Integer> {
       index = "1",
       description =
           "Saga key, as shown by list. Required for every action except list, unless --step,"
-              + " --reason or --waiting is given.")
+              + " --reason, --name or --waiting is given.")
   private @Nullable String saga;
 
   @Parameters(
@@ -92,24 +96,13 @@ public final class SagaCommand implements Callable<Integer> {
       description = "Operator name and reason, stored with the saga. Required except for list.")
   private @Nullable String who;
 
-  @Option(names = "--step", paramLabel = "STEP", description = "Select only sagas at this step.")
-  private @Nullable String step;
+  @Mixin private SagaSelection selection = new SagaSelection();
 
-  @Option(
-      names = {"--because", "--reason"},
-      paramLabel = "TEXT",
-      description = "Select only sagas whose failure reason contains this text.")
-  private @Nullable String because;
+  @Option(names = "--dry-run", description = "Show what the action would do, and change nothing.")
+  private boolean dryRun;
 
-  @Option(
-      names = "--open",
-      description =
-          "Include sagas that are running or waiting, in addition to those that require"
-              + " operator action.")
-  private boolean open;
-
-  @Option(names = "--waiting", description = "Select the sagas that await a signal or sleep.")
-  private boolean waiting;
+  @Option(names = "--yes", description = "Do not ask for confirmation on a terminal.")
+  private boolean yes;
 
   @Option(
       names = "--field",
@@ -120,48 +113,55 @@ public final class SagaCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the list as JSON.")
   private boolean json;
 
-  public SagaCommand(Terminal terminal, Map<String, String> environment) {
+  public SagaCommand(Terminal terminal, Interrupt interrupt, Map<String, String> environment) {
     this.terminal = terminal;
+    this.interrupt = interrupt;
     this.environment = environment;
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    String filter = filterOption();
-    VerbArguments.check(
-        "saga", verb, "SAGA", saga != null || verb == Verb.LIST ? saga : filter, who);
-    if (saga != null && filter != null) {
-      throw new BadInputException("saga: SAGA cannot be combined with " + filter);
-    }
-    checkSignalAndOutput();
+    checkArguments();
     try (CoordinationStore opened =
-        verb == Verb.LIST
+        verb == Verb.LIST || dryRun
             ? store.read("saga", environment, terminal, ListedDatabase::entries)
             : store.open("saga", environment)) {
       SagaOperator operator = SagaOperator.over(opened);
       if (who == null) {
-        new SagaOutput(terminal).list(select(operator), json, nothing());
+        List<StrandedSagas> stranded =
+            operator.stranded().stream()
+                .filter(each -> selection.includesName(each.saga()))
+                .toList();
+        new SagaOutput(terminal)
+            .list(selection.read(operator), stranded, json, selection.nothing());
       } else {
-        act(operator, who);
+        act(dryRun ? operator.dryRun() : operator, who);
       }
-      return ExitStatus.DONE;
+      return interrupt.requested() ? ExitStatus.INTERRUPTED : ExitStatus.DONE;
     } catch (StoreException failure) {
       throw new BadInputException("--store: " + failure.getMessage());
     }
   }
 
-  /** Returns an option that narrows the selection, which can take the place of SAGA. */
-  private @Nullable String filterOption() {
-    if (step != null) {
-      return "--step";
-    } else if (because != null) {
-      return "--reason";
+  private void checkArguments() {
+    String command = "saga " + Words.of(verb);
+    if (dryRun && (verb == Verb.LIST || verb == Verb.SIGNAL)) {
+      throw new BadInputException(
+          command + ": --dry-run applies only to retry, skip, force and cancel");
+    } else if (dryRun && who == null) {
+      who = "dry run"; // Nothing is recorded, so no name is required.
     }
-    return waiting ? "--waiting" : null;
+    String filter = selection.filterOption();
+    VerbArguments.check(
+        "saga", verb, "SAGA", saga != null || verb == Verb.LIST ? saga : filter, who);
+    if (saga != null && filter != null) {
+      throw new BadInputException("saga: SAGA cannot be combined with " + filter);
+    }
+    checkSignalAndOutput(command);
+    selection.check(command);
   }
 
-  private void checkSignalAndOutput() {
-    String command = "saga " + Words.of(verb);
+  private void checkSignalAndOutput(String command) {
     if (verb == Verb.SIGNAL && (saga == null || signal == null)) {
       throw new BadInputException(command + ": missing " + (saga == null ? "SAGA" : "SIGNAL"));
     } else if (verb != Verb.SIGNAL && (signal != null || !fields.isEmpty())) {
@@ -169,28 +169,21 @@ public final class SagaCommand implements Callable<Integer> {
           command + ": unexpected argument " + (signal != null ? signal : "--field"));
     } else if (verb != Verb.LIST && json) {
       throw new BadInputException(command + ": --json applies only to list");
-    } else if (open && waiting) {
-      throw new BadInputException(command + ": --open cannot be combined with --waiting");
     }
-  }
-
-  private String nothing() {
-    if (waiting) {
-      return "No sagas are waiting.";
-    }
-    return open ? "No unfinished sagas." : "No sagas require operator action.";
   }
 
   private void act(SagaOperator plain, String by) throws InterruptedException {
-    try (TaskStore tasks = tasks()) {
+    try (TaskStore tasks = dryRun ? null : tasks()) {
       SagaOperator operator = tasks == null ? plain : plain.withQueues(TaskQueues.over(tasks));
       if (saga == null) {
         decideAll(operator, by);
       } else if (signal == null) {
         decide(operator, saga, by);
       } else {
-        new SagaSignal(signal, fields).send(operator, find(operator, saga), by);
+        Case found = find(operator, saga);
+        new SagaSignal(signal, fields).send(operator, found, by);
         terminal.line("Signal '%s' was sent to %s".formatted(signal, saga));
+        warnIfStranded(operator, List.of(found));
       }
     }
   }
@@ -207,39 +200,17 @@ public final class SagaCommand implements Callable<Integer> {
     }
   }
 
-  private SagaOutput.Selection select(SagaOperator operator) {
-    SagaOutput.Selection all =
-        new SagaOutput.Selection(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
-    Optional<String> after = Optional.of("");
-    while (after.isPresent()) {
-      Page page;
-      if (open || waiting) {
-        SagaOperator.Overview overview =
-            open ? operator.overview(after.get(), PAGE) : operator.listWaiting(after.get(), PAGE);
-        all.waits().putAll(overview.waits());
-        page = overview.summary().page();
-      } else {
-        page = operator.list(after.get(), PAGE);
-      }
-      page.cases().stream().filter(this::isSelected).forEach(all.cases()::add);
-      all.unreadable().addAll(step == null && because == null ? page.unreadable() : List.of());
-      after = page.next();
-    }
-    return all;
-  }
-
-  private boolean isSelected(Case each) {
-    return (step == null || step.equals(each.step()))
-        && (because == null || each.reason().contains(because));
-  }
-
   private static Case find(SagaOperator operator, String key) throws InterruptedException {
-    return operator
-        .findOpen(key)
-        .orElseThrow(() ->
-            new BadInputException(
-                "saga: \"%s\" not found. Run 'saga list --open' to see the unfinished sagas."
-                    .formatted(key)));
+    Optional<Case> found;
+    try {
+      found = key.startsWith(SagaNames.PREFIX) ? operator.findOpen(key) : Optional.empty();
+    } catch (IllegalArgumentException | IllegalStateException invalidOrUnreadable) {
+      throw new BadInputException("SAGA: " + invalidOrUnreadable.getMessage());
+    }
+    return found.orElseThrow(() ->
+        new BadInputException(
+            "saga: \"%s\" not found. Run 'saga list --open' to see the unfinished sagas."
+                .formatted(key)));
   }
 
   private void decide(SagaOperator operator, String key, String by) throws InterruptedException {
@@ -248,12 +219,30 @@ public final class SagaCommand implements Callable<Integer> {
       throw new BadInputException(
           "saga: \"%s\" has changed since it was read. List the sagas again.".formatted(key));
     }
-    terminal.line(key + (verb == Verb.FORCE ? " was terminated" : " " + prospect()));
+    terminal.line((dryRun ? "Dry run: " : "") + key + " " + result("was"));
+    warnIfStranded(operator, List.of(found));
   }
 
-  private String prospect() {
-    return (verb == Verb.CANCEL ? "will be compensated" : "will resume")
-        + " at the next recovery pass";
+  private String result(String wasOrWere) {
+    if (verb == Verb.FORCE) {
+      return (dryRun ? "would be" : wasOrWere) + " terminated";
+    }
+    String what = verb == Verb.CANCEL ? "be compensated" : "resume";
+    return dryRun ? "would " + what : "will " + what + " at the next recovery pass";
+  }
+
+  /** An action is recorded at once, but only an instance with the definition can carry it out. */
+  private void warnIfStranded(SagaOperator operator, List<Case> sagas) {
+    Set<String> names = SagaOutput.countByName(sagas).keySet();
+    for (StrandedSagas group :
+        verb == Verb.FORCE ? List.<StrandedSagas>of() : operator.stranded()) {
+      if (names.contains(group.saga())) {
+        terminal.error(
+            Terminal.printable(
+                "Warning: %s. A stranded saga does not continue until this is fixed."
+                    .formatted(group.describe())));
+      }
+    }
   }
 
   private boolean decide(SagaOperator operator, Case each, String by) throws InterruptedException {
@@ -270,24 +259,49 @@ public final class SagaCommand implements Callable<Integer> {
     }
   }
 
+  private void confirm(List<Case> selected) {
+    boolean risky = selection.includesHealthy() && verb != Verb.RETRY && !selected.isEmpty();
+    Optional<Confirmation> user =
+        risky && !yes && !dryRun ? Confirmation.at(terminal) : Optional.empty();
+    if (user.isPresent()) {
+      new SagaOutput(terminal).counts(selected);
+      String question =
+          "Apply '%s' to these sagas? This cannot be undone.".formatted(Words.of(verb));
+      if (!user.get().ask(question, interrupt) && !interrupt.requested()) {
+        throw new BadInputException(
+            "saga %s: not confirmed. Nothing was changed.".formatted(Words.of(verb)));
+      }
+    }
+  }
+
   /** Decides about all selected sagas. One that cannot be decided does not stop the others. */
   private void decideAll(SagaOperator operator, String by) throws InterruptedException {
-    List<Case> selected = select(operator).cases();
+    List<Case> selected = selection.read(operator).cases();
+    if (selected.isEmpty() && selection.isByName()) {
+      terminal.error("No sagas match. Run 'saga list --open' to see the names in use.");
+    }
+    confirm(selected);
     int decided = 0;
     for (Case each : selected) {
+      if (interrupt.requested()) {
+        break;
+      }
       try {
-        if (decide(operator, each, by)) {
-          decided++;
-        } else {
+        if (!decide(operator, each, by)) {
           terminal.line(each.key() + " was skipped because it has changed since it was read");
+          continue;
+        }
+        decided++;
+        if (dryRun) {
+          terminal.line(each.key() + " " + result("was"));
         }
       } catch (BadInputException refused) {
         terminal.line(String.valueOf(refused.getMessage()));
       }
     }
     terminal.line(
-        "%d of %d sagas %s"
-            .formatted(
-                decided, selected.size(), verb == Verb.FORCE ? "were terminated" : prospect()));
+        "%s%d of %d sagas %s"
+            .formatted(dryRun ? "Dry run: " : "", decided, selected.size(), result("were")));
+    warnIfStranded(operator, selected);
   }
 }

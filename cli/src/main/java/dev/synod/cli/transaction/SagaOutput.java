@@ -4,11 +4,13 @@ import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.saga.SagaWait;
+import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.report.html.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,7 +26,7 @@ record SagaOutput(Terminal terminal) {
 
   private record Row(String key, String step, String because, List<String> decisions) {}
 
-  void list(Selection sagas, boolean json, String ifEmpty) {
+  void list(Selection sagas, List<StrandedSagas> stranded, boolean json, String ifEmpty) {
     if (json) {
       ObjectNode result = Json.object();
       result.set(
@@ -32,6 +34,7 @@ record SagaOutput(Terminal terminal) {
           Json.array(
               sagas.cases(), (saga, node) -> write(saga, sagas.waits().get(saga.key()), node)));
       result.set("unreadable", Json.of(sagas.unreadable()));
+      result.set("stranded", Json.of(stranded));
       terminal.finish(true, () -> result);
       return;
     }
@@ -43,7 +46,7 @@ record SagaOutput(Terminal terminal) {
     for (String key : sagas.unreadable()) {
       rows.add(new Row(key, "", "unreadable, or written by a newer version", List.of()));
     }
-    if (rows.isEmpty()) {
+    if (rows.isEmpty() && stranded.isEmpty()) {
       terminal.line(ifEmpty);
     }
     terminal.table(
@@ -53,6 +56,21 @@ record SagaOutput(Terminal terminal) {
             .words("Step", Row::step)
             .words("Reason", Row::because)
             .words("Earlier actions", row -> String.join("; ", row.decisions)));
+    stranded.forEach(group -> terminal.line("An instance reports that " + group.describe()));
+  }
+
+  static Map<String, Integer> countByName(List<Case> sagas) {
+    Map<String, Integer> counts = new TreeMap<>();
+    sagas.forEach(saga -> counts.merge(saga.key().split("/", 3)[1], 1, Integer::sum));
+    return counts;
+  }
+
+  void counts(List<Case> sagas) {
+    terminal.table(
+        "",
+        Table.onlyPrinted(List.copyOf(countByName(sagas).entrySet()))
+            .words("Name", Map.Entry::getKey)
+            .words("Selected sagas", count -> count.getValue().toString()));
   }
 
   static void write(Case saga, @Nullable SagaWait wait, ObjectNode node) {

@@ -37,7 +37,7 @@ record SagaSignal(String name, List<String> fields) {
       result = operator.signal(saga, values(), who).orElseThrow(() -> notSent(saga, CHANGED));
     } catch (IllegalArgumentException invalid) {
       throw new BadInputException(
-          "saga signal: %s\nFields of '%s': %s"
+          "saga signal: %s. Fields of '%s': %s"
               .formatted(invalid.getMessage(), name, describe(wait.fields())));
     }
     switch (result) {

@@ -12,13 +12,19 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.RequiresTool;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SagaCommandTest {
 
@@ -111,5 +117,42 @@ class SagaCommandTest {
     assertThat(Synod.run("saga", "list", "--store", "redis://me:secret@host").err())
         .contains("redis://host", "expected a URL that starts with jdbc:postgresql:")
         .doesNotContain("secret");
+  }
+
+  @Test
+  void anInvalidKeyOrNameIsBadInput() {
+    for (String text : List.of("a\tb", "x".repeat(600))) {
+      assertThat(
+              List.of(
+                  saga("retry", "saga/checkout/" + text, "--by", "ann"),
+                  saga("list", "--name", text)))
+          .allSatisfy(outcome -> {
+            assertThat(outcome.status()).isEqualTo(ExitStatus.BAD_INPUT);
+            assertThat(outcome.err()).hasLineCount(1).contains("key must be");
+          });
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', '', true, 2", "'', y, true, 0", "--yes, n, false, 0", "</dev/null, n, false, 0"})
+  @EnabledOnOs(OS.LINUX)
+  @RequiresTool("script")
+  void onlyAPersonAtATerminalMustConfirm(String suffix, String typed, boolean asks, int status)
+      throws Exception {
+    String command =
+        "\"$JAVA\" -XX:TieredStopAtLevel=1 dev.synod.cli.Main saga force --open --name checkout"
+            + " --by ann --store \"$STORE\" ";
+    ProcessBuilder terminal = new ProcessBuilder("script", "-qec", command + suffix, "/dev/null");
+    terminal.environment().put("SHELL", "/bin/sh");
+    terminal.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
+    terminal.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    terminal.environment().put("STORE", "jdbc:h2:file:" + folder.resolve("store") + ";USER=synod");
+    Process process = terminal.redirectErrorStream(true).start();
+    process.outputWriter().append(typed).append('\n').flush();
+    String screen = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(process.waitFor()).as(screen).isEqualTo(status);
+    assertThat(screen.contains("[y/N]")).as(screen).isEqualTo(asks);
+    assertThat(saga("list").out().contains(KEY)).isEqualTo(status != ExitStatus.DONE);
   }
 }

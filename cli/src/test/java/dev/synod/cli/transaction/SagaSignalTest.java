@@ -6,8 +6,10 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.SagaRecovery;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.task.TaskQueues;
@@ -17,11 +19,13 @@ import dev.synod.stores.jdbc.Schema;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -113,12 +117,63 @@ class SagaSignalTest {
   void anInvalidSignalIsNotSent() {
     String signal = "signal " + KEY + " paid --by ann --field note=cash ";
     assertThat(saga(signal + "--field cents=many").err())
-        .contains("many", "Fields of 'paid': cents (int), note (String)");
+        .contains("many", "Fields of 'paid': cents (int), note (String)")
+        .doesNotContain("u000a");
     assertThat(saga(signal + "--field note=card").err()).contains("once for each name");
     assertThat(saga("signal " + KEY + " shipped --by ann").err())
         .contains("is not waiting for signal 'shipped'");
     assertThat(saga("signal " + KEY + " --by ann").err()).contains("missing SIGNAL");
     assertThat(saga("skip " + KEY + " --field a=b --by ann").err()).contains("unexpected argument");
     assertThat(saga(signal + "--field cents=1").status()).isEqualTo(ExitStatus.DONE);
+  }
+
+  private Sagas<Order> sleeping(String name) throws InterruptedException {
+    Saga<Order> saga =
+        Saga.of(name, Order.class)
+            .then("send", (order, key) -> order)
+            .sleep("rest", Duration.ofDays(1));
+    queues = TaskQueues.over(queues.runtime().store());
+    queues.stop(Duration.ofMinutes(1));
+    return new Sagas<>(
+        Leases.over(store), SagaOptions.DEFAULT.onAnyStore(), queues, saga, List.of());
+  }
+
+  @Test
+  void aNameSelectsTheSagasOfExactlyThatDefinition() throws InterruptedException {
+    sleeping("order-mail").run("1", new Order(""));
+    sleeping("orders").run("1", new Order(""));
+    assertThat(saga("skip --waiting --name ord --by ann").err()).contains("No sagas match");
+    assertThat(saga("skip --waiting --name= --by ann").status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(saga("skip --waiting --name order --by ann").out()).startsWith("1 of 1 sagas");
+    assertThat(saga("list --waiting").out())
+        .contains("order-mail/1", "orders/1")
+        .doesNotContain(KEY);
+  }
+
+  @Test
+  void aDryRunPredictsTheResultAndChangesNothing() throws InterruptedException {
+    sleeping("mail").run("1", new Order(""));
+    long revision = store.read(KEY).orElseThrow().revision();
+    assertThat(saga("cancel --waiting --dry-run").out())
+        .contains(KEY + " would be compensated", "cannot cancel 'saga/mail/1'", "Dry run: 1 of 2");
+    assertThat(saga("force " + KEY + " --dry-run --by ann").out()).contains("would be terminated");
+    assertThat(saga("signal " + KEY + " paid --dry-run").err()).contains("--dry-run applies only");
+    assertThat(store.read(KEY).orElseThrow().revision()).isEqualTo(revision);
+  }
+
+  @Test
+  @Timeout(120)
+  void aSagaThatAnInstanceCannotContinueIsListedAsStranded() throws InterruptedException {
+    SagaRecovery recovery = sleeping("order").recoverEvery(Duration.ofMinutes(1));
+    try (recovery) {
+      while (SagaOperator.over(store).stranded().isEmpty() && !Thread.interrupted()) {
+        LockSupport.parkNanos(10_000_000);
+      }
+    }
+    assertThat(saga("list").out()).contains("1 saga named 'order' is stranded", "paid?");
+    JsonNode list = JsonMapper.shared().readTree(saga("list --waiting --json").out());
+    assertThat(list.at("/sagas/0/reason").asString()).startsWith("stranded");
+    assertThat(list.at("/stranded/0/count").asInt()).isOne();
+    assertThat(saga("cancel " + KEY + " --by ann").err()).contains("does not continue until");
   }
 }

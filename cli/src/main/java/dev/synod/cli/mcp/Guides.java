@@ -71,6 +71,7 @@ final class Guides {
         "library-tests", "How the libraries are tested and how they behave during a failover.");
     PAGES.put("tasks", "Task queues: delivery, ordering, retries and dead letters.");
     PAGES.put("saga-waits", "Sagas with signals, timeouts and timers.");
+    PAGES.put("saga-versions", "Changing saga data in rolling deployments, and stranded sagas.");
     PAGES.put("changing-stores", "How to move the libraries' state to another database.");
     PAGES.put("clocks", "Logical, vector and hybrid clocks.");
     PAGES.put("review", "What a review of infrastructure files reads and reports.");

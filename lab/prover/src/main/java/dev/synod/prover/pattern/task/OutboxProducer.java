@@ -7,6 +7,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskStore.Resolution;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.prover.coordination.Member;
@@ -32,25 +33,39 @@ record OutboxProducer(
   /** Runs a transaction with a few random changes. It may be slow, and may roll back. */
   void transact() throws InterruptedException {
     Prng random = member.random();
+    List<TrackedTask> own = new ArrayList<>();
     try (SimulatedTransaction transaction = database.begin(member)) {
-      List<String> own = new ArrayList<>();
       for (long left = random.between(1, 3); left > 0; left--) {
         String queue = random.any(OutboxHandlers.QUEUES);
         String id = "t" + (member.world().now() / ID_NANOS + random.between(0, ID_WINDOW));
         if (random.chance(150_000)) {
           cancelAny(transaction);
-        } else if (!own.contains(id)) {
-          own.add(id);
+        } else if (own.stream().noneMatch(task -> task.id.equals(id))) {
           String key = random.chance(250_000) ? null : "key-" + random.between(1, KEYS);
           long delay = random.chance(100_000) ? random.between(1, 2 * LEASE_NANOS) : 0;
-          add(transaction, queue, id, key, anyKind(random), delay);
+          own.add(add(transaction, queue, id, key, anyKind(random), delay));
         }
       }
       member.think(LEASE_NANOS / 20, 80_000);
       if (!random.chance(150_000)) {
-        transaction.commit();
+        commit(transaction, own);
       }
     }
+  }
+
+  /** If the outcome is unknown, the application adds the same IDs again. */
+  private void commit(SimulatedTransaction transaction, List<TrackedTask> tasks) {
+    try {
+      transaction.commit();
+    } catch (StoreException unknown) {
+      transaction.close();
+      try (SimulatedTransaction retry = database.begin(member)) {
+        tasks.forEach(
+            task -> add(retry, task.queue, task.id, task.key, task.kind, task.delayNanos));
+        retry.commit();
+      }
+    }
+    tasks.forEach(checker::acknowledged);
   }
 
   private static Kind anyKind(Prng random) {
@@ -76,7 +91,7 @@ record OutboxProducer(
       checker.added(task);
       transaction.write("insert a row", () -> checker.committed(task));
     } else {
-      checker.rejected(task);
+      member.world().trace().counted("duplicate-ids");
     }
     return task;
   }

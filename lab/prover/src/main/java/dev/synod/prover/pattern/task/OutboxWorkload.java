@@ -29,6 +29,7 @@ final class OutboxWorkload implements StoreWorld.Workload {
   OutboxWorkload(StoreWorld world) {
     this.world = world;
     database = new TaskDatabase(world);
+    database.showUnflushedIds();
     policy = world.random("dead letters").any(List.of(AfterDeadLetter.values()));
     checker = new TaskChecker(database, world.trace(), policy);
   }

@@ -42,16 +42,39 @@ final class SimulatedTaskStore implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
-    return SimulatedTransaction.of(connection)
-        .executeUnlocked(
-            "add " + tasks.getFirst().id(),
-            session -> tasks.stream().anyMatch(t -> table.isLocked(session, t.queue(), t.id())),
-            session -> table.add(session, tasks));
+    SimulatedTransaction transaction = SimulatedTransaction.of(connection);
+    return transaction.executeUnlocked(
+        "add " + tasks.getFirst().id(),
+        session -> tasks.stream().anyMatch(task -> mustWait(session, task)),
+        session -> tasks.stream().map(task -> insert(transaction, session, task)).toList());
+  }
+
+  private boolean mustWait(Connection session, NewTask task) {
+    return table.isLocked(session, task.queue(), task.id()) && !database.showsUnflushed(task);
+  }
+
+  private boolean insert(SimulatedTransaction transaction, Connection session, NewTask task) {
+    if (database.showsUnflushed(task)) {
+      world.trace().counted("duplicates-of-unflushed-commits");
+      transaction.writeToLog();
+      return false;
+    }
+    boolean added = table.add(session, List.of(task)).getFirst();
+    if (added) {
+      transaction.inserted(task);
+    }
+    return added;
+  }
+
+  private static SimulatedTransaction writing(Connection connection) {
+    SimulatedTransaction writer = SimulatedTransaction.of(connection);
+    writer.writeToLog();
+    return writer;
   }
 
   @Override
   public boolean cancel(Connection connection, String queue, String id) {
-    return SimulatedTransaction.of(connection)
+    return writing(connection)
         .executeUnlocked(
             "cancel " + id,
             session -> table.isLocked(session, queue, id),
@@ -60,7 +83,7 @@ final class SimulatedTaskStore implements TaskStore {
 
   @Override
   public boolean complete(Connection connection, String queue, TaskLease lease) {
-    return SimulatedTransaction.of(connection)
+    return writing(connection)
         .executeUnlocked(
             "complete " + lease.id(),
             session -> table.isLocked(session, queue, lease.id()),
@@ -175,8 +198,12 @@ final class SimulatedTaskStore implements TaskStore {
         });
   }
 
+  /** A call in a transaction of its own needs the disk, and times out while that is stalled. */
   private <R> R call(String what, Supplier<R> server) {
-    return database.call(member, what, () -> Optional.of(server.get()));
+    return database.call(
+        member,
+        what,
+        () -> database.isDiskStalled() ? Optional.empty() : Optional.of(server.get()));
   }
 
   /** Nothing to close. */

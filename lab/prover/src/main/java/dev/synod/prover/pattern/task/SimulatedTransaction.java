@@ -2,8 +2,10 @@ package dev.synod.prover.pattern.task;
 
 import static dev.synod.prover.coordination.StoreWorld.LEASE_NANOS;
 
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.prover.coordination.Member;
+import dev.synod.prover.coordination.SimulatedNetwork;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -20,6 +22,9 @@ import java.util.function.Predicate;
  * A transaction in the {@link TaskDatabase}. Each statement is a round trip, and runs at most once,
  * as on a TCP connection. The transaction stays open while its client is paused, and for a while
  * after the client has crashed or timed out, so a late commit can still succeed.
+ *
+ * <p>While the disk is stalled, the commit of a transaction that has written something waits for
+ * it. The client can no longer roll it back, but a crash of the server does.
  */
 public final class SimulatedTransaction implements AutoCloseable {
 
@@ -30,6 +35,9 @@ public final class SimulatedTransaction implements AutoCloseable {
   private final Member member;
   private final Connection session;
   private final List<Runnable> effects = new ArrayList<>();
+  private final List<NewTask> inserted = new ArrayList<>();
+  private boolean needsFlush;
+  private boolean flushing;
   private boolean ended;
 
   SimulatedTransaction(TaskDatabase database, Member member) {
@@ -61,7 +69,26 @@ public final class SimulatedTransaction implements AutoCloseable {
 
   /** Changes a table of the application. The effect runs if and when the transaction commits. */
   public void write(String what, Runnable effect) {
+    needsFlush = true;
     execute(what, unused -> effects.add(effect));
+  }
+
+  /** Makes the commit wait until the log is on disk, as any change of a row does. */
+  void writeToLog() {
+    needsFlush = true;
+  }
+
+  void inserted(NewTask task) {
+    needsFlush = true;
+    inserted.add(task);
+  }
+
+  /** Returns whether this transaction has inserted the ID, and its commit waits for the disk. */
+  boolean isFlushing(NewTask task) {
+    return flushing
+        && !ended
+        && inserted.stream()
+            .anyMatch(own -> own.queue().equals(task.queue()) && own.id().equals(task.id()));
   }
 
   <R> R execute(String what, Function<Connection, R> statement) {
@@ -70,7 +97,7 @@ public final class SimulatedTransaction implements AutoCloseable {
         member,
         what,
         () -> {
-          if (result.isEmpty() && !ended) {
+          if (result.isEmpty() && !ended && !flushing) {
             result.add(statement.apply(session));
           }
           return result.stream().findFirst();
@@ -99,14 +126,28 @@ public final class SimulatedTransaction implements AutoCloseable {
    * @throws StoreException if the outcome is unknown
    */
   public void commit() {
-    execute(
-        "commit",
-        unused -> {
-          end(true);
-          effects.forEach(Runnable::run);
-          database.changed();
-          return true;
-        });
+    boolean durable = execute("commit", unused -> commitOnceFlushed());
+    if (!durable) {
+      member.sleep(SimulatedNetwork.TIMEOUT_NANOS);
+      throw new StoreException("commit timed out", true, null);
+    }
+  }
+
+  private boolean commitOnceFlushed() {
+    if (needsFlush && database.isDiskStalled()) {
+      flushing = true;
+      member.note(() -> "a commit waits for the disk");
+      database.afterStall(() -> {
+        if (!ended) {
+          commitOnceFlushed();
+        }
+      });
+      return false;
+    }
+    end(true);
+    effects.forEach(Runnable::run);
+    database.changed();
+    return true;
   }
 
   /** Rolls the transaction back, unless it commits first. */
@@ -115,7 +156,13 @@ public final class SimulatedTransaction implements AutoCloseable {
     if (!ended) {
       long delay =
           member.random().between(0, LEASE_NANOS / (member.random().chance(200_000) ? 2 : 200));
-      member.world().at(member.world().now() + delay, this::rollBack);
+      member.world().at(member.world().now() + delay, this::disconnect);
+    }
+  }
+
+  private void disconnect() {
+    if (!flushing) {
+      rollBack();
     }
   }
 

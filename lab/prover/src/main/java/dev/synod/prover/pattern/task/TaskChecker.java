@@ -70,11 +70,10 @@ final class TaskChecker {
     task.addReturned = ++events;
   }
 
-  /** The ID was reported as a duplicate, and not because of the caller's own transaction. */
-  void rejected(TrackedTask task) {
-    trace.counted("duplicate-ids");
+  /** A transaction that added the ID, or found it to be a duplicate, was acknowledged. */
+  void acknowledged(TrackedTask task) {
     if (latest(task.queue, task.id).isEmpty()) {
-      broke(NOTHING_LOST, task, "was rejected as a duplicate, but its ID was never committed");
+      broke(NOTHING_LOST, task, "was acknowledged, but no durable commit contains its ID");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.synod.prover.pattern.task;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TaskRuntime;
@@ -16,8 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The application's database server, with its task table. It shares the clock and the outages of
- * the simulated store. An outage rolls back the open transactions, and loses no commit.
+ * The application's database server, with its task table. It shares the clock, the disk and the
+ * outages of the simulated store. An outage rolls back the open transactions and the commits that
+ * wait for a stalled disk. It loses no acknowledged commit.
  */
 public final class TaskDatabase {
 
@@ -30,6 +32,7 @@ public final class TaskDatabase {
   private long lastOutage;
   private long clockNanos;
   private boolean failsSettlements;
+  private boolean showsUnflushedIds;
 
   /** An empty database. The seed decides whether it sends notifications. */
   public TaskDatabase(StoreWorld world) {
@@ -106,6 +109,31 @@ public final class TaskDatabase {
 
   boolean failsSettlements() {
     return failsSettlements;
+  }
+
+  /** From now on, an insert conflicts with a commit that waits for the disk, as on MariaDB. */
+  void showUnflushedIds() {
+    showsUnflushedIds = true;
+  }
+
+  /** Returns whether an insert would find the ID in a commit that is not durable. */
+  boolean showsUnflushed(NewTask task) {
+    return showsUnflushedIds && open.stream().anyMatch(other -> other.isFlushing(task));
+  }
+
+  boolean isDiskStalled() {
+    return world.now() < world.engine().diskStalledUntil();
+  }
+
+  /** Runs an action when the current stall ends, unless the server is down then. */
+  void afterStall(Runnable action) {
+    world.at(
+        world.engine().diskStalledUntil(),
+        () -> {
+          if (isUp()) {
+            action.run();
+          }
+        });
   }
 
   /**

@@ -51,7 +51,13 @@ public enum PatternFault {
   /** An operation was lost in a failover, or in a restart if it was not durable. */
   LOST_WRITE,
   /** A process ran an older version of the application than others. */
-  OLD_VERSION;
+  OLD_VERSION,
+  /** A task handler did not return, and ignored interrupts. */
+  HUNG_HANDLER,
+  /** A task handler computed without yielding. In a virtual thread, that starves the others. */
+  COMPUTING_HANDLER,
+  /** A task handler terminated its process. */
+  CRASHING_HANDLER;
 
   /** In lower case with hyphens. */
   public String label() {

@@ -8,6 +8,7 @@ import dev.synod.simulator.random.Prng;
 import dev.synod.simulator.threads.RunLimits;
 import dev.synod.simulator.threads.Scheduler;
 import dev.synod.simulator.threads.SimulatedProcess;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
@@ -214,7 +215,8 @@ public final class StoreWorld {
 
   // ---- faults
 
-  private void crash(SimulatedProcess process, PatternFault kind) {
+  /** Crashes a process, which restarts later. */
+  public void crash(SimulatedProcess process, PatternFault kind) {
     if (process.crashed()) {
       return;
     }
@@ -255,7 +257,7 @@ public final class StoreWorld {
       sleepUntil(setting.healNanos() + 2 * LEASE_NANOS);
       workload.afterFaults(this);
       if (setting.usesLeases()) {
-        Leftovers.judge(StoreWorld.this, this, List.of(members));
+        Leftovers.judge(StoreWorld.this, this, Arrays.asList(members));
       }
     }
   }
@@ -291,7 +293,10 @@ public final class StoreWorld {
           NO_THREAD,
           LATE_THREAD,
           LOST_WRITE,
-          OLD_VERSION ->
+          OLD_VERSION,
+          HUNG_HANDLER,
+          COMPUTING_HANDLER,
+          CRASHING_HANDLER ->
           throw new IllegalStateException(fault + " is not a point-in-time fault");
     }
   }

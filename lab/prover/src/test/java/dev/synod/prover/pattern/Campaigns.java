@@ -64,7 +64,12 @@ public final class Campaigns {
 
   /** Faults that need a certain workload or store, and that their own tests look for. */
   private static final List<PatternFault> SPECIAL =
-      List.of(PatternFault.OLD_VERSION, PatternFault.DISK_STALL);
+      List.of(
+          PatternFault.OLD_VERSION,
+          PatternFault.DISK_STALL,
+          PatternFault.HUNG_HANDLER,
+          PatternFault.COMPUTING_HANDLER,
+          PatternFault.CRASHING_HANDLER);
 
   public static void assertProcessesLackWhatTheyNeed(PatternTotals totals) {
     assertThat(totals.faults().keySet())

@@ -188,6 +188,11 @@ public final class SimulatedThread {
     return process.paused() || (virtual && process.busy());
   }
 
+  /** Returns whether the thread stands for a virtual thread of its process. */
+  public boolean isVirtual() {
+    return virtual;
+  }
+
   /** What it is about, for people. */
   String describe() {
     return switch (state) {

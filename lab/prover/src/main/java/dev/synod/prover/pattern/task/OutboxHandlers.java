@@ -35,6 +35,15 @@ final class OutboxHandlers {
   /** Two polls that time out and the backoff between them take fewer slices than this. */
   private static final int MOST_SLICES_AFTER_LOSS = 10;
 
+  static final TaskOptions OPTIONS =
+      TaskOptions.DEFAULT
+          .withAttempts(4)
+          .withBackoff(new Backoff(LEASE.dividedBy(50), LEASE.dividedBy(5)))
+          .withTimeout(LEASE.multipliedBy(3))
+          .withLease(LEASE)
+          .withPollInterval(LEASE.dividedBy(2))
+          .withRetention(Duration.ofNanos(TaskChecker.RETENTION_NANOS));
+
   private final Member member;
   private final TaskQueues queues;
   private final TaskChecker checker;
@@ -59,17 +68,10 @@ final class OutboxHandlers {
 
   void register(AfterDeadLetter policy) {
     TaskOptions options =
-        TaskOptions.DEFAULT
-            .withConcurrency((int) member.random().between(1, 3))
-            .withAttempts(4)
-            .withBackoff(new Backoff(LEASE.dividedBy(50), LEASE.dividedBy(5)))
-            .withAfterDeadLetter(policy)
-            .withTimeout(LEASE.multipliedBy(3))
-            .withLease(LEASE)
-            .withPollInterval(LEASE.dividedBy(2))
-            .withRetention(Duration.ofNanos(TaskChecker.RETENTION_NANOS));
-    queues.of("ledger", Payload.class).handleInTransaction(options, this::book);
-    queues.of("relay", Payload.class).handle(options, this::relay);
+        OPTIONS.withConcurrency((int) member.random().between(1, 3)).withAfterDeadLetter(policy);
+    PayloadCodec codec = PayloadCodec.draw(member);
+    queues.of("ledger", codec).handleInTransaction(options, this::book);
+    queues.of("relay", codec).handle(options, this::relay);
   }
 
   private void book(Payload payload, Task attempt, Connection connection) throws Exception {
@@ -122,7 +124,7 @@ final class OutboxHandlers {
     int run = task.runs;
     member.think(LEASE_NANOS / 100, 0);
     switch (task.kind) {
-      case ORDINARY, UNREADABLE -> {}
+      case ORDINARY, NEWER, UNREADABLE -> {}
       case SLOW -> workSlowly(task, attempt);
       case STUBBORN -> member.sleep(run == 1 ? 9 * LEASE_NANOS / 2 : 0);
       case POSTPONED -> {

@@ -84,8 +84,7 @@ record OutboxProducer(
     boolean added =
         kind == Kind.UNREADABLE
             ? view(queues.of(queue, ResultCodec.text()), transaction, task).add(id, "not a record")
-            : view(queues.of(queue, Payload.class), transaction, task)
-                .add(id, new Payload(task.number));
+            : view(queues.of(queue, Payload.class), transaction, task).add(id, task.payload());
     member.note(() -> (added ? "adds " : "finds a duplicate of ") + task + ", " + kind);
     if (added) {
       checker.added(task);

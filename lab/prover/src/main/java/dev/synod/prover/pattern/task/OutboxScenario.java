@@ -82,12 +82,25 @@ public final class OutboxScenario {
               + " CONTINUE, a dead letter does not delay its own key either.",
           TASKS);
 
+  static final Guarantee WAITS_FOR_READER =
+      new Guarantee.Safety(
+          "waits-for-a-reader",
+          "A payload that a worker of an older version cannot read does not become a dead letter.",
+          TASKS);
+
+  static final Guarantee CONTAINED =
+      new Guarantee.Liveness(
+          "bad-task-contained",
+          "Other tasks complete beside a handler that hangs, computes or crashes its process. A"
+              + " task that keeps crashing its process becomes a dead letter.",
+          TASKS);
+
   static final long HEAL_NANOS = 10 * LEASE_NANOS;
   private static final long END_NANOS = 300 * LEASE_NANOS;
 
   private OutboxScenario() {}
 
-  /** The scenario. Its database loses no commit, so there is no choice of store. */
+  /** The scenario. Its database loses no acknowledged commit, so there is no choice of store. */
   public static PatternScenario create() {
     Setting setting =
         new Setting(StoreModel.LINEARIZABLE, HEAL_NANOS, END_NANOS, true, OutboxWorkload::new);
@@ -109,6 +122,8 @@ public final class OutboxScenario {
             GRACEFUL_STOP,
             NO_WASTE,
             NOT_BLOCKED,
+            WAITS_FOR_READER,
+            CONTAINED,
             Leftovers.NONE,
             StoreWorld.PROGRESS);
     return PatternScenario.of("outbox", null, description, guarantees, setting::run)

@@ -19,12 +19,13 @@ final class OutboxWorkload implements StoreWorld.Workload {
   private final TaskDatabase database;
   private final AfterDeadLetter policy;
   private final TaskChecker checker;
+  private final ScriptedBadHandler badHandler;
   private final Set<String> consumed = new TreeSet<>();
 
-  /** The number of processes that have stopped producing. None crashes after that. */
+  /** The number of processes that have stopped producing. Only a script crashes one later. */
   private int idle;
 
-  private boolean over;
+  private boolean drained;
 
   OutboxWorkload(StoreWorld world) {
     this.world = world;
@@ -32,10 +33,18 @@ final class OutboxWorkload implements StoreWorld.Workload {
     database.showUnflushedIds();
     policy = world.random("dead letters").any(List.of(AfterDeadLetter.values()));
     checker = new TaskChecker(database, world.trace(), policy);
+    badHandler = new ScriptedBadHandler(world, database);
   }
 
   @Override
   public void live(Member member) throws InterruptedException {
+    if (!drained) {
+      produceAndHandle(member);
+    }
+    badHandler.live(member);
+  }
+
+  private void produceAndHandle(Member member) throws InterruptedException {
     TaskQueues queues = database.queues(member);
     OutboxHandlers handlers = new OutboxHandlers(member, queues, checker, consumed);
     OutboxProducer producer = new OutboxProducer(member, queues, database, checker);
@@ -51,9 +60,9 @@ final class OutboxWorkload implements StoreWorld.Workload {
         member.sleep(LEASE_NANOS);
       } while (idle < PROCESSES);
       new ScriptedOutbox(producer).run();
-      over = true;
+      drained = true;
     }
-    while (!over) {
+    while (!drained) {
       member.sleep(LEASE_NANOS);
     }
     handlers.stop(5 * LEASE_NANOS);

@@ -9,6 +9,7 @@ import static dev.synod.prover.pattern.task.OutboxScenario.NO_WASTE;
 import static dev.synod.prover.pattern.task.OutboxScenario.ONE_EFFECT;
 import static dev.synod.prover.pattern.task.OutboxScenario.ONLY_COMMITTED;
 import static dev.synod.prover.pattern.task.OutboxScenario.TOKENS_RISE;
+import static dev.synod.prover.pattern.task.OutboxScenario.WAITS_FOR_READER;
 
 import dev.synod.core.guarantee.Guarantee;
 import dev.synod.patterns.queue.ClaimedTask;
@@ -132,6 +133,10 @@ final class TaskChecker {
         return true;
       }
       TaskState state = stored.get().state();
+      boolean neverTried = task.runs == 0 && stored.get().attempts() == 1;
+      if (task.kind == TrackedTask.Kind.NEWER && state == TaskState.DEAD && neverTried) {
+        broke(WAITS_FOR_READER, task, "became a dead letter, although newer workers can read it");
+      }
       task.skipped |= state == TaskState.DEAD && policy == AfterDeadLetter.CONTINUE;
       task.canceled |= state == TaskState.CANCELED && task.resolved;
       if (state != TaskState.COMPLETED && state != TaskState.CANCELED) {

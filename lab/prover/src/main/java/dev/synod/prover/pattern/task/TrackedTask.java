@@ -22,12 +22,20 @@ final class TrackedTask {
     FAILING,
     /** Is rejected until an operator retries it. */
     REJECTED,
+    /** Has a payload that workers of the old version cannot decode. */
+    NEWER,
     /** Has a payload that no worker can decode. */
     UNREADABLE
   }
 
   /** The payload of a task. */
-  record Payload(int number) {}
+  record Payload(int number, Channel channel) {}
+
+  /** The old version of the application knows only the first constant. */
+  enum Channel {
+    MAIL,
+    PUSH
+  }
 
   final int number;
   final String queue;
@@ -76,6 +84,10 @@ final class TrackedTask {
     this.key = key;
     this.kind = kind;
     this.delayNanos = delayNanos;
+  }
+
+  Payload payload() {
+    return new Payload(number, kind == Kind.NEWER ? Channel.PUSH : Channel.MAIL);
   }
 
   boolean isCommitted() {

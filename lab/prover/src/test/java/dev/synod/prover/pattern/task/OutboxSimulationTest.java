@@ -20,10 +20,13 @@ class OutboxSimulationTest {
     Campaigns.assertBreaksOnly(scenario, totals);
     Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
     Campaigns.assertProcessesLackWhatTheyNeed(totals);
+    assertThat(totals.faults())
+        .containsKeys(
+            "old-version", "disk-stall", "hung-handler", "computing-handler", "crashing-handler");
     assertThat(totals.tried())
         .containsAll(scenario.occasional().stream().map(Guarantee::id).toList());
     assertThat(totals.activity())
         .containsKeys("commits-out-of-order", "duplicate-ids", "lock-waits", "dead-letters")
-        .containsKey("duplicates-at-the-consumer");
+        .containsKeys("duplicates-at-the-consumer", "duplicates-of-unflushed-commits");
   }
 }

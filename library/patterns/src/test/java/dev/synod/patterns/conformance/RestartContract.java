@@ -25,6 +25,17 @@ public interface RestartContract extends StoreUnderTest {
   /** Kills the engine, SIGKILL, and starts it again on the same data and the same port. */
   void killAndRestart();
 
+  /** The assertions about the data that an engine has recovered. */
+  interface Verification {
+    void run() throws Exception;
+  }
+
+  /** Kills and restarts a busy engine. A test can override this method to diagnose a failure. */
+  default void verifyAfterCrash(Verification verification) throws Exception {
+    killAndRestart();
+    verification.run();
+  }
+
   @Test
   default void aLockIsStillHeldAfterTheEngineWasKilled() {
     Entry held = applied(claim("key", 1));
@@ -51,12 +62,16 @@ public interface RestartContract extends StoreUnderTest {
     }
     underWay.await();
 
-    killAndRestart();
+    verifyAfterCrash(() -> {
+      writers.forEach(Writer::stop);
+      for (Thread thread : threads) {
+        thread.join();
+      }
+      verifyAcknowledged(writers);
+    });
+  }
 
-    writers.forEach(Writer::stop);
-    for (Thread thread : threads) {
-      thread.join();
-    }
+  private void verifyAcknowledged(List<Writer> writers) {
     for (Writer writer : writers) {
       Entry found = entryAtLast(writer.key);
       assertThat(Integer.parseInt(found.value().toUtf8()))

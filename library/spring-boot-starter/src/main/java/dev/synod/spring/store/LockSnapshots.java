@@ -21,6 +21,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -210,6 +211,11 @@ public final class LockSnapshots {
     @Override
     public int cleanUp(int limit) {
       return store.cleanUp(limit);
+    }
+
+    @Override
+    public List<String> limitations() {
+      return store.limitations();
     }
 
     @Override

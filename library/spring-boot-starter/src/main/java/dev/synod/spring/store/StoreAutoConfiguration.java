@@ -65,6 +65,10 @@ public final class StoreAutoConfiguration {
 
   private static void tell(StoreDescription store) {
     LOG.info("Synod stores locks, idempotency records and sagas in {}", store);
+    store
+        .store()
+        .limitations()
+        .forEach(text -> LOG.warn("Limitation of the Synod store: {}", text));
     if (store.endsWithProcess()) {
       LOG.warn("The Synod store is in memory and is not shared with other instances");
     } else if (!Purpose.CORRECTNESS.accepts(store.store().capabilities())) {

@@ -118,11 +118,12 @@ class TaskDatabaseTest {
 
   @Test
   @RequiresTool("mariadbd")
-  void tasksRunOnMariadb() {
+  void tasksRunOnMariadbWhoseRecoveryDefectIsLogged(CapturedOutput log) {
     try (MariadbServer server = MariadbServer.start()) {
       String url = "jdbc:mariadb://127.0.0.1:%d/shop?user=root&createDatabaseIfNotExist=true";
       withTasks(Services.pool(url.formatted(server.port())))
           .run(TaskDatabaseTest::assertAtomicAndRun);
+      assertThat(log).contains("Limitation of the Synod store", "stale redo log records");
     }
   }
 

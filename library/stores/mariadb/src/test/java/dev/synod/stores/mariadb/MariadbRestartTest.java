@@ -7,11 +7,13 @@ import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A server with the settings as they come. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
@@ -19,6 +21,7 @@ class MariadbRestartTest implements RestartContract {
 
   private static MariadbServer server;
 
+  @TempDir private Path scratch;
   private HikariDataSource connections;
   private MariadbStore store;
 
@@ -59,11 +62,18 @@ class MariadbRestartTest implements RestartContract {
   }
 
   /** Adds the server's log to a failure, because it shows how far crash recovery got. */
-  @Test
   @Override
-  public void nothingAcknowledgedIsLostWhenTheEngineIsKilledAtWork() throws Exception {
+  public void verifyAfterCrash(Verification verification) throws Exception {
     try {
-      RestartContract.super.nothingAcknowledgedIsLostWhenTheEngineIsKilledAtWork();
+      new CrashDiagnosis(server.data(), scratch, System.out::println)
+          .verify(
+              server::kill,
+              () -> {
+                server.restart();
+                assertThat(server.show("check table restart.synod_entry", "Msg_text"))
+                    .isEqualTo("OK");
+                verification.run();
+              });
     } catch (AssertionError failure) {
       throw new AssertionError(failure.getMessage() + "\n" + server.log(), failure);
     }

@@ -107,7 +107,7 @@ public final class MariadbServer implements AutoCloseable {
       MariadbServer server = new MariadbServer(mysql, folder, freePort(), List.of(options));
       Runtime.getRuntime().addShutdownHook(new Thread(server::close));
       server.install();
-      server.start();
+      server.restart();
       return server;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
@@ -164,7 +164,7 @@ public final class MariadbServer implements AutoCloseable {
     return Files.readString(folder.resolve("log"));
   }
 
-  private void start() throws IOException {
+  void restart() throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", UNTIL_END_OF_INPUT, "sh"));
     command.addAll(
         List.of(
@@ -270,13 +270,13 @@ public final class MariadbServer implements AutoCloseable {
   void killAndRestart() {
     try {
       kill();
-      start();
+      restart();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
-  private void kill() throws IOException {
+  void kill() throws IOException {
     if (process != null) {
       try {
         process.getOutputStream().close();

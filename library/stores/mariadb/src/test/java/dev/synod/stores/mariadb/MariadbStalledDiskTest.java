@@ -233,6 +233,21 @@ class MariadbStalledDiskTest {
     MariadbServer start() {
       return mysql(NO_STATISTICS);
     }
+
+    @Test
+    void theBinaryLogMakesAFlushUnnecessary() {
+      other.apply(claim("key", 1));
+      long before = flushes();
+
+      refused(claim("key", 2));
+
+      assertThat(flushes()).isEqualTo(before);
+    }
+
+    @Test
+    void mariadbsRecoveryDefectIsNotReported() {
+      assertThat(store.limitations()).isEmpty();
+    }
   }
 
   @Nested

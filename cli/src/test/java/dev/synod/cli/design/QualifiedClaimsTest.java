@@ -47,6 +47,21 @@ class QualifiedClaimsTest {
   }
 
   @Test
+  void mariadbsRecoveryDefectQualifiesTheGuarantees() throws IOException {
+    String summary =
+        design(
+            """
+            system: erp
+            regions: [{id: office, zones: [a, b, c]}]
+            engines: {have: [MariaDB]}
+            dataClasses: [{id: ledger, reads: 400, writes: 60, never: [lost]}]
+            """);
+
+    assertThat(summary).contains("Warning:", "end-of-log").doesNotContain("Jepsen");
+    assertThat(read("build/README.md")).containsIgnoringWhitespaces("stale redo log records");
+  }
+
+  @Test
   void galeraIsNamedAndItsKnownGapsQualifyTheGuarantees() throws IOException {
     String summary =
         design(

@@ -31,6 +31,9 @@ configurations:
       - gap: Read replicas are asynchronous, and their lag has no upper bound. Promoting one in another region is manual, and loses the writes that it has not received.
         source: {title: "Amazon RDS: Working with DB instance read replicas", address: "https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_ReadRepl.html"}
         version: "2026"
+      - gap: In rare crashes, recovery replays stale redo log records, which loses acknowledged commits or corrupts tables, even with innodb_flush_log_at_trx_commit = 1. This was reproduced on MariaDB itself, and not tested on RDS. The link shows the affected code.
+        source: {title: "Synod's crash tests of MariaDB's end-of-log mark", address: "https://github.com/MariaDB/server/pull/3680"}
+        version: 10.11.19 and 11.8.9
     configurations:
       - id: rds-mariadb
         configuration: Multi-AZ with one standby

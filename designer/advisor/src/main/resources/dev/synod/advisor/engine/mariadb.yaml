@@ -32,6 +32,11 @@ configurations:
     reads: [latest]
     machinery: [{name: MariaDB server}]
     knobs: {copies: one node, reads: one node, writes: one node}
+    gaps:
+      - gap: In rare crashes, recovery replays stale redo log records, which loses acknowledged commits or corrupts tables, even with innodb_flush_log_at_trx_commit = 1. Run CHECK TABLE after a crash. The link shows the affected code; no upstream report is known.
+        contradicts: lost
+        source: {title: "Synod's crash tests of MariaDB's end-of-log mark", address: "https://github.com/MariaDB/server/pull/3680"}
+        version: 10.11.19 and 11.8.9
   - id: mariadb-semisynchronous
     configuration: a primary and semi-synchronous replicas, with manual failover
     files: {checkedBy: rehearsal, version: "11.8", date: "2026-12-22"}
@@ -54,6 +59,10 @@ configurations:
         version: "11.8"
         checkedBy: documentation
     gaps:
+      - gap: In rare crashes, recovery replays stale redo log records, which loses acknowledged commits or corrupts tables, even with innodb_flush_log_at_trx_commit = 1. Run CHECK TABLE after a crash. The link shows the affected code; no upstream report is known.
+        contradicts: lost
+        source: {title: "Synod's crash tests of MariaDB's end-of-log mark", address: "https://github.com/MariaDB/server/pull/3680"}
+        version: 10.11.19 and 11.8.9
       - gap: If no replica responds in time, the primary falls back to asynchronous replication.
         source: {title: "MariaDB: Semisynchronous Replication", address: "https://mariadb.com/docs/server/ha-and-performance/standard-replication/semisynchronous-replication"}
         version: "11.8"

@@ -104,7 +104,8 @@ public final class Idempotency {
    * Outcome.InProgress}.
    *
    * <p>Roll back if {@link #execute} throws an exception or returns {@link Outcome.Unresolved}. To
-   * have a rejection replayed for duplicates, return it as a definite result.
+   * have a rejection replayed for duplicates, return it as a definite result. Commit before sending
+   * a response, including a replayed one, because the commit waits until the record is durable.
    *
    * @param connection a connection to the store's database with auto-commit disabled, at READ
    *     COMMITTED or higher. At higher isolation levels, a concurrent duplicate can fail with a

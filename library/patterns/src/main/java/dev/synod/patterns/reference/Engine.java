@@ -57,7 +57,7 @@ public record Engine(
           List.of(Durability.MEMORY, Durability.PROCESS_CRASH, Durability.POWER_LOSS),
           Revisions.CLOCK_SEEDED,
           List.of(Port.KEY_SCAN, Port.DUE_SCAN, Port.SEVERAL_KEYS, Port.TRANSACTIONS),
-          new RoundTrips("1", "1", "1"));
+          new RoundTrips("1", "1, or 5 for a new holder without a binary log", "1"));
 
   public static final Engine REDIS =
       new Engine(

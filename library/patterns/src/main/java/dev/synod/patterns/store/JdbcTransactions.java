@@ -8,7 +8,9 @@ public interface JdbcTransactions {
   /**
    * Returns a view of the store whose changes are committed or rolled back with the caller's
    * transaction. The view never commits, rolls back or closes the connection. Other clients see the
-   * changes only after the commit, and some stores send no notifications for them.
+   * changes only after the commit, and some stores send no notifications for them. Act on a result
+   * only after the commit has returned, even if it is a rejection or a read: the commit also makes
+   * the returned entries durable.
    *
    * <p>Database failures are thrown as {@link StoreException} rather than returned as {@link
    * Result.Unknown}, and the caller must then roll back. The isolation level must be READ

@@ -80,13 +80,25 @@
  * earlier. A delayed claim that arrives after its owner has released the key claims the key again
  * until the lease expires. This is safe, but it is a reason to keep leases short.
  *
+ * <h2>Durability</h2>
+ *
+ * <p>Every entry that a store returns is as durable as its {@link
+ * dev.synod.patterns.store.Capabilities} specify, whichever call wrote it. This applies to a first
+ * attempt, a retry, the entry in a rejection, a read and a scan. If the engine shows a commit
+ * before it is durable, the call waits, returns {@code Unknown}, or throws. In a joined
+ * transaction, results are provisional until the caller's commit returns, and are then as durable
+ * as that commit.
+ *
+ * <p>A crash can still undo three changes that a client has seen: a write with relaxed durability,
+ * a renewal that has not been acknowledged to its owner, and a deletion by cleanup. The read-only
+ * stores for operators' lists provide no durability.
+ *
  * <h2>Relaxed durability</h2>
  *
- * <p>A store acknowledges a write once it is as durable as its {@link
- * dev.synod.patterns.store.Capabilities} specify. On H2 and PostgreSQL, {@link
- * dev.synod.patterns.store.CoordinationStore#unforced} returns a view that skips this wait. Locks
- * use the view for releases, because a lost release only leaves the lock held until its lease
- * expires. Efficiency locks use it for all operations, and sagas use it for compensatable steps.
+ * <p>On H2 and PostgreSQL, {@link dev.synod.patterns.store.CoordinationStore#unforced} returns a
+ * view that does not wait for durability. Locks use the view for releases, because a lost release
+ * only leaves the lock held until its lease expires. Efficiency locks use it for all operations,
+ * and sagas use it for compensatable steps.
  *
  * <h2>Retention and cleanup</h2>
  *
@@ -119,7 +131,8 @@
  * <tr><td>In-memory</td><td>0</td><td>0</td><td>0</td></tr>
  * <tr><td>H2 (embedded)</td><td>0</td><td>0</td><td>1, with group commit</td></tr>
  * <tr><td>PostgreSQL</td><td>1</td><td>1</td><td>1, with group commit</td></tr>
- * <tr><td>MariaDB</td><td>1</td><td>1</td><td>1 for the redo log and 1 for the binary log, with
+ * <tr><td>MariaDB</td><td>1</td><td>1; without a binary log, 5 with a sync for a revision that
+ *     is new to the client, as for reads</td><td>1 for the redo log and 1 for the binary log, with
  *     group commit</td></tr>
  * <tr><td>Redis with {@code appendfsync always}</td><td>1</td><td>1</td><td>1, with group
  *     commit</td></tr>

@@ -14,7 +14,9 @@
  *   <li><em>Operations are linearizable</em>, including across a failover. Each operation is one
  *       etcd transaction, which Raft replicates, and all reads are linearizable.
  *   <li><em>Writes survive power loss.</em> etcd fsyncs its WAL on a majority of members before it
- *       responds. The store cannot detect a server that runs with {@code --unsafe-no-fsync}.
+ *       responds. The store cannot detect a server that runs with {@code --unsafe-no-fsync}, or a
+ *       single-member cluster older than 3.4.21 or 3.5.5, which responds before the fsync (etcd
+ *       issue 14370).
  *   <li><em>Revisions</em> are etcd's mod revisions, a cluster-wide counter that increases with
  *       each write. Restoring a backup rewinds the counter, so revisions repeat. After a restore,
  *       also reset the fencing tokens that the protected resources have stored.

@@ -17,7 +17,7 @@
  *       to the operating system before returning, but does not fsync it. With {@code POWER_LOSS},
  *       the store also runs {@code CHECKPOINT SYNC}, once for all pending operations; this requires
  *       a database administrator. Reads and rejected operations also wait until the data that they
- *       saw is on disk.
+ *       saw is as durable as a write, even if another store or a joined transaction wrote it.
  *   <li><em>Leases</em> use the database clock, which is the host's wall clock at the start of each
  *       statement. If the clock jumps forward, leases expire early, and only fencing tokens protect
  *       the resource. If it jumps back, leases last longer.

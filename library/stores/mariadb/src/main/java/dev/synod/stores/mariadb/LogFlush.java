@@ -36,9 +36,21 @@ final class LogFlush {
   /** Makes the commit of the open transaction flush, if an SQL condition holds. */
   static void atCommit(Connection connection, String condition) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      if (statement.executeUpdate(INSERT_OWN_ROW + condition) > 0) {
+      if (inserted(statement, condition)) {
         statement.executeUpdate(DELETE_OWN_ROW);
       }
+    }
+  }
+
+  /** A user who cannot insert runs no pattern, and can still inspect the store. */
+  private static boolean inserted(Statement statement, String condition) throws SQLException {
+    try {
+      return statement.executeUpdate(INSERT_OWN_ROW + condition) > 0;
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == TABLE_ACCESS_DENIED) {
+        return false;
+      }
+      throw failure;
     }
   }
 
@@ -65,7 +77,7 @@ final class LogFlush {
       write.commit(connection);
     } catch (SQLException failure) {
       if (failure.getErrorCode() == TABLE_ACCESS_DENIED) {
-        // A user who cannot write runs no pattern, and can still inspect the store.
+        // This user could not flush either.
         return false;
       }
       throw failure;

@@ -36,10 +36,15 @@
  *   <li><em>Revisions</em> increase strictly, even if the clock jumps back. A new revision is the
  *       greatest of the previous revision plus one, the highest deleted revision plus one, and the
  *       current time in microseconds.
- *   <li><em>Unacknowledged writes</em> can be visible. Without a binary log, InnoDB makes a commit
- *       visible before it is flushed to disk. If the server is killed at that moment, another
- *       client may have seen a write that is then lost. Revisions still increase. With {@code
- *       log_bin} and {@code sync_binlog=1}, a commit is flushed before it becomes visible.
+ *   <li><em>Results are durable.</em> InnoDB makes a commit visible before it is flushed to disk,
+ *       unless the commit goes through the binary log. If the log is off, which is MariaDB's
+ *       default, or excludes the store's database, the store flushes before it returns an entry
+ *       that another call wrote. It does so by inserting and deleting a row; a user without {@code
+ *       INSERT} reads without this guarantee.
+ *   <li><em>MariaDB's crash recovery has a defect</em> that the store cannot prevent. In rare
+ *       crashes, it replays stale redo log records, and loses acknowledged writes or corrupts
+ *       tables. {@link dev.synod.stores.mariadb.MariadbStore#limitations} reports this, and {@code
+ *       docs/guides/stores.md} has the details.
  *   <li><em>Deadlocks and lock wait timeouts</em> (errors 1213 and 1205) are rolled back and
  *       retried with the same nonce. After ten attempts, the result is {@code Unknown}. A write
  *       waits for any joined transaction that has written the same key, for at most {@code
@@ -81,9 +86,10 @@
  * the replica. The first call in each session therefore writes a row and waits for the replica to
  * receive it, which ensures that the replica also has all earlier writes. While no replica is
  * available, even reads on new connections block until their {@code socketTimeout}. {@code
- * LINEARIZABLE} also depends on three conditions that the store cannot check on the primary:
+ * LINEARIZABLE} also depends on four conditions that the store cannot check on the primary:
  *
  * <ul>
+ *   <li>The binary log includes the store's database.
  *   <li>Replicas run with {@code sync_relay_log=1}. By default, a replica flushes its relay log
  *       only every 10,000 events, so a power failure on both nodes loses locks.
  *   <li>A replica applies all received events before its replication threads are restarted. With
@@ -116,7 +122,13 @@
  * <ul>
  *   <li>An operation, read, scan or cleanup takes one round trip, as counted by the server's {@code
  *       Questions} status variable. The pool may add one to validate an idle connection.
- *   <li>A rejected operation, or a retry of an applied one, takes no locks and writes nothing.
+ *   <li>A rejected operation, or a retry of an applied one, does not lock or write the entry.
+ *   <li>Without a binary log, a flush adds four round trips and one fsync. It follows a retry, a
+ *       renewal that does not extend the lease, the insert of an entry with less than a minute of
+ *       retention, and the first rejection, read or scan that returns a revision that the store
+ *       does not know to be on disk. In a joined transaction, it adds two statements, and the
+ *       caller's commit performs the fsync. A read-only transaction borrows a second connection
+ *       instead.
  *   <li>An applied operation writes one row and commits once. Its fsyncs depend on the server
  *       settings and are shared with concurrent commits (group commit).
  *   <li>A multi-key operation takes one round trip per key, plus three for the transaction. Keys

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.mariadb.jdbc.MariaDbDataSource;
 
 /** InnoDB shows a commit before it is on disk, unless the commit goes through the binary log. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
@@ -163,6 +164,15 @@ class MariadbStalledDiskTest {
 
       assertThat(store.byKey("", "", 9)).hasSize(1);
       assertThat(flushes()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aUserWhoCannotWriteCanStillRead() throws SQLException {
+      applied(claim("key", 1));
+      server.execute("create user reader", "grant select, execute on stall.* to reader");
+      String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/stall?user=reader";
+
+      assertThat(MariadbStore.over(new MariaDbDataSource(url)).read("key")).isPresent();
     }
 
     @Test

@@ -30,7 +30,9 @@
  *   <li><em>The store sets its own read and write concerns</em>, regardless of the client's
  *       configuration. All commands go to the primary, writes wait until a majority has journaled
  *       them, and reads use the {@code linearizable} read concern. A rejected operation also
- *       writes, because a deposed primary would acknowledge an update that changes nothing.
+ *       writes, because a deposed primary would acknowledge an update that changes nothing. A
+ *       standalone server receives {@code w: 1, j: true}, because it does not wait for its journal
+ *       with {@code w: "majority"}. Open a new store after converting it to a replica set.
  *   <li><em>Operations are linearizable</em> on a replica set with multiple members. A single
  *       server reports {@code SINGLE_NODE}. A forced reconfiguration can lose acknowledged writes.
  *   <li><em>Writes are durable</em> with the default storage engine and with {@code
@@ -43,8 +45,9 @@
  *   <li><em>Driver retries</em> are safe, because the server responds to a retried write with its
  *       original result. After a timeout, the outcome is unknown.
  *   <li><em>Scans are not snapshots.</em> A scan includes every write that was acknowledged before
- *       it began, and shows each entry as of some instant during the scan. On a single server, it
- *       can show a write that is then lost in a crash.
+ *       it began, and shows each entry as of some instant during the scan. On a standalone server,
+ *       a scan that finds entries takes another round trip, a write that waits until they are in
+ *       the journal. A read-only role cannot wait, and can see a write that a crash then loses.
  *   <li>Notifications are not supported, so waiting clients poll. Multi-key operations are not
  *       supported.
  * </ul>

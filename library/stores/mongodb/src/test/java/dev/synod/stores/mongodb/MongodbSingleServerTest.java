@@ -52,6 +52,7 @@ class MongodbSingleServerTest implements OnMongodb {
         assertThat(entry("key").heldBy(nonce(1))).isTrue();
         assertThat(store.byKey("", "", 9)).hasSize(1);
         assertThat(store.due("", 9)).isEmpty();
+        assertThatAReaderCanScan(server, root);
         applied(Operation.release(held, nonce(3)));
         assertThat(store.cleanUp(9)).isOne();
         assertThat(store.capabilities().replication()).isEqualTo(Replication.SINGLE_NODE);
@@ -61,6 +62,14 @@ class MongodbSingleServerTest implements OnMongodb {
             .withMessageContaining("not authorized")
             .matches(failure -> !failure.isTransient());
       }
+    }
+  }
+
+  private static void assertThatAReaderCanScan(MongodbServer server, MongoClient root) {
+    root.getDatabase("shop")
+        .runCommand(Document.parse("{createUser: 'reader', pwd: 'change me', roles: ['read']}"));
+    try (MongoClient reader = login(server, "reader", "shop")) {
+      assertThat(MongodbStore.over(reader, SETTINGS).byKey("", "", 9)).hasSize(1);
     }
   }
 

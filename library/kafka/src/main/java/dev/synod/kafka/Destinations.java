@@ -34,6 +34,7 @@ final class Destinations {
 
     Failing(long since, Throwable failure) {
       this.since = since;
+      this.latest = since;
       this.failure = failure;
     }
   }
@@ -45,13 +46,28 @@ final class Destinations {
       if (state == null) {
         return true;
       }
-      if (state.probing || now - state.latest < PROBE_INTERVAL_NANOS) {
+      if (!wouldAdmit(destination, now)) {
         return false;
       }
       if (now - state.latest >= FORGET_NANOS) {
         failing.remove(destination);
       }
       state.probing = true;
+      return true;
+    });
+  }
+
+  boolean wouldAdmit(TopicPartition destination, long now) {
+    return locked(() -> {
+      Failing state = failing.get(destination);
+      return state == null || (!state.probing && now - state.latest >= PROBE_INTERVAL_NANOS);
+    });
+  }
+
+  /** Records why a call that was admitted has not ended yet. */
+  void delayed(TopicPartition destination, Throwable cause, long now) {
+    locked(() -> {
+      failing.computeIfAbsent(destination, first -> new Failing(now, cause)).failure = cause;
       return true;
     });
   }

@@ -250,8 +250,8 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
               settings.maxRecordBytes());
       if (relays) {
         String name = queue;
-        int attempts = queues.runtime().settings().options(name, Optional.of(options)).attempts();
-        Relay relay = new Relay(queues, settings, attempts);
+        TaskOptions effective = queues.runtime().settings().options(name, Optional.of(options));
+        Relay relay = new Relay(queues, settings, effective);
         tasks.handle(options, relay);
         closers.addFirst(() -> relay.close(name));
       }

@@ -3,15 +3,20 @@ package dev.synod.kafka;
 import static org.apache.kafka.clients.producer.ProducerConfig.ACKS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.BOOTSTRAP_SERVERS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.BUFFER_MEMORY_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.CLIENT_ID_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.LINGER_MS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.MAX_BLOCK_MS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.METADATA_MAX_AGE_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.PARTITIONER_CLASS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.RETRIES_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG;
+import static org.apache.kafka.clients.producer.ProducerConfig.RETRY_BACKOFF_MS_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.TRANSACTIONAL_ID_CONFIG;
 import static org.apache.kafka.clients.producer.ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG;
 
@@ -26,15 +31,21 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * The validated configuration of the relay's producer.
  *
+ * @param overdueAfter how long a send can take before its route counts as stalled
  * @param maxRecordBytes the size above which the producer refuses a record
  */
 record ProducerSettings(
-    Map<String, Object> config, String servers, Duration deliveryTimeout, long maxRecordBytes) {
+    Map<String, Object> config,
+    List<String> servers,
+    Duration requestTimeout,
+    Duration deliveryTimeout,
+    Duration overdueAfter,
+    long maxRecordBytes) {
 
-  // Kafka's defaults of 30 s and 2 minutes would delay the first report of an outage, and would
-  // let one unavailable partition occupy the relay for that long.
+  // With Kafka's defaults of 30 s and 2 minutes, a probe would wait that long on a dead connection.
   private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
   private static final int RETRY_MILLIS = 5_000;
+  private static final int OVERDUE_MILLIS = 3_000;
 
   /** Throws {@link IllegalArgumentException} if a setting is invalid or breaks a guarantee. */
   static ProducerSettings of(Map<String, Object> given) {
@@ -48,7 +59,15 @@ record ProducerSettings(
     // The relay does its own waiting, so that a missing topic holds no thread.
     config.put(MAX_BLOCK_MS_CONFIG, 0);
     try {
-      return withTimeouts(config, new ProducerConfig(config));
+      ProducerConfig parsed = new ProducerConfig(config);
+      // The producer's retries would hold a thread, and replace the broker's error with a timeout.
+      // Two are enough to follow a new leader, and the relay makes the others.
+      config.put(RETRIES_CONFIG, 2);
+      config.put(RETRY_BACKOFF_MS_CONFIG, 50);
+      config.put(RETRY_BACKOFF_MAX_MS_CONFIG, 1_000);
+      // Nothing is sent to a partition without a leader, so nothing else would find its next one.
+      config.put(METADATA_MAX_AGE_CONFIG, 1_000);
+      return withTimeouts(config, parsed);
     } catch (ConfigException invalid) {
       throw new IllegalArgumentException(
           "invalid producer configuration for the outbox: " + invalid.getMessage(), invalid);
@@ -78,9 +97,27 @@ record ProducerSettings(
     config.put(DELIVERY_TIMEOUT_MS_CONFIG, (int) delivery);
     return new ProducerSettings(
         config,
-        String.join(",", servers),
+        servers,
+        Duration.ofMillis(request),
         Duration.ofMillis(delivery),
+        Duration.ofMillis(linger + OVERDUE_MILLIS),
         Math.min(parsed.getInt(MAX_REQUEST_SIZE_CONFIG), parsed.getLong(BUFFER_MEMORY_CONFIG)));
+  }
+
+  /** Returns the configuration with only one bootstrap server, counting around the list. */
+  Map<String, Object> configForServer(int index) {
+    Map<String, Object> single = new LinkedHashMap<>(config);
+    single.put(BOOTSTRAP_SERVERS_CONFIG, servers.get(index % servers.size()));
+    return single;
+  }
+
+  /** Returns the configuration of an additional producer that starts with the given broker. */
+  Map<String, Object> probeConfig(String address, long number) {
+    Map<String, Object> probe = new LinkedHashMap<>(config);
+    probe.put(BOOTSTRAP_SERVERS_CONFIG, address);
+    // Two producers with one client ID would collide in JMX.
+    probe.computeIfPresent(CLIENT_ID_CONFIG, (name, id) -> id + "-probe-" + number);
+    return probe;
   }
 
   private static void refuseUnsafe(Map<String, Object> given) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -24,9 +25,6 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 public final class Broker {
   private static final String SETTINGS =
       """
-      process.roles=broker,controller
-      node.id=1
-      listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
       controller.listener.names=CONTROLLER
       controller.quorum.voters=1@127.0.0.1:%2$d
       log.dirs=%3$s
@@ -41,21 +39,37 @@ public final class Broker {
       controller.quorum.fetch.timeout.ms=500
       """;
 
+  private static final String FIRST =
+      """
+      process.roles=broker,controller
+      node.id=1
+      listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+      """;
+
+  private static final String SECOND =
+      """
+      process.roles=broker
+      node.id=2
+      listeners=PLAINTEXT://127.0.0.1:%1$d
+      """;
+
   private static Broker shared;
 
   private final Path folder;
   private final int port;
+  private final int controllerPort;
   private volatile Jvm jvm;
 
-  private Broker() throws IOException {
+  private Broker(String settings, OptionalInt existingController) throws IOException {
     folder = Files.createTempDirectory("synod-kafka");
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket clients = new ServerSocket(0, 1, loopback);
         ServerSocket controller = new ServerSocket(0, 1, loopback)) {
       port = clients.getLocalPort();
+      controllerPort = existingController.orElse(controller.getLocalPort());
       Files.writeString(
           folder.resolve("server.properties"),
-          SETTINGS.formatted(port, controller.getLocalPort(), folder.resolve("data")));
+          settings.formatted(port, controllerPort, folder.resolve("data")));
     }
     start();
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete));
@@ -64,11 +78,19 @@ public final class Broker {
   /** Returns the broker, which starts at the first call and ends with this process. */
   public static Broker shared() {
     try {
-      shared = shared == null ? new Broker() : shared;
+      shared = shared == null ? new Broker(FIRST + SETTINGS, OptionalInt.empty()) : shared;
       return shared;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+  }
+
+  /** Starts brokers 1 and 2 of a new cluster, which never notices that a broker hangs. */
+  static List<Broker> pair() throws IOException {
+    String settings =
+        SETTINGS + "broker.session.timeout.ms=3600000\nreplica.lag.time.max.ms=3600000\n";
+    Broker first = new Broker(FIRST + settings, OptionalInt.empty());
+    return List.of(first, new Broker(SECOND + settings, OptionalInt.of(first.controllerPort)));
   }
 
   /** The broker's process. */
@@ -102,6 +124,10 @@ public final class Broker {
 
   Admin admin() {
     return Admin.create(Map.of("bootstrap.servers", servers(), "default.api.timeout.ms", 180_000));
+  }
+
+  Admin controller() {
+    return Admin.create(Map.of("bootstrap.controllers", "127.0.0.1:" + controllerPort));
   }
 
   /** Creates a topic, as soon as the broker is ready. */

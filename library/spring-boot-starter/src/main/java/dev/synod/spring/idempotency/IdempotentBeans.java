@@ -138,6 +138,10 @@ final class IdempotentBeans implements BeanPostProcessor, Ordered, SmartInitiali
         .toList();
   }
 
+  boolean anyIsKeyed() {
+    return !interceptors.isEmpty();
+  }
+
   boolean anyUsesOutboxId() {
     return interceptors.keySet().stream().anyMatch(owner -> owner.method().usesOutboxId());
   }

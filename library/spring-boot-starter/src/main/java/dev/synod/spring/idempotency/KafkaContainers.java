@@ -14,8 +14,9 @@ import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Adds {@link OutboxId} to the listener containers before they start. The application's own
- * interceptors are in place by then, however it has configured them, and keep running first.
+ * Checks the error handlers of the listener containers before they start, and adds {@link
+ * OutboxId}. The application's own interceptors are in place by then, however it has configured
+ * them, and keep running first.
  */
 final class KafkaContainers implements SmartLifecycle {
 
@@ -32,11 +33,20 @@ final class KafkaContainers implements SmartLifecycle {
   @Override
   public void start() {
     running = true;
-    if (beans.anyUsesOutboxId()) {
+    if (beans.anyIsKeyed()) {
       registries.stream()
           .flatMap(registry -> registry.getListenerContainers().stream())
-          .filter(each -> each instanceof AbstractMessageListenerContainer && prepared.add(each))
-          .forEach(KafkaContainers::intercept);
+          .forEach(this::prepare);
+    }
+  }
+
+  private void prepare(Object candidate) {
+    if (candidate instanceof AbstractMessageListenerContainer<?, ?> container
+        && prepared.add(container)) {
+      KafkaErrorHandlers.check(container);
+      if (beans.anyUsesOutboxId()) {
+        intercept(container);
+      }
     }
   }
 

@@ -14,6 +14,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,30 +26,39 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.kafka.support.KafkaUtils;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -59,7 +71,7 @@ import org.springframework.util.backoff.FixedBackOff;
 class KafkaListenerTest {
 
   private static final EmbeddedKafkaKraftBroker BROKER =
-      new EmbeddedKafkaKraftBroker(1, 1, "bookings", "events");
+      new EmbeddedKafkaKraftBroker(1, 1, "bookings", "events", "orders", "orders-dlt");
   private static final List<String> MESSAGES = List.of("101", "101", "102", "101");
   private static final Set<String> FAILED = ConcurrentHashMap.newKeySet();
   private static final CountDownLatch CONSUMED = new CountDownLatch(3);
@@ -73,7 +85,10 @@ class KafkaListenerTest {
     @Autowired TransactionalStepGuard guard;
     @Autowired CoordinationStore store;
 
-    @KafkaListener(topics = "bookings", groupId = "rooms")
+    @KafkaListener(
+        topics = "bookings",
+        groupId = "rooms",
+        properties = "auto.offset.reset=earliest")
     @Idempotent(key = "#record.key()")
     public void onBooking(ConsumerRecord<String, String> record) {
       desk.book(record.value());
@@ -110,8 +125,28 @@ class KafkaListenerTest {
   static class Application {
 
     @Bean
-    ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() {
-      return containers(AckMode.RECORD);
+    DefaultErrorHandler kafkaErrorHandler(KafkaTemplate<?, ?> kafka) {
+      var forever = new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS);
+      var handler = new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka), forever);
+      handler.addNotRetryableExceptions(
+          IllegalArgumentException.class, DataIntegrityViolationException.class);
+      var log = LoggerFactory.getLogger(getClass());
+      handler.setRetryListeners((record, failure, attempt) ->
+          log.warn("Attempt {} failed for {}", attempt, KafkaUtils.format(record), failure));
+      return handler;
+    }
+
+    @Bean
+    KafkaTemplate<String, String> kafka() {
+      return new KafkaTemplate<>(new OutboxApplication().producers());
+    }
+
+    @Bean
+    ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
+        DefaultErrorHandler errors) {
+      var factory = containers(AckMode.RECORD);
+      factory.setCommonErrorHandler(errors);
+      return factory;
     }
 
     @Bean
@@ -165,7 +200,7 @@ class KafkaListenerTest {
   /** The last message is a duplicate, so the final offset shows that skipping does not stall. */
   @Test
   void eachMessageTakesEffectOnceAndAllOffsetsAreCommitted() throws Exception {
-    send();
+    send("bookings", MESSAGES);
     try (ConfigurableApplicationContext application = Hotel.start(Application.class)) {
       CONSUMED.await();
       assertThat(FAILED).containsOnly("rooms", "manual", "sagas");
@@ -291,14 +326,44 @@ class KafkaListenerTest {
     }
   }
 
-  private static void send() throws Exception {
+  @Test
+  void theListenerInTheOutboxGuideOutlastsAnOutageAndKeepsInvalidRecords(@TempDir Path directory)
+      throws Exception {
+    Map<String, Object> config =
+        Map.of("bootstrap.servers", BROKER.getBrokersAsString(), "auto.offset.reset", "earliest");
+    try (GuideShop shop = new GuideShop(directory, BROKER.getBrokersAsString());
+        var deadLetters =
+            new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+      shop.execute("create table orders (customer text, item text)");
+      for (String item : List.of("hat", "far too long", "cap")) {
+        shop.place(item);
+      }
+      shop.deliveries.acquire(SeekUtils.DEFAULT_MAX_FAILURES + 1);
+      shop.execute("create table shipments (item varchar(9), id serial)");
+      send("orders", List.of("no header"));
+      shop.place("last");
+
+      deadLetters.assign(List.of(new TopicPartition("orders-dlt", 0)));
+      List<String> kept = new ArrayList<>();
+      while (!shop.shipments().contains("last")) {
+        deadLetters.poll(Duration.ofMillis(100)).forEach(record -> kept.add(record.value()));
+      }
+      assertThat(shop.shipments()).containsExactly("hat", "cap", "last");
+      while (!kept.containsAll(List.of("far too long", "no header"))) {
+        deadLetters.poll(Duration.ofMillis(100)).forEach(record -> kept.add(record.value()));
+      }
+      assertThat(kept).containsOnly("far too long", "no header");
+    }
+  }
+
+  private static void send(String topic, List<String> rooms) throws Exception {
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(
             Map.of("bootstrap.servers", BROKER.getBrokersAsString()),
             new StringSerializer(),
             new StringSerializer())) {
-      for (String room : MESSAGES) {
-        producer.send(new ProducerRecord<>("bookings", room, room)).get();
+      for (String room : rooms) {
+        producer.send(new ProducerRecord<>(topic, room, room)).get();
       }
     }
   }

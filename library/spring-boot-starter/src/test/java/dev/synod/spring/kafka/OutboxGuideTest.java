@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OutboxGuideTest {
 
-  /** The examples only declare classes. Other tests run the same calls against a broker. */
+  /** The examples only declare classes. KafkaListenerTest runs the first one on a broker. */
   @Test
   void theExamplesCompile() throws Exception {
     List<GuideCode> blocks = GuideCode.of("docs/guides/outbox.md");

@@ -19,8 +19,8 @@ public final class KafkaClients {
     properties.put("compression.type", "lz4");
     properties.put("linger.ms", "5");
     // A request to a frozen broker must be retried within the 30 s that the design promises.
+    // The delivery timeout is left to the client, because the relay has a shorter default.
     properties.put("request.timeout.ms", "15000");
-    properties.put("delivery.timeout.ms", "120000");
     properties.put("max.request.size", Integer.toString(topic.settings().maxMessageBytes()));
     properties.put("key.serializer", PACKAGE + "StringSerializer");
     properties.put("value.serializer", PACKAGE + "StringSerializer");

@@ -267,6 +267,7 @@ service-cassandra: |2
 kafka: |
 
   # Give each listener its group ID from kafka/TOPIC/consumer.properties.
+  # Listeners need the error handler in kafka/README.md. Spring's default discards events that fail.
   spring.kafka:
   {{#clients}}
     {{kind}}.properties:

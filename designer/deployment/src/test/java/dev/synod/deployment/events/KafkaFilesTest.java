@@ -176,9 +176,10 @@ class KafkaFilesTest {
 
       List<ConsumerRecord<String, String>> events = new ArrayList<>();
       consumer.subscribe(List.of("shop.orders"));
-      while (events.size() < 2) {
+      while (events.stream().noneMatch(event -> event.value().equals("second"))) {
         consumer.poll(Duration.ofSeconds(1)).forEach(events::add);
       }
+      assertThat(events).extracting(ConsumerRecord::value).containsOnly("first", "second");
       ConsumerRecord<String, String> first = events.getFirst();
       assertThat(first.key()).isEqualTo("7");
       assertThat(first.headers().lastHeader("type").value()).asString().isEqualTo("place");
@@ -187,7 +188,7 @@ class KafkaFilesTest {
           .hasCauseInstanceOf(SQLException.class);
       assertThat(service.consume("mail", first, "effects")).isTrue();
       assertThat(service.consume("mail", first, "effects")).isFalse();
-      assertThat(service.consume("mail", events.get(1), "effects")).isTrue();
+      assertThat(service.consume("mail", events.getLast(), "effects")).isTrue();
       assertThat(service.consume("search", first, "effects")).isTrue();
       assertThat(service.effects()).isEqualTo("mail first, mail second, search first");
     }

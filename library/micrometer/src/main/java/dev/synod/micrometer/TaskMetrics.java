@@ -5,6 +5,7 @@ import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.TaskProblem;
 import dev.synod.patterns.task.TaskQueues;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -12,8 +13,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,13 +31,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the backlog, its age, the running tasks and the dead letters of each queue as gauges.
- * Register them with {@code new TaskMetrics(queues).bindTo(registry)}, and close this object at
- * shutdown. The package documentation lists the meters.
+ * Exports the backlog, its age, the running tasks, the dead letters and the problems of each queue
+ * as gauges. Register them with {@code new TaskMetrics(queues).bindTo(registry)}, and close this
+ * object at shutdown. The package documentation lists the meters.
  *
  * <p>A background thread reads the statistics at a fixed interval, so a scrape never waits for the
  * database. The gauges are NaN after a failed read, and if the last read began more than three
  * intervals ago. Every process reports the same totals, so aggregate them with {@code max}.
+ * Problems are those of this process, and are always current.
  */
 public final class TaskMetrics implements MeterBinder, AutoCloseable {
 
@@ -155,18 +159,31 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   private void register(MeterRegistry meters, String tag) {
     Supplier<Number> oldest = value(tag, queue -> queue.oldest().toMillis());
     List<Meter> gauges =
-        List.of(
-            gauge(meters, "synod.task.backlog", tag, QueueStatistics::backlog),
-            gauge(meters, "synod.task.running", tag, QueueStatistics::running),
-            gauge(meters, "synod.task.dead", tag, QueueStatistics::dead),
-            TimeGauge.builder("synod.task.oldest", oldest, TimeUnit.MILLISECONDS)
-                .tag(NAME, tag)
-                .register(meters));
+        new ArrayList<>(
+            List.of(
+                gauge(meters, "synod.task.backlog", tag, QueueStatistics::backlog),
+                gauge(meters, "synod.task.running", tag, QueueStatistics::running),
+                gauge(meters, "synod.task.dead", tag, QueueStatistics::dead),
+                TimeGauge.builder("synod.task.oldest", oldest, TimeUnit.MILLISECONDS)
+                    .tag(NAME, tag)
+                    .register(meters)));
+    for (TaskProblem.Kind kind : TaskProblem.Kind.values()) {
+      gauges.add(
+          Gauge.builder("synod.task.problems", () -> problems(tag, kind))
+              .tags(NAME, tag, "kind", kind.name().toLowerCase(Locale.ROOT))
+              .register(meters));
+    }
     Runnable removal = () -> gauges.forEach(meters::remove);
     removals.add(removal);
     if (closed) {
       removal.run();
     }
+  }
+
+  private long problems(String tag, TaskProblem.Kind kind) {
+    return queues.problems().stream()
+        .filter(problem -> problem.kind() == kind && tagOf.apply(problem.queue()).equals(tag))
+        .count();
   }
 
   private Gauge gauge(

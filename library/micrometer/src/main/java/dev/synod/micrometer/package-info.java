@@ -44,6 +44,8 @@
  *     backlog has been due</td></tr>
  * <tr><td>synod.task.running, synod.task.dead</td><td>gauge</td><td>name</td><td>Leased tasks and
  *     dead letters, of all processes</td></tr>
+ * <tr><td>synod.task.problems</td><td>gauge</td><td>name, kind</td><td>Tasks that make no progress
+ *     in this process: {@code stuck}, {@code slow}, {@code unreadable}, {@code crashed}</td></tr>
  * <tr><td>synod.commit</td><td>timer</td><td>outcome</td><td>Duration of two-phase commit
  *     transactions: {@code committed}, {@code rolled-back}, {@code undecided},
  *     {@code heuristic}</td></tr>
@@ -79,6 +81,8 @@
  *   <li>{@code synod.task.dead} above zero: a task requires operator action, and may block its key.
  *   <li>{@code synod.task.oldest} above the delay that the queue can tolerate: its workers are
  *       stopped, too slow or failing.
+ *   <li>{@code synod.task.problems} above zero, except for {@code kind=slow}: a handler hangs, a
+ *       payload needs a newer worker, or a task may be crashing its process.
  *   <li>A task gauge that is NaN: the task table cannot be read.
  * </ul>
  *

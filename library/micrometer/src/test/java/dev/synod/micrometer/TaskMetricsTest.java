@@ -88,6 +88,23 @@ class TaskMetricsTest {
   }
 
   @Test
+  void problemsAreCountedByQueueAndKind() {
+    record Mail(String to) {}
+    host.run(() -> {
+      add(queue("mail"), "not a record");
+      add(queue("invoices"), "17");
+      queues.of("mail", Mail.class, (mail, task) -> {});
+      queues.start();
+      new TaskMetrics(queues).bindTo(meters);
+      host.sleep(SECOND);
+
+      var problems = meters.get("synod.task.problems");
+      assertThat(problems.gauges()).filteredOn(gauge -> gauge.value() == 0).hasSize(7);
+      assertThat(problems.tags("name", "mail", "kind", "unreadable").gauge().value()).isEqualTo(1);
+    });
+  }
+
+  @Test
   void gaugesAreNotANumberWhileTheDatabaseFailsOrHangs() {
     host.run(() -> {
       queue("mail").handle((payload, task) -> {});

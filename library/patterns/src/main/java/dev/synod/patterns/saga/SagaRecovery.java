@@ -215,6 +215,7 @@ public final class SagaRecovery implements AutoCloseable {
           leases.host().report("recovery of saga '" + sagas.name() + "' failed", failure);
         }
         hanging.clear();
+        sagas.stuck.reportSlow();
         wake.awaitUntil(next);
       }
     } catch (InterruptedException ended) {

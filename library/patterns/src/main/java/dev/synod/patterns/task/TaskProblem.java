@@ -5,6 +5,7 @@ import java.time.Duration;
 /**
  * A task that is not making progress, as one process sees it.
  *
+ * @param id the ID of the task or, for a saga's step, of the saga
  * @param duration the time since this process first noticed the problem
  * @param reason the cause, for an operator
  * @see TaskQueues#problems

@@ -5,9 +5,9 @@ import dev.synod.micrometer.ObservedSteps;
 import dev.synod.micrometer.TaskMetrics;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.store.StoreAutoConfiguration;
-import dev.synod.spring.task.QueuesInUse;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -76,13 +76,14 @@ public final class ObservationAutoConfiguration {
   /** For applications with health indicators. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(HealthIndicator.class)
+  @RegisterReflectionForBinding({StoreProbe.Stranded.class, TaskProblems.class})
   static class OfHealth {
 
     @Bean
     @ConditionalOnEnabledHealthIndicator("synod")
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
     HealthIndicator synodHealthIndicator(CoordinationStore store, BeanFactory beans) {
-      return new StoreHealth(new StoreProbe(store, new QueuesInUse(beans)));
+      return new StoreHealth(new StoreProbe(store, beans));
     }
   }
 
@@ -97,7 +98,7 @@ public final class ObservationAutoConfiguration {
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
     Boot3StoreHealth synodHealthIndicator(
         ObjectProvider<CoordinationStore> store, BeanFactory beans) {
-      return new Boot3StoreHealth(() -> new StoreProbe(store.getObject(), new QueuesInUse(beans)));
+      return new Boot3StoreHealth(() -> new StoreProbe(store.getObject(), beans));
     }
   }
 }

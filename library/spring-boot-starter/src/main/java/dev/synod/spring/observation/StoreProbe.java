@@ -1,27 +1,72 @@
 package dev.synod.spring.observation;
 
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.patterns.store.Capabilities;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.task.TaskProblem;
 import dev.synod.spring.store.StoreDescription;
 import dev.synod.spring.task.QueuesInUse;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
 
 /**
  * Checks whether the store and, if it is in use, the task table can be read. A backlog or a dead
  * letter does not count, because restarting the instance would not help.
  */
-record StoreProbe(CoordinationStore store, QueuesInUse tasks) {
+record StoreProbe(CoordinationStore store, BeanFactory beans) {
 
-  /** Returns the details of a healthy store, and throws for any other. */
-  Map<String, Object> details() {
+  /**
+   * The status of an instance that works, but has work that it cannot finish. Spring Boot maps an
+   * unknown status to 200. {@code DOWN} would remove all instances from a load balancer at once.
+   */
+  private static final String DEGRADED = "DEGRADED";
+
+  record Result(String status, Map<String, Object> details) {}
+
+  record Stranded(String saga, String steps, long count, String reason) {}
+
+  /** Throws if the store cannot be read. Problems of sagas and tasks come from memory. */
+  Result check() {
+    Map<String, Object> details = details();
+    List<Stranded> stranded = new ArrayList<>();
+    List<String> notCounted = new ArrayList<>();
+    for (Sagas<?> sagas : beans.getBeanProvider(Sagas.class)) {
+      if (sagas.stranded().isEmpty() && !sagas.isProducer()) {
+        notCounted.add(sagas.name());
+      }
+      for (StrandedSagas group : sagas.stranded().orElse(List.of())) {
+        stranded.add(new Stranded(group.saga(), group.steps(), group.count(), group.reason()));
+      }
+    }
+    List<TaskProblems> problems = TaskProblems.of(new QueuesInUse(beans));
+    putIfAny(details, "strandedSagas", stranded);
+    putIfAny(details, "sagasNotCounted", notCounted);
+    putIfAny(details, "taskProblems", problems);
+    boolean sound =
+        stranded.isEmpty()
+            && problems.stream().allMatch(each -> each.kind() == TaskProblem.Kind.SLOW);
+    return new Result(sound ? "UP" : DEGRADED, details);
+  }
+
+  private static void putIfAny(Map<String, Object> details, String name, List<?> values) {
+    if (!values.isEmpty()) {
+      details.put(name, values);
+    }
+  }
+
+  private Map<String, Object> details() {
     store.read("health");
     Capabilities capabilities = store.capabilities();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("engine", new StoreDescription(store).name());
     details.put("replication", capabilities.replication());
     details.put("durability", capabilities.durability());
-    tasks
+    putIfAny(details, "limitations", store.limitations());
+    new QueuesInUse(beans)
         .get()
         .ifPresent(queues -> {
           queues.runtime().store().find("health", "health");

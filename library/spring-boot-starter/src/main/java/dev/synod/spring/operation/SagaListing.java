@@ -81,6 +81,7 @@ record SagaListing(
         summary.cancellable().contains(saga.key()),
         wait.signal().orElse(""),
         wait.deadline().map(Instant::toString).orElse(""),
-        wait.fields());
+        wait.fields(),
+        saga.reason().equals(wait.describe()) ? "" : saga.reason());
   }
 }

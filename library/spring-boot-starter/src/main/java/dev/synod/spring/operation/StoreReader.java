@@ -9,6 +9,7 @@ import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.KeyScan;
+import dev.synod.spring.observation.TaskProblems;
 import dev.synod.spring.operation.Overview.Holding;
 import dev.synod.spring.operation.Overview.OpenRequest;
 import dev.synod.spring.store.HeldLocks;
@@ -90,7 +91,8 @@ final class StoreReader {
             unfinished.active(),
             Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
             allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
-    return new Status(overview, unfinished.waiting(), tasks().read());
+    return new Status(
+        overview, unfinished.waiting(), tasks().read(), sagas.stranded(), TaskProblems.of(queues));
   }
 
   private static OpenRequest request(

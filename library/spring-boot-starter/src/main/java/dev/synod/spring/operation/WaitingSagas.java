@@ -18,6 +18,7 @@ record WaitingSagas(List<Saga> sagas, boolean isComplete) {
    * @param signal the name of the signal, or an empty string if the saga sleeps
    * @param deadline the end of the wait in ISO 8601 format and UTC, or an empty string if unknown
    * @param fields the components of the signal's payload
+   * @param problem why the saga may not continue after its wait, or an empty string
    */
   record Saga(
       String key,
@@ -26,5 +27,6 @@ record WaitingSagas(List<Saga> sagas, boolean isComplete) {
       boolean canBeUndone,
       String signal,
       String deadline,
-      List<SignalField> fields) {}
+      List<SignalField> fields,
+      String problem) {}
 }

@@ -109,8 +109,25 @@ function waitingSagas(waiting) {
   return section('Waiting sagas', waiting.isComplete ? ''
     : `Showing the first ${count(waiting.sagas.length)}. Use “synod saga list --waiting” for all.`,
     table(['Saga', 'Step', 'Waits for', 'Deadline (UTC)', ''], waiting.sagas.map(each =>
-      [name(each), each.step, each.signal ? 'signal ' + each.signal : 'timer', instant(each.deadline, 'not recorded'),
+      [name(each), each.step, each.problem || (each.signal ? 'signal ' + each.signal : 'timer'),
+        instant(each.deadline, 'not recorded'),
         buttons(each, [...each.signal ? ['signal'] : [], ...each.canBeUndone ? ['cancel'] : []])])));
+}
+
+function strandedSagas(groups) {
+  return section('Stranded sagas', 'An instance cannot continue these sagas, even after a signal or a timeout. '
+    + 'Unless a deployment is in progress, deploy a version that has their definition and can read their data.',
+    table(['Saga', 'Count', 'Steps', 'Cause', 'Example'], groups.map(each =>
+      [each.saga, count(each.count), each.steps, each.reason, name({ key: each.keys[0] })])));
+}
+
+const PROBLEMS = { STUCK: 'Stuck handler', SLOW: 'Slow handler', UNREADABLE: 'Unreadable payload', CRASHED: 'Crashed attempts' };
+
+function taskProblems(title, groups) {
+  return section(title, 'These are the tasks of the instance that serves this page. Other instances may have more.',
+    table(['Queue', 'Problem', 'Count', 'Oldest tasks'], groups.map(each =>
+      [each.queue, PROBLEMS[each.kind], count(each.count), element('td', null, ...each.oldest.map(task =>
+        element('div', `${task.id} (${time(task.durationMillis / 1000)}): ${task.reason}`)))])));
 }
 
 function show(all) {
@@ -119,13 +136,17 @@ function show(all) {
   $('when').textContent = new Date().toLocaleTimeString();
   const parked = all.sagas.filter(each => each.isParked);
   const running = all.sagas.filter(each => !each.isParked);
+  const slow = all.taskProblems.filter(each => each.kind === 'SLOW');
+  const troubled = all.taskProblems.filter(each => each.kind !== 'SLOW');
   const parts = [];
   const waiting = parked.length + all.requests.length + all.unreadable.length
-    + all.tasks.deadLetters.length + all.tasks.error.length;
+    + all.tasks.deadLetters.length + all.tasks.error.length + all.stranded.length + troubled.length;
   // A truncated list may hide an entry that needs attention.
   const isComplete = all.isComplete && all.tasks.isComplete;
   if (!waiting) parts.push(section(isComplete ? 'No action required' : 'No action required for the listed entries', ''));
   if (all.tasks.error) parts.push(section('Task queues are unavailable', all.tasks.error));
+  if (all.stranded.length) parts.push(strandedSagas(all.stranded));
+  if (troubled.length) parts.push(taskProblems('Tasks that need attention', troubled));
   if (parked.length) parts.push(section('Sagas that need attention',
     'A step has exhausted its retries. Fix the cause and retry, or complete the work manually.',
     table(['Saga', 'Step', 'Error', ''], parked.map(each =>
@@ -138,6 +159,7 @@ function show(all) {
     table(['Key'], all.unreadable.map(each => [each]))));
   parts.forEach(each => { if (waiting) each.className = 'wait'; });
   if (all.tasks.queues.length) parts.push(queues(all.tasks));
+  if (slow.length) parts.push(taskProblems('Long-running tasks', slow));
   if (all.waiting.sagas.length) parts.push(waitingSagas(all.waiting));
   parts.push(section('Running sagas', running.length ? '' : 'none', running.length ?
     table(['Saga', 'Step', 'State', ''], running.map(each => saga(each, each.canBeUndone ? ['cancel'] : []))) : null));

@@ -225,10 +225,13 @@ record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
     try {
       return type.cast(construct(type, components));
     } catch (IllegalArgumentException misfit) {
-      throw new VersionMismatchException(
-          "the stored data does not fit this version of %s: %s"
-              .formatted(type.getSimpleName(), misfit.getMessage()),
-          misfit);
+      // Causes are shown to operators with the message, and those of parsers quote the data.
+      VersionMismatchException mismatch =
+          new VersionMismatchException(
+              "the stored data does not fit this version of %s: %s"
+                  .formatted(type.getSimpleName(), misfit.getMessage()));
+      mismatch.addSuppressed(misfit);
+      throw mismatch;
     }
   }
 

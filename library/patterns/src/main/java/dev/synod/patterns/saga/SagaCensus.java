@@ -61,7 +61,7 @@ final class SagaCensus {
     this.name = definitions.newest().name();
   }
 
-  /** The result of the last complete scan. */
+  /** The result of the last complete scan, or the first findings of the current one. */
   Optional<List<StrandedSagas>> result() {
     return Optional.ofNullable(result);
   }
@@ -141,6 +141,9 @@ final class SagaCensus {
     }
     if (page.size() < most) {
       finish(counts);
+    } else if (result().orElse(List.of()).isEmpty()
+        && !counts.groups(name, true, false).isEmpty()) {
+      report(counts, true); // A long scan must not delay the first warning.
     }
     return page.size() == most;
   }
@@ -170,14 +173,19 @@ final class SagaCensus {
         counts.add(key, new Cause("", false, "not started, because " + task.reason()), true);
       }
     });
-    List<StrandedSagas> groups = counts.groups(name, false);
     tally = null;
-    result = groups;
     finishedAt = leases.host().nanoTime();
     reportReadAt = finishedAt;
-    told.values().removeIf(since -> finishedAt - since >= REMINDER.toNanos());
-    for (StrandedSagas group : counts.groups(name, true)) {
-      if (told.putIfAbsent(group.steps() + " " + group.reason(), finishedAt) == null) {
+    report(counts, false);
+  }
+
+  private void report(StrandedTally counts, boolean stillCounting) {
+    List<StrandedSagas> groups = counts.groups(name, stillCounting, false);
+    result = groups;
+    long now = leases.host().nanoTime();
+    told.values().removeIf(since -> now - since >= REMINDER.toNanos());
+    for (StrandedSagas group : counts.groups(name, stillCounting, true)) {
+      if (told.putIfAbsent(stillCounting + group.steps() + " " + group.reason(), now) == null) {
         String key = group.keys().getFirst();
         leases
             .observer()

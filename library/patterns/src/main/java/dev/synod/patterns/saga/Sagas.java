@@ -268,7 +268,8 @@ public final class Sagas<T> {
    * Returns the unfinished sagas that this process cannot continue, as {@linkplain #recoverEvery
    * periodic recovery} last counted them. This method does not access the store.
    *
-   * @return one element for each cause, or an empty optional until the first count is complete
+   * @return one element for each cause, or an empty optional if the first count is not complete and
+   *     has found nothing so far
    */
   public Optional<List<StrandedSagas>> stranded() {
     return runner.census.result();

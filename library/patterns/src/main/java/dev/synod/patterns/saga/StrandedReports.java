@@ -91,7 +91,8 @@ final class StrandedReports {
       if (group.keys().contains(key) || (sameSteps && group.definitionMissing())) {
         return stranded(state, "an instance reports: " + group.reason());
       }
-      if ((sameSteps || group.steps().isEmpty()) && group.count() > group.keys().size()) {
+      boolean hasMore = group.stillCounting() || group.count() > group.keys().size();
+      if ((sameSteps || group.steps().isEmpty()) && hasMore) {
         described = "possibly " + stranded(state, group.describe());
       }
     }

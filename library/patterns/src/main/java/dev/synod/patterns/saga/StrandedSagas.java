@@ -13,6 +13,7 @@ import java.util.List;
  *     all sagas with these steps are affected
  * @param reason a human-readable explanation
  * @param count the number of sagas when they were last counted
+ * @param stillCounting whether the count is not complete, and therefore a lower bound
  * @param keys the store keys of up to 100 of them
  */
 public record StrandedSagas(
@@ -21,6 +22,7 @@ public record StrandedSagas(
     boolean definitionMissing,
     String reason,
     long count,
+    boolean stillCounting,
     List<String> keys) {
 
   public StrandedSagas {
@@ -32,6 +34,6 @@ public record StrandedSagas(
     return (count == 1
             ? "%s saga named '%s' is stranded: %s"
             : "%s sagas named '%s' are stranded: %s")
-        .formatted(count, saga, reason);
+        .formatted((stillCounting ? "at least " : "") + count, saga, reason);
   }
 }

@@ -53,7 +53,7 @@ final class StrandedTally {
   }
 
   /** Returns all groups, or only those with a saga that nothing else reports. */
-  List<StrandedSagas> groups(String saga, boolean onlyUnreported) {
+  List<StrandedSagas> groups(String saga, boolean stillCounting, boolean onlyUnreported) {
     List<StrandedSagas> all = new ArrayList<>();
     groups.forEach((cause, group) -> {
       if (group.unreported || !onlyUnreported) {
@@ -64,6 +64,7 @@ final class StrandedTally {
                 cause.definitionMissing(),
                 cause.reason(),
                 group.count,
+                stillCounting,
                 group.keys));
       }
     });

@@ -3,6 +3,7 @@ package dev.synod.patterns.saga;
 import static dev.synod.patterns.saga.Orders.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.RemovedComponents;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.saga.Orders.Payment;
@@ -231,5 +232,20 @@ class MixedVersionsTest {
       serve(custom(1, 3, text -> version == 1 ? text : "cap"));
       assertThat(serve(newer).find("17")).contains(new Completed<>("hat500"));
     });
+  }
+
+  @Test
+  void aCustomCodecThatIgnoresDataOfItsOwnVersionCausesOneWarning() {
+    List<String> calls = new ArrayList<>();
+    LossyCodecWarning warning =
+        new LossyCodecWarning(
+            Orders.intercepted(Host.class, orders.host, (method, call) -> calls.add(method)));
+    Progress stored = Progress.begin(custom(1, 6, text -> text), "hat500");
+    warning.check(custom(1, 6, text -> text), stored);
+    warning.check(custom(2, 3, text -> text), stored);
+    assertThat(calls).isEmpty();
+    warning.check(custom(1, 3, text -> text), stored);
+    warning.check(custom(1, 3, text -> text), stored);
+    assertThat(calls).containsExactly("report");
   }
 }

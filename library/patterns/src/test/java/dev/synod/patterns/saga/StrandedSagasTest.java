@@ -153,4 +153,15 @@ class StrandedSagasTest {
       assertThat(calls).doesNotContain("apply").filteredOn("byKey"::equals).hasSize(9);
     });
   }
+
+  @Test
+  void aLongCountReportsItsFirstFindingsBeforeItsTotal() {
+    orders.threads.run(() -> {
+      waiting(1_001);
+      orders.running(longer);
+      orders.settle();
+      assertThat(reported()).hasSize(2).first().asString().startsWith("at least 500 sagas");
+      assertThat(orders.operator().stranded().getFirst().describe()).startsWith("1001 sagas");
+    });
+  }
 }

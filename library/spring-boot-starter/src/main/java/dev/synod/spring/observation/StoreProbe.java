@@ -27,7 +27,7 @@ record StoreProbe(CoordinationStore store, BeanFactory beans) {
 
   record Result(String status, Map<String, Object> details) {}
 
-  record Stranded(String saga, String steps, long count, String reason) {}
+  record Stranded(String saga, String steps, long count, boolean stillCounting, String reason) {}
 
   /** Throws if the store cannot be read. Problems of sagas and tasks come from memory. */
   Result check() {
@@ -39,7 +39,9 @@ record StoreProbe(CoordinationStore store, BeanFactory beans) {
         notCounted.add(sagas.name());
       }
       for (StrandedSagas group : sagas.stranded().orElse(List.of())) {
-        stranded.add(new Stranded(group.saga(), group.steps(), group.count(), group.reason()));
+        stranded.add(
+            new Stranded(
+                group.saga(), group.steps(), group.count(), group.stillCounting(), group.reason()));
       }
     }
     List<TaskProblems> problems = TaskProblems.of(new QueuesInUse(beans));

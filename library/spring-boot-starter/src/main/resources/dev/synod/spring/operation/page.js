@@ -118,7 +118,8 @@ function strandedSagas(groups) {
   return section('Stranded sagas', 'An instance cannot continue these sagas, even after a signal or a timeout. '
     + 'Unless a deployment is in progress, deploy a version that has their definition and can read their data.',
     table(['Saga', 'Count', 'Steps', 'Cause', 'Example'], groups.map(each =>
-      [each.saga, count(each.count), each.steps, each.reason, name({ key: each.keys[0] })])));
+      [each.saga, (each.stillCounting ? 'at least ' : '') + count(each.count), each.steps, each.reason,
+        name({ key: each.keys[0] })])));
 }
 
 const PROBLEMS = { STUCK: 'Stuck handler', SLOW: 'Slow handler', UNREADABLE: 'Unreadable payload', CRASHED: 'Crashed attempts' };

@@ -22,7 +22,7 @@ final class LossyCodecWarning {
       host.report(
           "saga '%s' may lose fields that another version has written".formatted(saga.name()),
           new VersionMismatchException(
-              "codec '%s' writes less than it has read; increase its version() when its fields change"
+              "codec '%s' writes less than it has read; increase its version()"
                   .formatted(saga.codec().id())));
     }
   }

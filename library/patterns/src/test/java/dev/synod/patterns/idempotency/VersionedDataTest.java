@@ -33,7 +33,7 @@ class VersionedDataTest {
   private static final New B = new New(2, 20);
 
   /** Returns what the writer of a value reads after another version has changed it. */
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings("unchecked") // A value has the class of its type.
   private static <N extends Record, O extends Record> N after(
       N written, Class<O> other, UnaryOperator<O> change) {
     ResultCodec<N> writer = ResultCodec.of((Class<N>) written.getClass());

@@ -71,7 +71,7 @@ class StalledWorkTest {
   }
 
   @Test
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings("unchecked") // The only saga bean is for mails.
   void sagasWhoseDefinitionIsGoneAreNamedAndCountedUntilItIsRestored() {
     deploying(FIRST)
         .run(application -> {

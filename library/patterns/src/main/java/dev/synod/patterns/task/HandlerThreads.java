@@ -24,6 +24,7 @@ final class HandlerThreads {
   private final String name;
   private final AtomicInteger started = new AtomicInteger();
   private volatile long secondBegan;
+  private volatile boolean exceededLastSecond;
 
   /** Grants the virtual threads of a process to one queue at a time. */
   static final class Carriers {
@@ -65,11 +66,13 @@ final class HandlerThreads {
 
   /** A race between two callers only allows a few more platform threads. */
   private boolean exceedsRate(long now) {
-    if (now - secondBegan >= SECOND_NANOS) {
+    long elapsed = now - secondBegan;
+    if (elapsed >= SECOND_NANOS) {
       secondBegan = now;
-      started.set(0);
+      exceededLastSecond =
+          started.getAndSet(0) > PLATFORM_THREADS_PER_SECOND && elapsed < 2 * SECOND_NANOS;
     }
-    return started.incrementAndGet() > PLATFORM_THREADS_PER_SECOND;
+    return started.incrementAndGet() > PLATFORM_THREADS_PER_SECOND || exceededLastSecond;
   }
 
   /** An interrupt ends a wait for a {@code java.net.Socket} only in a virtual thread. */

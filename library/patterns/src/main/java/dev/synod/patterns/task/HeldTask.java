@@ -30,7 +30,7 @@ final class HeldTask {
   long interruptedAt;
 
   /** Whether the attempt has been reported as slow. */
-  boolean slow;
+  volatile boolean slow;
 
   /** Whether the attempt's thread has finished its work. */
   volatile boolean returned;

@@ -25,6 +25,9 @@ final class QueueProblems {
   private final SequencedMap<String, Waiting> waiting = new LinkedHashMap<>();
   private final Map<Kind, Long> loggedAt = new EnumMap<>(Kind.class);
 
+  /** A snapshot, because every attempt reads it. */
+  private volatile List<HeldTask> stuck = List.of();
+
   private record Seen(Kind kind, String id, String reason, long since) {}
 
   private record Waiting(Seen seen, long until) {}
@@ -37,19 +40,26 @@ final class QueueProblems {
   /** Records a problem that lasts until the handler returns. */
   void running(HeldTask held, Kind kind, String reason) {
     Seen seen = new Seen(kind, held.task().lease().id(), reason, host.nanoTime());
-    mutex.locked(() -> !held.returned && running.put(held, seen) == null);
+    change(() -> running.compute(held, (same, before) -> held.returned ? null : seen));
   }
 
   void returned(HeldTask held) {
-    mutex.locked(() -> running.remove(held) != null);
+    if (held.slow || held.isStuck()) {
+      change(() -> running.remove(held));
+    }
+  }
+
+  private void change(Runnable ofRunning) {
+    mutex.locked(() -> {
+      ofRunning.run();
+      stuck = running.keySet().stream().filter(HeldTask::isStuck).toList();
+      return true;
+    });
   }
 
   /** Returns the attempts whose handlers have ignored an interrupt and are still running. */
   List<HeldTask> stuck() {
-    return mutex.locked(() ->
-        running.isEmpty()
-            ? List.of()
-            : running.keySet().stream().filter(HeldTask::isStuck).toList());
+    return stuck;
   }
 
   /** Records the problem of a task that returns to the queue, and returns whether it is new. */

@@ -153,6 +153,9 @@ final class Watchdog {
 
   /** Fails an attempt that would probably leave one more thread of its task behind. */
   Optional<Settlement> objection(HeldTask held) {
+    if (problems.stuck().isEmpty()) {
+      return Optional.empty();
+    }
     long sequence = held.task().lease().sequence();
     List<HeldTask> earlier =
         problems.stuck().stream().filter(old -> old.task().lease().sequence() == sequence).toList();

@@ -43,9 +43,9 @@ record ListedDatabase(DataSource database, Schema schema, Duration timeout) {
 
   TaskStore tasks() {
     return switch (database) {
-      case JdbcDataSource h2 -> H2Tasks.over(h2, schema);
+      case JdbcDataSource h2 -> H2Tasks.forListing(h2, schema);
       case MariaDbDataSource mariadb -> MariadbTasks.forListing(mariadb, schema, timeout);
-      default -> PostgresTasks.over(database, PostgresOptions.DEFAULT, schema);
+      default -> PostgresTasks.forListing(database, schema);
     };
   }
 

@@ -21,6 +21,9 @@
  *   <li>A settlement, renewal or completion with any other token has no effect.
  *   <li>No open transaction, paused client or blocked key delays the tasks of other keys.
  *   <li>All times are measured by the database's clock.
+ *   <li>A call that changes nothing, or finds a task, is as durable as one that changes it: a crash
+ *       does not undo what it has reported, once its transaction has committed. Lists, statistics
+ *       and read-only sessions are exempt.
  * </ol>
  */
 @NullMarked

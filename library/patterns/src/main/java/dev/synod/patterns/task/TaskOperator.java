@@ -217,7 +217,7 @@ public final class TaskOperator {
   public boolean cancel(Case task, String who) {
     if (task.state() == TaskState.RUNNING && !task.isCancelable()) {
       throw new IllegalArgumentException(
-          "cannot cancel a running task until its lease expires, in %s s unless its worker renews it"
+          "cannot cancel a running task until its lease expires, in %s s at the earliest"
               .formatted(task.dueIn().minusNanos(1).toSeconds() + 1));
     }
     return resolve(task, Resolution.CANCEL, who);

@@ -1,5 +1,6 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
@@ -8,6 +9,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
@@ -34,6 +36,8 @@ import javax.sql.DataSource;
  */
 public final class H2Tasks implements TaskStore {
   private static final String DUPLICATE_KEY = "23505";
+  private static final int NOT_ENOUGH_RIGHTS = 90096;
+  private static final int READ_ONLY = 90097;
 
   /** For the caller's transaction, in which {@code current_timestamp} stands still. */
   private static final TaskTable JOINED =
@@ -42,18 +46,32 @@ public final class H2Tasks implements TaskStore {
 
   private static final String BY_ID = "where task_id = ? and queue = ?";
 
-  /** The condition spares most duplicates an error, which H2 would write to its trace file. */
+  /**
+   * The condition spares most duplicates an error, which H2 would write to its trace file. The
+   * statement is rolled back if the new number is not above the given one.
+   */
   private static final String ADD =
-      "insert into synod_task (task_id, queue, task_key, line_key, payload, note, added_at, since,"
+      "set @synod_added = (select case when seq > ?6 then seq else signal('SYNSQ', '') end"
+          + " from final table (insert into synod_task"
+          + " (task_id, queue, task_key, line_key, payload, note, added_at, since,"
           + " due_at, wake_at) select ?1, ?2, ?3, ?3, ?4, X'', @synod_now, @synod_now + ?5,"
           + " @synod_now + ?5, @synod_now + ?5"
-          + " where not exists (select 1 from synod_task where task_id = ?1 and queue = ?2)";
+          + " where not exists (select 1 from synod_task where task_id = ?1 and queue = ?2)))";
+
+  /** An uncommitted row of a transaction. No queue has a name that starts with a zero byte. */
+  private static final String MARK = "merge into synod_task_queue (queue, token) values (?, 0)";
+
+  private static final String UNMARK = "delete from synod_task_queue where queue = ?";
 
   private static final String TABLES = "select 1 from synod_task t, synod_task_queue q where false";
 
   private final TaskCalls calls;
+  private final Schema schema;
+  private final CommitBarrier barrier;
 
-  private H2Tasks(DataSource connections, Schema schema) {
+  private H2Tasks(DataSource connections, Schema schema, CommitBarrier barrier) {
+    this.schema = schema;
+    this.barrier = barrier;
     this.calls =
         new TaskCalls(connections, schema, H2Dialect.ERRORS, BorrowedSessions::isInTransaction);
   }
@@ -75,7 +93,16 @@ public final class H2Tasks implements TaskStore {
    * @see #over(DataSource)
    */
   public static H2Tasks over(DataSource connections, Schema schema) {
-    H2Tasks tasks = new H2Tasks(connections, schema);
+    return checked(new H2Tasks(connections, schema, new CommitBarrier(H2Tasks::write)));
+  }
+
+  /** Opens the task tables for an operator's lists and lookups, which then write nothing. */
+  @Internal
+  public static TaskStore forListing(DataSource connections, Schema schema) {
+    return checked(new H2Tasks(connections, schema, CommitBarrier.NONE));
+  }
+
+  private static H2Tasks checked(H2Tasks tasks) {
     tasks.own(
         "read the task tables (create them with H2Tasks.createSchema or the migration in"
             + " db/synod/tasks/h2, and grant access to them)",
@@ -105,7 +132,7 @@ public final class H2Tasks implements TaskStore {
    */
   public static void createSchema(DataSource connections, Schema schema) {
     String script = SchemaScript.beside(H2Tasks.class, "/db/synod/tasks/h2/R__synod_tasks.sql");
-    new H2Tasks(connections, schema)
+    new H2Tasks(connections, schema, CommitBarrier.NONE)
         .own("create the task tables", connection -> H2Schema.create(connection, schema, script));
   }
 
@@ -114,21 +141,36 @@ public final class H2Tasks implements TaskStore {
     return joined(
         "add tasks",
         connection,
-        session -> {
+        barrier.additions(session -> {
+          long highest = Sql.numbers(session, "select max(seq) from synod_task").getFirst();
           List<Boolean> added = new ArrayList<>();
           for (NewTask task : tasks) {
-            added.add(add(session, task));
+            added.add(add(session, task, highest));
           }
           return added;
-        });
+        }));
   }
 
-  private static boolean add(Connection connection, NewTask task) throws SQLException {
+  private boolean add(Connection connection, NewTask task, long highest) throws SQLException {
     byte[] payload = task.payload().toArray();
     long delay = TaskTable.micros(task.delay());
     try {
-      return Sql.update(connection, ADD, task.id(), task.queue(), task.key(), payload, delay) > 0;
+      Sql.update(connection, ADD, task.id(), task.queue(), task.key(), payload, delay, highest);
+      return Sql.numbers(connection, "select @synod_added").getFirst() > 0;
     } catch (SQLException failure) {
+      // H2 does not advance an identity for imported rows. Only the message names the violated key.
+      if ("SYNSQ".equals(failure.getSQLState())
+          || (isDuplicate(failure)
+              && String.valueOf(failure.getMessage()).contains("PRIMARY KEY ON"))) {
+        String table = schema.name().map(name -> '"' + name + "\".").orElse("") + "synod_task";
+        throw new StoreException(
+            ("The identity of %1$s is behind its rows, as it is after an import, so new tasks would"
+                 + " run before earlier tasks of their keys. As the table's owner, run: alter table"
+                 + " %1$s alter column seq restart with (select max(seq) + 1 from %1$s)")
+                .formatted(table),
+            false,
+            null);
+      }
       if (isDuplicate(failure)) {
         return false;
       }
@@ -145,11 +187,11 @@ public final class H2Tasks implements TaskStore {
     return joined(
         "cancel a task",
         connection,
-        session -> {
+        barrier.change(session -> {
           List<Long> found = Sql.numbers(session, "select seq from synod_task " + BY_ID, id, queue);
           return !found.isEmpty()
               && Sql.update(session, JOINED.cancellation(), found.getFirst()) > 0;
-        });
+        }));
   }
 
   /**
@@ -162,8 +204,7 @@ public final class H2Tasks implements TaskStore {
         "read a task",
         connection,
         session -> {
-          Optional<StoredTask> found =
-              JOINED.select(session, BY_ID, id, queue).stream().findFirst();
+          Optional<StoredTask> found = lookUp(JOINED, queue, id).run(session);
           boolean current =
               found.isPresent()
                   || session.getAutoCommit()
@@ -174,24 +215,41 @@ public final class H2Tasks implements TaskStore {
 
   @Override
   public Optional<StoredTask> find(String queue, String id) {
-    return own("read a task", session -> H2Poll.TABLE.select(session, BY_ID, id, queue)).stream()
-        .findFirst();
+    return own("read a task", lookUp(H2Poll.TABLE, queue, id));
+  }
+
+  private Action<Optional<StoredTask>> lookUp(TaskTable table, String queue, String id) {
+    return barrier.after(
+        session -> table.select(session, BY_ID, id, queue).stream().findFirst(),
+        Optional::isPresent);
+  }
+
+  /** Makes the transaction's commit wait until the earlier commits are in the file. */
+  private static boolean write(Connection connection) throws SQLException {
+    String mark = "\0session " + Sql.numbers(connection, "select session_id()").getFirst();
+    try {
+      Sql.update(connection, MARK, mark);
+      return Sql.update(connection, UNMARK, mark) > 0;
+    } catch (SQLException failure) {
+      return switch (failure.getErrorCode()) {
+        case NOT_ENOUGH_RIGHTS, READ_ONLY -> false;
+        default -> throw failure;
+      };
+    }
   }
 
   @Override
   public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
       throws Exception {
     // H2 cannot test for a savepoint without rolling back to it, so an uncommitted row marks the
-    // transaction. No queue has a name like this.
+    // transaction.
     String mark = "\0" + lease.sequence() + "/" + lease.token();
-    String insert = "insert into synod_task_queue (queue, token) values (?, 0)";
-    String delete = "delete from synod_task_queue where queue = ?";
-    calls.joined("begin a handler", connection, session -> Sql.update(session, insert, mark));
+    calls.joined("begin a handler", connection, session -> Sql.update(session, MARK, mark));
     HandlerConnection.lend(connection, handler);
     if (!calls.joined(
         "check a handler's transaction",
         connection,
-        session -> Sql.update(session, delete, mark) > 0)) {
+        session -> Sql.update(session, UNMARK, mark) > 0)) {
       throw HandlerConnection.ended();
     }
   }
@@ -201,13 +259,15 @@ public final class H2Tasks implements TaskStore {
     return joined(
         "complete a task",
         connection,
-        session ->
-            Sql.update(session, JOINED.completion(), lease.sequence(), lease.token(), queue) > 0);
+        barrier.change(session ->
+            Sql.update(session, JOINED.completion(), lease.sequence(), lease.token(), queue) > 0));
   }
 
   @Override
   public boolean annotate(String queue, TaskLease lease, String note) {
-    return own("annotate a task", session -> H2Poll.TABLE.annotate(session, queue, lease, note));
+    return own(
+        "annotate a task",
+        barrier.change(session -> H2Poll.TABLE.annotate(session, queue, lease, note)));
   }
 
   @Override
@@ -217,7 +277,9 @@ public final class H2Tasks implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
-    return own("poll for tasks", session -> new H2Poll(session, request.queue()).poll(request));
+    return own(
+        "poll for tasks",
+        barrier.poll(session -> new H2Poll(session, request.queue()).poll(request)));
   }
 
   @Override
@@ -242,7 +304,9 @@ public final class H2Tasks implements TaskStore {
 
   @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
-    return own("resolve a task", session -> H2Poll.TABLE.resolve(session, seen, resolution, note));
+    return own(
+        "resolve a task",
+        barrier.change(session -> H2Poll.TABLE.resolve(session, seen, resolution, note)));
   }
 
   @Override

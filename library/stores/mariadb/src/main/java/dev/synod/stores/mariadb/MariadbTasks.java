@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
@@ -51,24 +52,33 @@ public final class MariadbTasks implements TaskStore {
   private static final int TRANSACTION_IN_PROGRESS = 1568;
   private static final int NO_SUCH_SAVEPOINT = 1305;
 
-  private static final String BY_ID = "from synod_task_payload where queue = ? and task_id = ?";
-
-  /** See {@link CurrentRow} for the technique. */
-  private static final String TOUCH =
-      "insert into synod_task_payload (queue, task_id, seq, payload) values (?, ?, -1, x'')"
-          + " on duplicate key update duplicates = duplicates + 1";
-
   private final TaskCalls calls;
   private final int timeoutMillis;
 
   /** The prefix of statements that must act on rows that are newer than the caller's snapshot. */
   private final String current;
 
-  private MariadbTasks(DataSource connections, Schema schema, Duration timeout, String current) {
+  private final TasksById byId;
+
+  /** A duplicate and a poll with reports need no barrier, because they always change a row. */
+  private final CommitBarrier barrier;
+
+  /** Lookups are frequent, so they write only on a server that shows unflushed commits. */
+  private final CommitBarrier readBarrier;
+
+  private MariadbTasks(
+      DataSource connections,
+      Schema schema,
+      Duration timeout,
+      String current,
+      boolean forcesReads) {
     this.calls =
         new TaskCalls(connections, schema, MariadbDialect.ERRORS, MariadbTasks::isInTransaction);
     this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     this.current = current;
+    this.byId = new TasksById(current);
+    this.barrier = new CommitBarrier(byId::write);
+    this.readBarrier = forcesReads ? barrier : CommitBarrier.NONE;
   }
 
   /**
@@ -102,18 +112,22 @@ public final class MariadbTasks implements TaskStore {
    * @see #over(DataSource)
    */
   public static MariadbTasks over(DataSource connections, Schema schema, Duration timeout) {
+    MariadbTasks probe = new MariadbTasks(connections, schema, timeout, "", false);
     MariadbSettings settings =
-        new MariadbTasks(connections, schema, timeout, "")
-            .own(
-                "check its settings and task tables",
-                connection -> {
-                  MariadbSchema.checkTasks(connection, schema);
-                  return MariadbSettings.of(connection);
-                });
+        probe.own(
+            "check its settings and task tables",
+            connection -> {
+              MariadbSchema.checkTasks(connection, schema);
+              return MariadbSettings.of(connection);
+            });
     settings.checkForTasks();
     String current =
         settings.hasSnapshotIsolation() ? "set statement innodb_snapshot_isolation = off for " : "";
-    return new MariadbTasks(connections, schema, timeout, current);
+    boolean forcesReads =
+        probe.own(
+            "check its binary log",
+            connection -> settings.showsUnflushedCommits(connection, probe.byId::write));
+    return new MariadbTasks(connections, schema, timeout, current, forcesReads);
   }
 
   /**
@@ -125,7 +139,7 @@ public final class MariadbTasks implements TaskStore {
    */
   @Internal
   public static TaskStore forListing(DataSource connections, Schema schema, Duration timeout) {
-    MariadbTasks tasks = new MariadbTasks(connections, schema, timeout, "");
+    MariadbTasks tasks = new MariadbTasks(connections, schema, timeout, "", false);
     tasks.own(
         "check its task tables",
         connection -> MariadbSchema.checkTasksForListing(connection, schema));
@@ -148,7 +162,7 @@ public final class MariadbTasks implements TaskStore {
    * @throws StoreException if the objects cannot be created
    */
   public static void createSchema(DataSource connections, Schema schema) {
-    new MariadbTasks(connections, schema, Duration.ZERO, "")
+    new MariadbTasks(connections, schema, Duration.ZERO, "", false)
         .own(
             "create the task tables and procedures",
             connection -> {
@@ -194,45 +208,7 @@ public final class MariadbTasks implements TaskStore {
   @Override
   public boolean cancel(Connection connection, String queue, String id) {
     return calls.joined(
-        "cancel a task",
-        connection,
-        session -> {
-          Optional<Long> sequence = sequence(session, queue, id);
-          if (sequence.isEmpty() && hasSnapshot(session) && isValid(queue, id)) {
-            sequence = currentSequence(session, queue, id);
-          }
-          return sequence.isPresent()
-              && Sql.update(session, current + TABLE.cancellation(), sequence.get()) > 0;
-        });
-  }
-
-  /** Without strict mode, the server would cut a name that is too long to that of another task. */
-  private static boolean isValid(String queue, String id) {
-    try {
-      NewTask.checkQueue(queue);
-      NewTask.checkText("ID", id);
-      return true;
-    } catch (IllegalArgumentException invalid) {
-      return false;
-    }
-  }
-
-  private static boolean hasSnapshot(Connection connection) throws SQLException {
-    return !connection.getAutoCommit()
-        && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
-  }
-
-  private static Optional<Long> sequence(Connection connection, String queue, String id)
-      throws SQLException {
-    return Sql.numbers(connection, "select seq " + BY_ID, queue, id).stream().findFirst();
-  }
-
-  private Optional<Long> currentSequence(Connection connection, String queue, String id)
-      throws SQLException {
-    if (Sql.update(connection, current + TOUCH, queue, id) == CurrentRow.INSERTED) {
-      Sql.update(connection, "delete " + BY_ID, queue, id);
-    }
-    return sequence(connection, queue, id);
+        "cancel a task", connection, barrier.change(session -> byId.cancel(session, queue, id)));
   }
 
   @Override
@@ -240,26 +216,15 @@ public final class MariadbTasks implements TaskStore {
     return calls.joined(
         "read a task",
         connection,
-        session -> {
-          Optional<Long> sequence = sequence(session, queue, id);
-          if (sequence.isEmpty()) {
-            return Optional.empty();
-          }
-          List<StoredTask> found = TABLE.select(session, "where seq = ?", sequence.get());
-          if (found.isEmpty() && hasSnapshot(session)) {
-            // A duplicate has made the ID visible. Only a locking read sees the task's other row.
-            String sql = current + TABLE.selection("where seq = ? lock in share mode");
-            found = Sql.query(session, sql, TaskTable::stored, sequence.get());
-          }
-          return found.stream().findFirst();
-        });
+        readBarrier.after(session -> byId.find(session, queue, id), Optional::isPresent));
   }
 
   @Override
   public Optional<StoredTask> find(String queue, String id) {
-    String clause = "where seq = (select seq " + BY_ID + ")";
-    return committed("read a task", session -> TABLE.select(session, clause, queue, id)).stream()
-        .findFirst();
+    return committed(
+        "read a task",
+        readBarrier.after(
+            session -> TasksById.findCommitted(session, queue, id), Optional::isPresent));
   }
 
   @Override
@@ -292,12 +257,16 @@ public final class MariadbTasks implements TaskStore {
     return calls.joined(
         "complete a task",
         connection,
-        session -> Sql.update(session, sql, lease.sequence(), lease.token(), queue) > 0);
+        barrier.change(
+            session -> Sql.update(session, sql, lease.sequence(), lease.token(), queue) > 0));
   }
 
   @Override
   public boolean annotate(String queue, TaskLease lease, String note) {
-    return own("annotate a task", session -> TABLE.annotate(session, queue, lease, note));
+    // An update that repeats the note succeeds, but writes nothing.
+    return own(
+        "annotate a task",
+        barrier.after(session -> TABLE.annotate(session, queue, lease, note), held -> true));
   }
 
   @Override
@@ -332,7 +301,9 @@ public final class MariadbTasks implements TaskStore {
 
   @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
-    return own("resolve a task", session -> TABLE.resolve(session, seen, resolution, note));
+    return own(
+        "resolve a task",
+        barrier.change(session -> TABLE.resolve(session, seen, resolution, note)));
   }
 
   @Override

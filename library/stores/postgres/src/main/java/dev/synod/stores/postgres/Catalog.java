@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param schema the schema that was read
  * @param source the script that creates the objects
  * @param exists whether the schema itself exists
- * @param relations the names of its tables and indexes
+ * @param relations the names of its tables, indexes and triggers
  * @param functions its functions, with unqualified names in their bodies
  * @param floor whether {@code synod_floor} has its row
  */
@@ -33,7 +33,9 @@ record Catalog(
     boolean floor) {
 
   private static final Pattern CREATE =
-      Pattern.compile("create (?:\\w+ )?(?:table|index|sequence) if not exists (\\w+)");
+      Pattern.compile(
+          "create (?:(?:\\w+ )?(?:table|index|sequence) if not exists |or replace trigger"
+              + " \")(\\w+)");
   private static final Pattern DROP = Pattern.compile("drop (?:table|index) if exists (\\w+)");
   private static final Pattern FUNCTION =
       Pattern.compile(
@@ -45,6 +47,8 @@ record Catalog(
       select 'schema', nspname::text, '' from n
       union all select 'relation', relname, '' from pg_class, n
         where relnamespace = n.oid and starts_with(relname, 'synod_')
+      union all select 'relation', tgname, '' from pg_trigger, pg_class c, n
+        where tgrelid = c.oid and relnamespace = n.oid and starts_with(tgname, 'synod_')
       union all select 'function', proname, replace(prosrc, '"' || nspname || '".', '')
         from pg_proc, n where pronamespace = n.oid and starts_with(proname, 'synod_')
       union all select 'unbound', proname, '' from pg_proc, n

@@ -1,21 +1,31 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 
 /** Creates the task table and its functions, for applications that do not use a migration tool. */
 public final class PostgresTaskSchema {
 
+  /** The SQL states of a missing privilege, a lock timeout and a read-only server. */
+  private static final List<String> OBSTACLES = List.of("42501", "55P03", "25006");
+
   private PostgresTaskSchema() {}
 
   /** Returns the schema script, which is idempotent. */
   public static String script() {
-    return PostgresSchema.withPlainLiterals(source());
+    return PostgresSchema.withPlainLiterals(source() + "\n" + triggers());
   }
 
   static String source() {
     return SchemaScript.beside(PostgresTaskSchema.class, "tasks.sql");
+  }
+
+  static String triggers() {
+    return SchemaScript.beside(PostgresTaskSchema.class, "task-sequences.sql");
   }
 
   /**
@@ -31,8 +41,24 @@ public final class PostgresTaskSchema {
    * Creates or updates the task table and its functions in the given schema, with the guarantees of
    * {@link PostgresSchema#create(DataSource, Schema)}. The coordination store's tables are neither
    * needed nor created.
+   *
+   * <p>If an existing table lacks the triggers on its sequences, and the role may not create them
+   * or the table stays locked, this method logs the reason and returns. The store works without
+   * them, and warns of what it cannot guarantee.
    */
   public static void create(DataSource connections, Schema schema) {
     PostgresSchema.create(connections, schema, source());
+    try {
+      PostgresSchema.create(connections, schema, triggers());
+    } catch (StoreException failure) {
+      if (!(failure.getCause() instanceof SQLException cause
+          && OBSTACLES.contains(String.valueOf(cause.getSQLState())))) {
+        throw failure;
+      }
+      System.getLogger(PostgresTaskSchema.class.getPackageName())
+          .log(
+              System.Logger.Level.INFO,
+              "The triggers on synod_task were not created: " + cause.getMessage());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.queue.NewTask;
@@ -10,8 +11,11 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.CommitBarrier;
+import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,7 +33,12 @@ import org.postgresql.PGConnection;
  * <p>Adding, canceling and completing a task each take one round trip and change one row. A poll is
  * one round trip and one commit for up to {@value Poll#MAX_TASKS} tasks. Every change, including a
  * claim, is as durable as the server's {@code synchronous_commit} makes it. Polls of one queue that
- * involve ordering keys commit one at a time.
+ * involve ordering keys commit one at a time. A duplicate or a rejected change takes a second round
+ * trip, which makes its commit wait for the data that it has seen.
+ *
+ * <p>Triggers keep sequence numbers and fencing tokens at the server's clock, so that they continue
+ * to rise after a failover, a restore or logical replication. Without the triggers, the store logs
+ * a warning.
  *
  * <p>Workers in all processes are woken by {@code LISTEN} and {@code NOTIFY}. While this process
  * has handlers, listening occupies one connection of the pool. The application's transactions never
@@ -42,6 +51,8 @@ import org.postgresql.PGConnection;
  */
 public final class PostgresTasks implements TaskStore {
   private final TaskSession session;
+  private final CommitBarrier barrier;
+  private final TaskSequences sequences = new TaskSequences();
   private final TaskNotifier notifier;
   private final TaskListener listener;
   private final boolean notifies;
@@ -49,8 +60,10 @@ public final class PostgresTasks implements TaskStore {
   private final AtomicBoolean toldOfPooler = new AtomicBoolean();
   private volatile boolean closed;
 
-  private PostgresTasks(TaskSession session, boolean notifies, boolean pooled) {
+  private PostgresTasks(
+      TaskSession session, CommitBarrier barrier, boolean notifies, boolean pooled) {
     this.session = session;
+    this.barrier = barrier;
     this.notifier = new TaskNotifier(session);
     this.listener = new TaskListener(session, notifier);
     this.notifies = notifies;
@@ -72,13 +85,36 @@ public final class PostgresTasks implements TaskStore {
    * neither notifies nor listens.
    *
    * @param connections a connection pool, which the store does not close
-   * @throws StoreException if the server does not respond, or the table is missing
+   * @throws StoreException if the server does not respond, the table is missing, or its sequence is
+   *     behind its rows and cannot be advanced
    */
   public static PostgresTasks over(DataSource connections, PostgresOptions options, Schema schema) {
+    PostgresTasks tasks = open(connections, options, schema, new CommitBarrier(TaskProbe::write));
+    tasks.session.readCommitted(
+        "check the task table",
+        connection -> {
+          // Starting must not depend on a synchronous standby.
+          Sql.update(connection, "set local synchronous_commit = off");
+          return tasks.sequences.check(connection);
+        });
+    return tasks;
+  }
+
+  /** Opens the store for an operator's lists and lookups, which then write nothing. */
+  @Internal
+  public static TaskStore forListing(DataSource connections, Schema schema) {
+    return open(connections, PostgresOptions.DEFAULT, schema, CommitBarrier.NONE);
+  }
+
+  private static PostgresTasks open(
+      DataSource connections, PostgresOptions options, Schema schema, CommitBarrier barrier) {
     TaskSession session = new TaskSession(connections, schema, options.callTimeout());
     boolean pooled = session.own("check the task table", connection -> check(connection, schema));
     return new PostgresTasks(
-        pooled ? session.withoutPreparedStatements() : session, options.notifications(), pooled);
+        pooled ? session.withoutPreparedStatements() : session,
+        barrier,
+        options.notifications(),
+        pooled);
   }
 
   /** Returns whether the connection goes through a pooler. */
@@ -98,7 +134,11 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
-    List<Long> transactions = session.joined("add a task", connection, c -> TaskRows.add(c, tasks));
+    return session.joined("add a task", connection, barrier.additions(c -> insert(c, tasks)));
+  }
+
+  private List<Boolean> insert(Connection connection, List<NewTask> tasks) throws SQLException {
+    List<Long> transactions = TaskRows.add(connection, tasks, sequences);
     List<Boolean> added = new ArrayList<>();
     for (int index = 0; index < tasks.size(); index++) {
       added.add(announce(tasks.get(index).queue(), transactions.get(index)));
@@ -108,8 +148,10 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public boolean cancel(Connection connection, String queue, String id) {
-    return announce(
-        queue, session.joined("cancel a task", connection, c -> TaskRows.cancel(c, queue, id)));
+    return session.joined(
+        "cancel a task",
+        connection,
+        barrier.change(c -> announce(queue, TaskRows.cancel(c, queue, id))));
   }
 
   /** Returns whether a transaction has changed a task, which is so unless its ID is 0. */
@@ -137,8 +179,7 @@ public final class PostgresTasks implements TaskStore {
    */
   @Override
   public Optional<StoredTask> find(Connection connection, String queue, String id) {
-    Optional<StoredTask> found =
-        session.joined("read a task", connection, c -> TaskRows.find(c, queue, id));
+    Optional<StoredTask> found = session.joined("read a task", connection, lookUp(queue, id));
     return found.isEmpty() && session.joined("read a task", connection, TaskRows::metDuplicate)
         ? find(queue, id)
         : found;
@@ -146,7 +187,14 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public Optional<StoredTask> find(String queue, String id) {
-    return session.own("read a task", connection -> TaskRows.find(connection, queue, id));
+    return session.own("read a task", lookUp(queue, id));
+  }
+
+  /** A claim is the store's own commit, which is flushed before it is visible. */
+  private Action<Optional<StoredTask>> lookUp(String queue, String id) {
+    return barrier.after(
+        c -> TaskRows.find(c, queue, id),
+        found -> found.filter(task -> task.state() != TaskState.RUNNING).isPresent());
   }
 
   @Override
@@ -158,12 +206,14 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public boolean complete(Connection connection, String queue, TaskLease lease) {
-    return session.joined("complete a task", connection, c -> TaskRows.complete(c, queue, lease));
+    return session.joined(
+        "complete a task", connection, barrier.change(c -> TaskRows.complete(c, queue, lease)));
   }
 
   @Override
   public boolean annotate(String queue, TaskLease lease, String note) {
-    return session.readCommitted("annotate a task", c -> TaskRows.annotate(c, queue, lease, note));
+    return session.readCommitted(
+        "annotate a task", barrier.change(c -> TaskRows.annotate(c, queue, lease, note)));
   }
 
   @Override
@@ -184,7 +234,8 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
-    Poll.Response response = session.own("poll for tasks", new TaskPoll(request)::run);
+    Poll.Response response =
+        session.own("poll for tasks", barrier.poll(new TaskPoll(request)::run));
     // A worker that is full or stopping leaves the work that its settlements release to others.
     if (request.limit() == 0 && !request.settlements().isEmpty()) {
       announceNow(request.queue());
@@ -241,7 +292,8 @@ public final class PostgresTasks implements TaskStore {
   @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
     boolean resolved =
-        session.readCommitted("change a task", c -> TaskRows.resolve(c, seen, resolution, note));
+        session.readCommitted(
+            "change a task", barrier.change(c -> TaskRows.resolve(c, seen, resolution, note)));
     if (resolved) {
       announceNow(seen.queue());
     }

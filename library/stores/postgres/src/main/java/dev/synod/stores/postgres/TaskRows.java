@@ -48,10 +48,12 @@ final class TaskRows {
   private static final String QUEUE = "convert_from(?, 'UTF8')";
 
   private static final String FIND = SELECT + "synod_task_find(" + QUEUE + ", ?)";
-  private static final String ADD = "select synod_task_add(" + QUEUE + ", ?, ?, ?, ?)";
+  private static final String ON_SERVER = " where " + TaskSequences.SERVER + " = ?";
+  private static final String ADD = "select synod_task_add(" + QUEUE + ", ?, ?, ?, ?)" + ON_SERVER;
   private static final String ADD_ALL =
       "select synod_task_add(q, id, key, payload, delay)"
-          + " from unnest(?::text[], ?, ?, ?, ?) r(q, id, key, payload, delay)";
+          + " from unnest(?::text[], ?, ?, ?, ?) r(q, id, key, payload, delay)"
+          + ON_SERVER;
 
   private static final String CLAIMED = " where queue = " + QUEUE + " and id = ? and token = ?";
   private static final String ANNOTATE =
@@ -65,12 +67,17 @@ final class TaskRows {
   private TaskRows() {}
 
   /** Returns for each task the ID of the transaction that added it, or 0 for a duplicate. */
-  static List<Long> add(Connection connection, List<NewTask> tasks) throws SQLException {
+  static List<Long> add(Connection connection, List<NewTask> tasks, TaskSequences sequences)
+      throws SQLException {
     if (tasks.size() == 1) {
       NewTask task = tasks.getFirst();
       byte[] payload = task.payload().toArray();
-      return Sql.numbers(
-          connection, ADD, task.queue(), task.id(), task.key(), payload, micros(task.delay()));
+      long delay = micros(task.delay());
+      return sequences.checked(
+          connection,
+          server ->
+              Sql.numbers(
+                  connection, ADD, task.queue(), task.id(), task.key(), payload, delay, server));
     }
     List<Long> transactions = new ArrayList<>();
     while (transactions.size() < tasks.size()) {
@@ -80,12 +87,14 @@ final class TaskRows {
       while (end < tasks.size() && end - start < MAX_BATCH_TASKS && bytes < MAX_BATCH_BYTES) {
         bytes += tasks.get(end++).payload().size();
       }
-      addBatch(connection, tasks.subList(start, end), transactions);
+      List<NewTask> batch = tasks.subList(start, end);
+      transactions.addAll(
+          sequences.checked(connection, server -> addBatch(connection, batch, server)));
     }
     return transactions;
   }
 
-  private static void addBatch(Connection connection, List<NewTask> tasks, List<Long> transactions)
+  private static List<Long> addBatch(Connection connection, List<NewTask> tasks, long server)
       throws SQLException {
     try (PreparedStatement insert = connection.prepareStatement(ADD_ALL)) {
       insert.setObject(1, tasks.stream().map(NewTask::queue).toArray(String[]::new));
@@ -93,11 +102,14 @@ final class TaskRows {
       setByteArrays(insert, 3, tasks.stream().map(TaskRows::key));
       setByteArrays(insert, 4, tasks.stream().map(task -> task.payload().toArray()));
       insert.setObject(5, tasks.stream().mapToLong(task -> micros(task.delay())).toArray());
+      insert.setLong(6, server);
+      List<Long> transactions = new ArrayList<>();
       try (ResultSet rows = insert.executeQuery()) {
         while (rows.next()) {
           transactions.add(rows.getLong(1));
         }
       }
+      return transactions;
     }
   }
 

@@ -7,3 +7,11 @@ databaseChangeLog:
       changes:
         - sqlFile:
             path: db/synod/tasks/postgresql/R__synod_tasks.sql
+  - changeSet:
+      id: task-sequences
+      author: synod
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/postgresql/R__synod_tasks_sequences.sql
+            splitStatements: false

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -151,6 +152,23 @@ public final class PostgresEngine implements AutoCloseable {
       throw new UncheckedIOException(failure);
     }
     server = start(port);
+  }
+
+  /** Starts a streaming standby from a copy of the files, for which this server is restarted. */
+  PostgresEngine standby() throws IOException {
+    kill();
+    Path copy = Files.createTempDirectory("synod-postgres");
+    try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(folder.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    killAndRestart();
+    Files.createFile(copy.resolve("data/standby.signal"));
+    Files.writeString(
+        copy.resolve("data/postgresql.auto.conf"),
+        "primary_conninfo = 'host=127.0.0.1 user=postgres port=" + port() + "'\n");
+    return new PostgresEngine(copy, settings);
   }
 
   /** Makes the primary of a standby. */

@@ -32,19 +32,30 @@ class PostgresTaskMigrationTest {
   private static final Path MIGRATION =
       Path.of("src/main/resources/db/synod/tasks/postgresql/R__synod_tasks.sql");
 
-  /** After a change of {@code tasks.sql}, run this test with {@code -Dsynod.write=true}. */
+  /** Both are released. An older instance would undo a change of the functions when it starts. */
   @Test
   void theMigrationIsGeneratedFromTheScript() throws IOException {
     String text =
         "-- Generated from tasks.sql by PostgresTaskMigrationTest. Do not edit.\n"
             + "set local lock_timeout = '2s';\n\n"
-            + PostgresTaskSchema.script()
+            + PostgresSchema.withPlainLiterals(PostgresTaskSchema.source())
             + "\n"
             + PostgresMigrationTest.BIND.replace("''synod_''", "''synod_task_''");
-    if (Boolean.getBoolean("synod.write")) {
-      Files.writeString(MIGRATION, text);
-    }
     assertThat(Files.readString(MIGRATION)).isEqualTo(text);
+  }
+
+  /** After a change of the script, run this test with {@code -Dsynod.write=true}. */
+  @Test
+  void theMigrationOfTheTriggersIsGeneratedFromTheirScript() throws IOException {
+    Path migration = MIGRATION.resolveSibling("R__synod_tasks_sequences.sql");
+    String text =
+        "-- Generated from task-sequences.sql by PostgresTaskMigrationTest. Do not edit.\n"
+            + "set local lock_timeout = '2s';\n\n"
+            + PostgresSchema.withPlainLiterals(PostgresTaskSchema.triggers());
+    if (Boolean.getBoolean("synod.write")) {
+      Files.writeString(migration, text);
+    }
+    assertThat(Files.readString(migration)).isEqualTo(text);
   }
 
   @ParameterizedTest
@@ -67,6 +78,12 @@ class PostgresTaskMigrationTest {
     Schema app = Schema.named("app");
     PostgresTaskSchema.create(database, app); // The role could not run any DDL.
     exercise(database, app);
+    try (PostgresTasks store = PostgresTasks.over(database, app)) {
+      store.transaction(connection -> store.add(connection, List.of(TaskDatabase.task("q", "a"))));
+      assertThat(TaskDatabase.poll(store, "q", 1).claimed().getFirst().lease().token())
+          .as("a token from the clock")
+          .isGreaterThan(1L << 50);
+    }
   }
 
   @Test

@@ -1,0 +1,49 @@
+-- Generated from task-sequences.sql by PostgresTaskMigrationTest. Do not edit.
+set local lock_timeout = '2s';
+
+-- Keeps the sequences of synod_task at the server's clock, in microseconds. A lagging standby, a
+-- backup and a logical replica all have sequences that are behind the numbers already issued, but
+-- their clocks are not. Run this script after the one that creates the table, as the table's owner.
+--
+-- Triggers also cover the instances of earlier versions, which replace changed functions with their
+-- own when they start.
+
+-- The triggers of a role without these privileges would make every write fail.
+do '
+begin
+  if not (select bool_and(has_sequence_privilege(
+      pg_get_serial_sequence(pg_typeof(null::synod_task)::text, name), ''update''))
+    from unnest(array[''seq'', ''token'']) name) then
+    raise insufficient_privilege using message = ''must be owner of the task table'';
+  end if;
+end ';
+
+-- The arguments are a column, and the microseconds by which its sequence may trail the clock. That
+-- margin exceeds the numbers that running statements can take between nextval and setval.
+create or replace function synod_task_advance() returns trigger
+language plpgsql volatile security definer set search_path = pg_catalog, pg_temp as '
+declare
+  numbers regclass := pg_get_serial_sequence(tg_relid::regclass::text, tg_argv[0]);
+  clock bigint := date_part(''epoch'', clock_timestamp()) * 1000000;
+  lowest bigint := clock - tg_argv[1]::bigint;
+begin
+  if nextval(numbers) < lowest then
+    begin
+      -- Without the lock, a slower session could set the sequence back.
+      perform pg_advisory_xact_lock(1398361679, numbers::oid::integer);
+      if nextval(numbers) < lowest then
+        perform setval(numbers, clock);
+      end if;
+      -- Rolling back the block releases the lock at once, and does not undo setval.
+      raise sqlstate ''SYNRB'';
+    exception when sqlstate ''SYNRB'' then
+      null;
+    end;
+  end if;
+  return null;
+end ';
+
+create or replace trigger "synod_task_advance_seq" before insert on synod_task
+  for each statement execute function synod_task_advance('seq', 100000);
+create or replace trigger "synod_task_advance_token" before update of token on synod_task
+  for each statement execute function synod_task_advance('token', 2000);

@@ -21,10 +21,16 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Data that a released version wrote, see {@link StoredData}, are all there, and in force. */
 public interface StoredDataContract extends StoreUnderTest {
+
+  /** Whether the release stored a description with each request. */
+  default boolean describesRequests() {
+    return false;
+  }
 
   private Leases leases() {
     return Leases.over(store(), new JvmHost());
@@ -80,10 +86,12 @@ public interface StoredDataContract extends StoreUnderTest {
   }
 
   @Test
-  default void anUnresolvedRequestHasNoDescriptionAndCanBeMarkedAsDone() throws Exception {
+  default void anUnresolvedRequestKeepsItsDescriptionAndCanBeMarkedAsDone() throws Exception {
     Reconciliation reconciliation = StoredData.idempotency(leases()).reconciliation();
     Reconciliation.Summary unresolved = reconciliation.summarize("", 100);
-    assertThat(unresolved.descriptions()).isEmpty();
+    assertThat(unresolved.descriptions().values())
+        .extracting(description -> description.key().value())
+        .isEqualTo(describesRequests() ? List.of("unresolved") : List.of());
     assertThat(reconciliation.markDone(unresolved.page().cases().getFirst())).isTrue();
     assertThat(repeated("unresolved")).isEqualTo(new Outcome.ResultNotKept<>(0));
   }

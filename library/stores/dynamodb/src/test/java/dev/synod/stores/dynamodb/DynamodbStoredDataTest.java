@@ -49,10 +49,14 @@ class DynamodbStoredDataTest {
   class Format1 implements StoredDataContract, StoredTransactionsContract {
     private DynamodbStore store;
 
+    String recording() {
+      return "format-1.tsv";
+    }
+
     @BeforeEach
     void restore() throws IOException {
       Settings settings = Dynalite.newNamespace();
-      try (InputStream file = getClass().getResourceAsStream("format-1.tsv")) {
+      try (InputStream file = getClass().getResourceAsStream(recording())) {
         new String(file.readAllBytes(), StandardCharsets.UTF_8)
             .replace("namespace S stored", "namespace S " + settings.namespace())
             .lines()
@@ -75,6 +79,19 @@ class DynamodbStoredDataTest {
     @Override
     public void tick() {
       wire.pass(Duration.ofMinutes(2));
+    }
+  }
+
+  @Nested
+  class Release43871858 extends Format1 {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.tsv";
     }
   }
 

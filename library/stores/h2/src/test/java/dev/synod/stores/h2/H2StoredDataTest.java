@@ -4,6 +4,7 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
@@ -61,9 +62,13 @@ class H2StoredDataTest {
   class Format1 implements StoredDataContract {
     private H2Store store;
 
+    String recording() {
+      return "format-1.mv.db.gz";
+    }
+
     @BeforeEach
     void open() throws IOException {
-      load("format-1.mv.db.gz");
+      load(recording());
       store = H2Store.open(folder.resolve("store"), Durability.PROCESS_CRASH);
     }
 
@@ -83,6 +88,20 @@ class H2StoredDataTest {
   }
 
   @Nested
+  class Release43871858 extends Format1 implements StoredTransactionsContract {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.mv.db.gz";
+    }
+  }
+
+  /** What commit 43871858 writes. */
+  @Nested
   class Tasks1 implements StoredTasksContract {
     private H2Store store;
     private TaskStore tasks;
@@ -90,9 +109,12 @@ class H2StoredDataTest {
     @BeforeEach
     void open() throws IOException {
       load("tasks-1.mv.db.gz");
+      upgrade();
       store = H2Store.over(database(), Durability.PROCESS_CRASH, Schema.DEFAULT);
       tasks = H2Tasks.over(database());
     }
+
+    void upgrade() {}
 
     @AfterEach
     void close() {
@@ -111,11 +133,23 @@ class H2StoredDataTest {
     }
   }
 
+  @Nested
+  class Tasks1AfterTheScripts extends Tasks1 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  private void createSchemas() {
+    H2Store.createSchema(database(), Schema.DEFAULT);
+    H2Tasks.createSchema(database());
+  }
+
   @Test
   @Tag("recording")
   void recordTheTasksOfThisVersion() throws Exception {
-    H2Store.createSchema(database(), Schema.DEFAULT);
-    H2Tasks.createSchema(database());
+    createSchemas();
     try (H2Store store = H2Store.over(database(), Durability.PROCESS_CRASH, Schema.DEFAULT);
         TaskStore tasks = H2Tasks.over(database());
         Connection connection = database().getConnection()) {

@@ -4,6 +4,7 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
@@ -55,9 +56,13 @@ class MariadbStoredDataTest {
   class Format1 implements StoredDataContract {
     private MariadbStore store;
 
+    String recording() {
+      return "format-1.sql";
+    }
+
     @BeforeEach
     void open() throws IOException, SQLException {
-      load("format-1.sql");
+      load(recording());
       upgrade();
       store = MariadbStore.over(connections);
     }
@@ -87,6 +92,28 @@ class MariadbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release43871858 extends Format1 implements StoredTransactionsContract {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.sql";
+    }
+  }
+
+  @Nested
+  class Release43871858AfterTheScript extends Release43871858 {
+    @Override
+    void upgrade() {
+      MariadbStore.createSchema(connections);
+    }
+  }
+
+  /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
     private MariadbStore store;

@@ -36,10 +36,14 @@ class MongodbStoredDataTest {
   class Format1 implements StoredDataContract, StoredTransactionsContract, OnMongodb {
     private MongodbStore store;
 
+    String recording() {
+      return "format-1.jsonl";
+    }
+
     @BeforeEach
     void restore() throws IOException {
       documents.deleteMany(Filters.empty());
-      try (InputStream file = getClass().getResourceAsStream("format-1.jsonl")) {
+      try (InputStream file = getClass().getResourceAsStream(recording())) {
         String lines = new String(file.readAllBytes(), StandardCharsets.UTF_8);
         documents.insertMany(lines.lines().map(Document::parse).toList());
       }
@@ -50,6 +54,19 @@ class MongodbStoredDataTest {
     @Override
     public CoordinationStore store() {
       return store;
+    }
+  }
+
+  @Nested
+  class Release43871858 extends Format1 {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.jsonl";
     }
   }
 

@@ -1,9 +1,12 @@
 package dev.synod.stores.postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
+import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
 import java.io.IOException;
@@ -35,9 +38,13 @@ class PostgresStoredDataTest {
   }
 
   private void load(String dump) throws IOException {
+    PostgresEngine.execute(connections, read(dump));
+  }
+
+  private static String read(String dump) throws IOException {
     try (InputStream script = PostgresStoredDataTest.class.getResourceAsStream(dump)) {
       byte[] text = Objects.requireNonNull(script).readAllBytes();
-      PostgresEngine.execute(connections, new String(text, StandardCharsets.UTF_8));
+      return new String(text, StandardCharsets.UTF_8);
     }
   }
 
@@ -45,9 +52,13 @@ class PostgresStoredDataTest {
   class Format1 implements StoredDataContract {
     private PostgresStore store;
 
+    String recording() {
+      return "format-1.sql";
+    }
+
     @BeforeEach
     void open() throws IOException {
-      load("format-1.sql");
+      load(recording());
       upgrade();
       store = PostgresStore.over(connections, PostgresOptions.DEFAULT);
     }
@@ -77,6 +88,28 @@ class PostgresStoredDataTest {
     }
   }
 
+  @Nested
+  class Release43871858 extends Format1 implements StoredTransactionsContract {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.sql";
+    }
+  }
+
+  @Nested
+  class Release43871858AfterTheScript extends Release43871858 {
+    @Override
+    void upgrade() {
+      PostgresSchema.create(connections);
+    }
+  }
+
+  /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
     private PostgresStore store;
@@ -115,6 +148,13 @@ class PostgresStoredDataTest {
     void upgrade() {
       createSchemas();
     }
+  }
+
+  /** A released instance replaces the functions that differ from its own whenever it starts. */
+  @Test
+  void theReleasedTaskFunctionsAreUnchanged() throws IOException {
+    assertThat(read("tasks-1.sql"))
+        .contains(PostgresSchema.withPlainLiterals(PostgresTaskSchema.source()));
   }
 
   private void createSchemas() {

@@ -2,6 +2,7 @@ package dev.synod.stores.redis;
 
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.store.CoordinationStore;
 import io.lettuce.core.RestoreArgs;
 import io.lettuce.core.ScriptOutputType;
@@ -46,9 +47,13 @@ class RedisStoredDataTest {
   class Format1 implements StoredDataContract {
     private RedisStore store;
 
+    String recording() {
+      return "format-1.txt";
+    }
+
     @BeforeEach
     void open() throws IOException {
-      try (InputStream file = RedisStoredDataTest.class.getResourceAsStream("format-1.txt")) {
+      try (InputStream file = RedisStoredDataTest.class.getResourceAsStream(recording())) {
         byte[] text = Objects.requireNonNull(file).readAllBytes();
         RedisEngine.shared().operate(c -> restore(c, new String(text, StandardCharsets.UTF_8)));
       }
@@ -77,6 +82,19 @@ class RedisStoredDataTest {
     /** The server's time passes by itself. */
     @Override
     public void tick() {}
+  }
+
+  @Nested
+  class Release43871858 extends Format1 implements StoredTransactionsContract {
+    @Override
+    public boolean describesRequests() {
+      return true;
+    }
+
+    @Override
+    String recording() {
+      return "format-1-43871858.txt";
+    }
   }
 
   @Test

@@ -53,6 +53,16 @@ public final class Broker {
       listeners=PLAINTEXT://127.0.0.1:%1$d
       """;
 
+  /** A broker that cannot register in time exits, which a loaded machine must not cause. */
+  private static final String PATIENT =
+      """
+      initial.broker.registration.timeout.ms=3600000
+      broker.session.timeout.ms=3600000
+      replica.lag.time.max.ms=3600000
+      broker.heartbeat.interval.ms=1000
+      controller.quorum.fetch.timeout.ms=2000
+      """;
+
   private static Broker shared;
 
   private final Path folder;
@@ -86,10 +96,13 @@ public final class Broker {
   }
 
   /** Starts brokers 1 and 2 of a new cluster, which never notices that a broker hangs. */
-  static List<Broker> pair() throws IOException {
-    String settings =
-        SETTINGS + "broker.session.timeout.ms=3600000\nreplica.lag.time.max.ms=3600000\n";
+  static List<Broker> pair() throws Exception {
+    String settings = SETTINGS + PATIENT;
     Broker first = new Broker(FIRST + settings, OptionalInt.empty());
+    // The second broker could otherwise select a port that the first has not bound yet.
+    try (Admin admin = first.admin()) {
+      admin.describeCluster().nodes().get();
+    }
     return List.of(first, new Broker(SECOND + settings, OptionalInt.of(first.controllerPort)));
   }
 

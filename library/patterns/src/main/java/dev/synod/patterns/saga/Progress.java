@@ -53,13 +53,14 @@ record Progress(
    * @param number from 1
    * @param failed whether the next one begins after a pause, in any process
    * @param handedOver whether the next one needs a process that knows all of the data
+   * @param crashes the number of consecutive attempts whose lease has expired
    */
-  record Attempt(int number, boolean failed, boolean handedOver) {
+  record Attempt(int number, boolean failed, boolean handedOver, int crashes) {
 
-    static final Attempt FIRST = new Attempt(1, false, false);
+    static final Attempt FIRST = new Attempt(1, false, false, 0);
 
     Attempt next() {
-      return new Attempt(number + 1, false, false);
+      return new Attempt(number + 1, false, false, 0);
     }
   }
 
@@ -254,12 +255,12 @@ record Progress(
 
   /** After a failed attempt of this step. */
   Progress postponed() {
-    return with(texts.with(new Attempt(attempt().number(), true, false)));
+    return with(texts.with(new Attempt(attempt().number(), true, false, 0)));
   }
 
   /** After an attempt whose result would have lost data of another version. */
   Progress handedOver(String why) {
-    return because(why).with(texts.with(new Attempt(attempt().number(), true, true)));
+    return because(why).with(texts.with(new Attempt(attempt().number(), true, true, 0)));
   }
 
   Progress with(StoredTexts others) {

@@ -26,6 +26,11 @@ final class SagaEvents {
     }
   }
 
+  /** An attempt has left no result and no exception. */
+  void unfinished(String step, String reason) {
+    leases.observer().happened(new TransactionEvent.StepFailed(saga, step, reason));
+  }
+
   /** The saga has finished or was parked. */
   void ended(Progress last) {
     long nanos = leases.host().nanoTime() - began;

@@ -202,9 +202,12 @@ final class SagaRunner<T> {
    * @throws StoreException if the outcome is unknown
    */
   Optional<Entry> replace(Entry entry, Progress next) {
+    return replace(entry, put(limits(), options, next));
+  }
+
+  Optional<Entry> replace(Entry entry, Mutation.Put put) {
     Guard guard = new Guard.Revision(entry.revision());
-    Operation operation =
-        new Operation(entry.key(), leases.nonce(), guard, put(limits(), options, next));
+    Operation operation = new Operation(entry.key(), leases.nonce(), guard, put);
     return switch (leases.settle(operation, leases.deadline())) {
       case Result.Applied(Entry written) -> Optional.of(written);
       case Result.Refused refused -> Optional.empty();
@@ -298,6 +301,11 @@ final class SagaRunner<T> {
       Migration.checkLaterSteps(left, lastToUndo(leases, left), saga);
     }
     T data = saga.codec().decode(next.data(), next.version());
+    CrashLoop crashes = new CrashLoop(this, entry, found);
+    if (crashes.prevents(next)) {
+      return Optional.empty();
+    }
+    next = crashes.counted(next);
     codecWarning.check(saga, next);
     String id = entry.key().substring(prefix().length());
     Claim claim = claim(id, next, new Guard.Revision(entry.revision()));

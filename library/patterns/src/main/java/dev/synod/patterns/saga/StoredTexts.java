@@ -39,6 +39,7 @@ record StoredTexts(
   private static final Pattern ATTEMPT = Pattern.compile("attempt ([1-9][0-9]{0,8})( failed)?");
   private static final Pattern BEFORE = Pattern.compile("after revision ([1-9][0-9]{0,18})");
 
+  private static final Pattern CRASHES = Pattern.compile("crashes ([1-9])");
   private static final String HANDED_OVER = "handed over";
 
   /** The texts of a new saga. */
@@ -104,6 +105,9 @@ record StoredTexts(
     if (!attempt.equals(Attempt.FIRST)) {
       all.add("attempt " + attempt.number() + (attempt.failed() ? " failed" : ""));
     }
+    if (attempt.crashes() > 0) {
+      all.add("crashes " + attempt.crashes());
+    }
     if (attempt.handedOver()) {
       all.add(HANDED_OVER);
     }
@@ -125,7 +129,9 @@ record StoredTexts(
       if (tried.matches()) {
         boolean failed = tried.group(2) != null;
         int number = Integer.parseInt(tried.group(1));
-        attempt = new Attempt(number, failed, failed && all.contains(HANDED_OVER));
+        // Earlier releases carry the count over to later steps.
+        int crashes = Math.min(number, crashes(all));
+        attempt = new Attempt(number, failed, failed && all.contains(HANDED_OVER), crashes);
       } else if (reused.matches()) {
         before = Long.parseLong(reused.group(1));
       } else if (entry.matches()) {
@@ -134,10 +140,19 @@ record StoredTexts(
             URLDecoder.decode(entry.group(2), StandardCharsets.UTF_8));
       } else if (more.isPresent()) {
         waits = more.get();
-      } else if (!text.equals(HANDED_OVER)) {
+      } else if (!text.equals(HANDED_OVER) && !CRASHES.matcher(text).matches()) {
         interventions.add(text);
       }
     }
     return new StoredTexts(interventions, attempt, before, context, waits);
+  }
+
+  private static int crashes(List<String> all) {
+    return all.stream()
+        .map(CRASHES::matcher)
+        .filter(Matcher::matches)
+        .mapToInt(count -> Integer.parseInt(count.group(1)))
+        .findFirst()
+        .orElse(0);
   }
 }

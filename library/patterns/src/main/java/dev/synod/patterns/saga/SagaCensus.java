@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class SagaCensus {
   private final Leases leases;
   private final Definitions<?> definitions;
   private final String name;
-  private final Map<String, Declined> declined = new ConcurrentSkipListMap<>();
+  private final Map<String, Declined> declined = new ConcurrentHashMap<>();
   private volatile @Nullable List<StrandedSagas> result;
 
   /** Guards the remaining fields, since one definition can have several recoveries. */
@@ -168,11 +168,12 @@ final class SagaCensus {
   }
 
   private void finish(StrandedTally counts) {
-    declined.forEach((key, task) -> {
-      if (task.revision() == 0) {
-        counts.add(key, new Cause("", false, "not started, because " + task.reason()), true);
-      }
-    });
+    new TreeMap<>(declined)
+        .forEach((key, task) -> {
+          if (task.revision() == 0) {
+            counts.add(key, new Cause("", false, "not started, because " + task.reason()), true);
+          }
+        });
     tally = null;
     finishedAt = leases.host().nanoTime();
     reportReadAt = finishedAt;

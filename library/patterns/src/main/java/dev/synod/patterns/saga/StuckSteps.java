@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +28,7 @@ final class StuckSteps {
   private final String saga;
   private final List<Stuck> stuck = new CopyOnWriteArrayList<>();
   private final AtomicLong calls = new AtomicLong();
-  private final Map<Long, Running> running = new ConcurrentSkipListMap<>();
+  private final Map<Long, Running> running = new ConcurrentHashMap<>();
   private volatile @Nullable Long remindedAt;
 
   private record Running(Call call, Host.Task thread, long began) {}
@@ -124,7 +125,7 @@ final class StuckSteps {
 
   /** Notices the calls that have run for a minute, because the default timeout is a whole day. */
   void reportSlow() {
-    for (Running step : running.values()) {
+    for (Running step : new TreeMap<>(running).values()) {
       long now = host.nanoTime();
       Call call = step.call();
       if (call.slow == null && now - step.began() >= SLOW_NANOS) {
@@ -143,7 +144,7 @@ final class StuckSteps {
   List<TaskProblem> problems() {
     List<TaskProblem> found = new ArrayList<>();
     stuck.forEach(step -> found.add(problem(Kind.STUCK, step.call(), step.since(), step.reason())));
-    for (Running step : running.values()) {
+    for (Running step : new TreeMap<>(running).values()) {
       String slow = step.call().slow;
       if (slow != null) {
         found.add(problem(Kind.SLOW, step.call(), step.began() + SLOW_NANOS, slow));

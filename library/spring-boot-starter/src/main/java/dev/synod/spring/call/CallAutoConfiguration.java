@@ -1,5 +1,6 @@
 package dev.synod.spring.call;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.call.CallsBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
@@ -36,7 +37,6 @@ public final class CallAutoConfiguration {
       ObjectProvider<MeterRegistry> meters,
       ObjectProvider<ObservationRegistry> observations,
       Environment environment) {
-    ServiceSettings.rejectUnknownKeys(environment);
     Map<String, Further> further =
         Binder.get(environment)
             .bind("synod.calls", Bindable.mapOf(String.class, Further.class))
@@ -52,7 +52,8 @@ public final class CallAutoConfiguration {
    * Further settings of a service. They are not components of {@link CallProperties.Service}, since
    * programs may call that record's constructor.
    */
-  record Further(
+  @Internal
+  public record Further(
       @DefaultValue("false") boolean inOwnThreads,
       @DefaultValue("false") boolean clientRetriesDisabled) {
 

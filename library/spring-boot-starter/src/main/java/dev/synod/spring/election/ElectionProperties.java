@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     elected until the lease expires.
  * @param scanPeriod Maximum interval between a candidate's checks for a leader.
  */
-@ConfigurationProperties(prefix = "synod.election", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.election")
 public record ElectionProperties(
     @DefaultValue("leader") String name,
     @DefaultValue("15s") Duration lease,

@@ -24,7 +24,7 @@ import org.springframework.util.unit.DataSize;
  * @param waitTimeout How long a duplicate request waits for the original request before it is
  *     rejected with status 409. By default, it does not wait.
  */
-@ConfigurationProperties(prefix = "synod.idempotency", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.idempotency")
 public record IdempotencyProperties(
     @DefaultValue("1d") Duration retention,
     @DefaultValue("30s") Duration lease,

@@ -11,6 +11,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param properties Producer settings that replace those from spring.kafka for the outbox only. An
  *     empty value removes a setting.
  */
-@ConfigurationProperties(prefix = "synod.kafka", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.kafka")
 public record OutboxProperties(
     @DefaultValue("true") boolean enabled, @DefaultValue Map<String, String> properties) {}

@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param checkSnapshot Whether to roll back a transaction at REPEATABLE READ or above if its
  *     snapshot does not include the changes of the previous lock holder.
  */
-@ConfigurationProperties(prefix = "synod.lock", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.lock")
 public record LockProperties(
     @DefaultValue("correctness") Purpose purpose, @DefaultValue("true") boolean checkSnapshot) {
 

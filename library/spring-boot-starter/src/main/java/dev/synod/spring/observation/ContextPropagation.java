@@ -15,8 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.DisposableBean;
 
@@ -31,6 +35,8 @@ import org.springframework.beans.factory.DisposableBean;
 @Internal
 public final class ContextPropagation implements DiagnosticContext {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ContextPropagation.class);
+  private static final List<String> TRACE_KEYS = List.of("traceId", "spanId");
   private static final String MDC_KEY = "m.";
   private static final String HEADER = "t.";
 
@@ -44,11 +50,35 @@ public final class ContextPropagation implements DiagnosticContext {
     private final boolean forSagas;
     private final boolean forTasks;
 
-    Settings(Supplier<ObservationRegistry> observations, boolean forSagas, boolean forTasks) {
+    /** Whether the application has chosen what sagas store, or has been warned. */
+    private final AtomicBoolean informed;
+
+    Settings(
+        Supplier<ObservationRegistry> observations, @Nullable Boolean forSagas, boolean forTasks) {
       this.observations = observations;
-      this.forSagas = forSagas;
+      this.forSagas = forSagas == null || forSagas;
+      this.informed = new AtomicBoolean(forSagas != null);
       this.forTasks = forTasks;
       RUNNING.addFirst(this);
+    }
+
+    /**
+     * Earlier releases stored no MDC with sagas, so an upgrade must not begin to do so silently.
+     */
+    private void disclose(Map<String, String> context) {
+      if (informed.get()) {
+        return;
+      }
+      List<String> keys =
+          withPrefix(MDC_KEY, context).keySet().stream()
+              .filter(key -> !TRACE_KEYS.contains(key))
+              .toList();
+      if (!keys.isEmpty() && informed.compareAndSet(false, true)) {
+        LOG.warn(
+            "Running sagas store the MDC entries {} in plain text. Set synod.saga.store-context to"
+                + " false to prevent this, or to true to accept it.",
+            keys);
+      }
     }
 
     @Override
@@ -63,7 +93,9 @@ public final class ContextPropagation implements DiagnosticContext {
 
   @Override
   public Map<String, String> capture(String saga) {
-    return send("synod.saga.start", saga, settings -> settings.forSagas);
+    Map<String, String> context = send("synod.saga.start", saga, settings -> settings.forSagas);
+    settings().ifPresent(settings -> settings.disclose(context));
+    return context;
   }
 
   /** The starts and signals of a saga are tasks, but the setting for sagas applies to them. */

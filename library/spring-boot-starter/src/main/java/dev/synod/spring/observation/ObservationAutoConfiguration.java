@@ -62,7 +62,7 @@ public final class ObservationAutoConfiguration {
     return new ContextPropagation.Settings(
         SingletonSupplier.of(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP))
             ::obtain,
-        environment.getProperty("synod.saga.store-context", Boolean.class, true),
+        environment.getProperty("synod.saga.store-context", Boolean.class),
         environment.getProperty("synod.tasks.store-context", Boolean.class, true));
   }
 

@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param storeContext Whether to store the MDC and the trace context with a running saga, for steps
  *     that run on another thread or instance.
  */
-@ConfigurationProperties(prefix = "synod.saga", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.saga")
 public record SagaProperties(
     @DefaultValue("30s") Duration lease,
     @DefaultValue("10s") Duration recoverEvery,

@@ -31,7 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param existingEntries How to handle entries in the default schema when `synod.store.schema` is
  *     first set: fail at startup, copy them, or ignore them.
  */
-@ConfigurationProperties(prefix = "synod.store", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.store")
 public record StoreProperties(
     @Nullable String url,
     @Nullable Path file,

@@ -6,9 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Rejects combinations of {@code synod.store.*} in which a setting would have no effect. */
+/** Reports combinations of {@code synod.store.*} in which a setting would have no effect. */
 final class StoreSettings {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoreSettings.class);
 
   private StoreSettings() {}
 
@@ -29,7 +33,7 @@ final class StoreSettings {
 
   static void check(StoreProperties properties, boolean hasDataSource) {
     List<String> locations = locations(properties);
-    if (locations.size() > 1) {
+    if (locations.size() > 1 && properties.dataSource() != null) {
       throw new StartRefusedException(
           String.join(" and ", locations) + " are mutually exclusive.",
           "Set only one of these properties.",
@@ -49,7 +53,12 @@ final class StoreSettings {
           null);
     }
     Path file = properties.file();
-    if (file != null && !properties.createSchema() && !Files.exists(Path.of(file + ".mv.db"))) {
+    if (file != null && properties.url() != null) {
+      // A profile can add a URL, but cannot remove the file of the default configuration.
+      LOG.warn("Ignoring synod.store.file, because synod.store.url is set");
+    } else if (file != null
+        && !properties.createSchema()
+        && !Files.exists(Path.of(file + ".mv.db"))) {
       throw new StartRefusedException(
           "synod.store.create-schema is false, but the file %s.mv.db does not exist."
               .formatted(file),
@@ -80,13 +89,13 @@ final class StoreSettings {
         properties.url() == null
             ? "remove synod.store.namespace"
             : "set synod.store.schema to the schema that contains them";
-    throw new StartRefusedException(
-        ("synod.store.namespace is '%s', but a namespace does not separate applications in a"
-                + " database. They would share locks, leaders and stored responses.")
-            .formatted(namespace),
-        ("To isolate the application, set synod.store.schema=%s. If no other application uses its"
-                + " tables, %s; the stored data stays in place.")
-            .formatted(namespace, keep),
-        null);
+    LOG.warn(
+        "synod.store.namespace is '{}', but a namespace does not separate applications in a"
+            + " database. All applications that use these tables share their locks, leaders, sagas,"
+            + " tasks and stored responses. To isolate this one, set synod.store.schema={}. If no"
+            + " other application uses its tables, {}; the stored data stays in place.",
+        namespace,
+        namespace,
+        keep);
   }
 }

@@ -27,7 +27,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retention How long a finished task is stored. Its ID cannot be reused during this time.
  * @param queues Options of individual queues, by queue name.
  */
-@ConfigurationProperties(prefix = "synod.tasks", ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = "synod.tasks")
 public record TaskProperties(
     @DefaultValue("true") boolean workersEnabled,
     @DefaultValue("true") boolean notifications,

@@ -18,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -101,15 +99,6 @@ class CallAutoConfigurationTest {
                           "", new IllegalStateException(new IOException("unexpected token")))))
               .isOne();
         });
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"synod.calls.stock.max-retry-attempts", "synod.store.shema", "synod.saga.leas"})
-  void anUnknownSettingFailsTheStartup(String key) {
-    Applications.bare()
-        .withPropertyValues(key + "=5")
-        .run(application -> assertThat(application).getFailure().hasStackTraceContaining(key));
   }
 
   @Test

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -63,9 +66,28 @@ class SchemaTest {
   }
 
   @Test
-  void schemasSeparateServicesAndANamespaceAloneFailsAtStartup() {
-    assertRefused(service("namespace=billing"), "does not separate applications");
-    assertRefused(service("namespace=billing", "schema=public"), "does not separate applications");
+  @ExtendWith(OutputCaptureExtension.class)
+  void aNamespaceInADatabaseIsReportedAndHidesNoEntries(CapturedOutput log) {
+    service().run(application -> store(application).apply(claim("saga")));
+
+    service("namespace=billing")
+        .run(application -> assertThat(store(application).read("saga")).isPresent());
+    service("namespace=shipping", "schema=public")
+        .run(application -> assertThat(store(application).read("saga")).isPresent());
+
+    assertThat(log).contains("does not separate applications", "schema=billing", "schema=shipping");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aUrlOverridesTheFileOfAnotherProfile(CapturedOutput log) {
+    assertRefused(service("file=missing", "create-schema=false", "url=other://a"), "other://a");
+
+    assertThat(log).contains("Ignoring synod.store.file");
+  }
+
+  @Test
+  void schemasSeparateServices() {
     for (String name : List.of("billing", "shipping")) {
       service("namespace=" + name, "schema=" + name)
           .run(application -> store(application).apply(claim("leader")));

@@ -1,0 +1,146 @@
+package dev.synod.spring.property;
+
+import dev.synod.spring.call.CallAutoConfiguration;
+import dev.synod.spring.call.CallProperties;
+import dev.synod.spring.election.ElectionProperties;
+import dev.synod.spring.idempotency.IdempotencyProperties;
+import dev.synod.spring.kafka.OutboxProperties;
+import dev.synod.spring.lock.LockProperties;
+import dev.synod.spring.operation.OperationProperties;
+import dev.synod.spring.saga.SagaProperties;
+import dev.synod.spring.store.StoreProperties;
+import dev.synod.spring.task.TaskProperties;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.core.annotation.MergedAnnotations;
+
+/**
+ * The name of a property that this version binds.
+ *
+ * @param elements in dashed form, with {@code *} for a map key or a list index
+ */
+record KnownProperty(List<String> elements) {
+
+  private static final String ANY = "*";
+
+  /** Listed instead of looked up as beans, because a disabled feature has no bean. */
+  private static final List<Class<?>> TYPES =
+      List.of(
+          CallProperties.class,
+          ElectionProperties.class,
+          IdempotencyProperties.class,
+          LockProperties.class,
+          OperationProperties.class,
+          OutboxProperties.class,
+          SagaProperties.class,
+          StoreProperties.class,
+          TaskProperties.class);
+
+  static List<KnownProperty> all() {
+    List<KnownProperty> all = new ArrayList<>();
+    for (Class<?> type : TYPES) {
+      add(
+          all,
+          MergedAnnotations.from(type).get(ConfigurationProperties.class).getString("prefix"),
+          type);
+    }
+    add(all, "synod.calls." + ANY, CallAutoConfiguration.Further.class);
+    return all;
+  }
+
+  private static void add(List<KnownProperty> all, String name, Type type) {
+    if (type instanceof ParameterizedType container) {
+      int value = container.getRawType().equals(Map.class) ? 1 : 0;
+      add(all, name + "." + ANY, container.getActualTypeArguments()[value]);
+    } else if (type instanceof Class<?> group && group.isRecord()) {
+      for (RecordComponent each : group.getRecordComponents()) {
+        add(
+            all,
+            name + "." + DataObjectPropertyName.toDashedForm(each.getName()),
+            each.getGenericType());
+      }
+    } else {
+      all.add(new KnownProperty(List.of(name.split("\\.", -1))));
+    }
+  }
+
+  /** Whether a name is this property, or an empty section above it. A last key may contain dots. */
+  boolean matches(ConfigurationPropertyName name) {
+    return name.getNumberOfElements() <= elements.size()
+        ? shares(name, name.getNumberOfElements())
+        : elements.getLast().equals(ANY) && shares(name, elements.size());
+  }
+
+  /** In an environment variable, an underscore stands for either a dot or a hyphen. */
+  boolean matchesVariable(ConfigurationPropertyName name) {
+    String pattern = uniform(String.join("", elements)).replace(ANY, ".*");
+    return name.toString().replaceAll("[^a-z0-9]", "").matches(pattern);
+  }
+
+  /** Whether a name is in the same section, such as {@code synod.lock}. */
+  boolean sharesSection(ConfigurationPropertyName name) {
+    return shares(name, 2);
+  }
+
+  /** Returns this property with the map keys of a name whose last element differs by one edit. */
+  Optional<ConfigurationPropertyName> resembling(ConfigurationPropertyName name) {
+    return name.getNumberOfElements() == elements.size()
+            && shares(name, elements.size() - 1)
+            && areOneEditApart(name.getLastElement(Form.UNIFORM), uniform(elements.getLast()))
+        ? Optional.of(name.getParent().append(elements.getLast()))
+        : Optional.empty();
+  }
+
+  private boolean shares(ConfigurationPropertyName name, int count) {
+    return IntStream.range(0, count)
+        .allMatch(index ->
+            elements.get(index).equals(ANY)
+                || uniform(elements.get(index)).equals(name.getElement(index, Form.UNIFORM)));
+  }
+
+  /** An edit inserts, deletes or replaces a character, or swaps two adjacent ones. */
+  private static boolean areOneEditApart(String one, String other) {
+    int shorter = Math.min(one.length(), other.length());
+    int start = 0;
+    while (start < shorter && one.charAt(start) == other.charAt(start)) {
+      start++;
+    }
+    int end = 0;
+    while (start + end < shorter
+        && one.charAt(one.length() - 1 - end) == other.charAt(other.length() - 1 - end)) {
+      end++;
+    }
+    String removed = one.substring(start, one.length() - end);
+    String added = other.substring(start, other.length() - end);
+    return Math.max(removed.length(), added.length()) == 1
+        || (removed.length() == 2 && added.contentEquals(new StringBuilder(removed).reverse()));
+  }
+
+  private static String uniform(String dashed) {
+    return dashed.replace("-", "");
+  }
+
+  /** Keeps the record components of disabled features in a native image. */
+  static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      new BindingReflectionHintsRegistrar()
+          .registerReflectionHints(hints.reflection(), TYPES.toArray(Type[]::new));
+    }
+  }
+}

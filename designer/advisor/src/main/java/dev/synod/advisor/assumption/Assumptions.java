@@ -52,6 +52,7 @@ public final class Assumptions {
       SelectedDeployment holding = choice.holding(index);
       all.addAll(ofClass(dataClass, holding.option(index)));
       all.addAll(NodeFailureNotices.of(dataClass, holding, environment));
+      all.addAll(CacheNameNotice.of(dataClass.needs(), holding.engine()));
       boolean leases = environment.clockDriftPpm() != null;
       all.addAll(
           new StalenessNotice(dataClass.needs(), holding, choice.predictions().get(index), leases)

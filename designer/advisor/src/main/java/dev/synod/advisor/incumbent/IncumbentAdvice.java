@@ -74,6 +74,7 @@ public final class IncumbentAdvice {
     Function<Requirements, Design> again = boundsMoved ? withoutSensitivity : designer;
     Design design = revised.equals(asked) ? first : withObjectives(again.apply(revised), first);
     design = new TooFewZones(revised, infrastructure).statedIn(bounds.restoredIn(design));
+    new UnknownRegions(original, infrastructure.regions()).in(design).ifPresent(undecided::add);
     List<Design.Assumption> notices = notes.of(design, undecided.isEmpty());
     design = design.with("assumptions", joined(notices, design.assumptions()));
     design = design.with("undecided", joined(undecided, design.undecided()));

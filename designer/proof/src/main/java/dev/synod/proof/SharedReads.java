@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Simulated clients send all stale reads of a region to one replica. Where a design spreads them
@@ -47,13 +48,14 @@ record SharedReads(Design design, ClassDesign subject) {
 
   /** The reads are spread if one node would be busier with them than the design's busiest. */
   private int sharing(String region) {
-    Environment.Speed speed = design.serviceOf(subject);
     for (Deployment deployment : design.deployments()) {
+      Environment.Speed speed =
+          deployment.speed() == null ? design.environment().service() : deployment.speed();
       Double busiest = deployment.utilisation();
       if (deployment.classes().contains(subject.id())
           && speed != null
           && busiest != null
-          && readsPerSecond(region) * speed.readMicros() / 1e6 > busiest) {
+          && typicalReadsPerSecond(region) * speed.readMicros() / 1e6 > busiest) {
         return deployment.machines().stream()
             .filter(each -> each.role().keepsData() && each.region().equals(region))
             .mapToInt(Deployment.Machines::count)
@@ -63,12 +65,14 @@ record SharedReads(Design design, ClassDesign subject) {
     return 1;
   }
 
-  private double readsPerSecond(String region) {
+  private double typicalReadsPerSecond(String region) {
     return subject.workload().stream()
         .filter(load -> isReadNearby(subject, load))
-        .flatMap(load -> load.perSecond().entrySet().stream())
-        .filter(rate -> nearest(rate.getKey()).equals(region))
-        .mapToDouble(Map.Entry::getValue)
+        .flatMapToDouble(load ->
+            load.perSecond().entrySet().stream()
+                .filter(rate -> nearest(rate.getKey()).equals(region))
+                .mapToDouble(
+                    rate -> rate.getValue() * Objects.requireNonNullElse(load.work(), 1.0)))
         .sum();
   }
 

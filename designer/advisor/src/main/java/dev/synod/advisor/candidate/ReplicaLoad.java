@@ -80,7 +80,7 @@ public record ReplicaLoad(
     for (OperationNeed need : needs.operations()) {
       double hot = hottestShare(need.operation().keySkew());
       double bytes = MonthlyTraffic.bytes(need.operation()) + MonthlyTraffic.MESSAGE_BYTES;
-      double work = need.operation().work() == null ? 1 : need.operation().work();
+      double work = need.work();
       double calls = 0;
       for (double rate : need.operation().rate().values()) {
         calls += rate;

@@ -8,9 +8,11 @@ import dev.synod.core.topology.Place;
 import dev.synod.core.topology.Topology;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
+import dev.synod.design.architecture.MeanWork;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,10 @@ public final class SchemeLatency {
   private final Environment environment;
   private final Topology topology;
   private final CallRates demand;
+
+  /** The rates of calls of the mean CPU cost that would cause the same load. */
+  private final CallRates equivalent;
+
   private final ServiceTimes service;
   private final LatencyModel clients;
   private final Map<MessageRates, LatencyModel> models = new HashMap<>();
@@ -67,6 +73,28 @@ public final class SchemeLatency {
    *     without calls
    */
   public SchemeLatency(Environment environment, CallRates demand) {
+    this(environment, demand, demand);
+  }
+
+  /**
+   * Returns the latencies of operations whose CPU costs differ.
+   *
+   * @param work the demand, with each call weighted by its cost relative to a typical operation
+   */
+  public static SchemeLatency ofWork(Environment environment, CallRates demand, CallRates work) {
+    MeanWork mean =
+        new MeanWork(
+            demand.reads() == 0 ? 1 : work.reads() / demand.reads(),
+            demand.writes() == 0 ? 1 : work.writes() / demand.writes());
+    Map<String, CallRates.Rates> equivalent = new LinkedHashMap<>(work.byRegion());
+    equivalent.replaceAll((region, rates) ->
+        new CallRates.Rates(rates.reads() / mean.read(), rates.writes() / mean.write()));
+    return new SchemeLatency(
+        environment.with(mean.shorten(environment.service())), demand, new CallRates(equivalent));
+  }
+
+  private SchemeLatency(Environment environment, CallRates demand, CallRates equivalent) {
+    this.equivalent = equivalent;
     this.points =
         environment.regions().size() > MOST_REGIONS_FOR_FINE_GRIDS ? COARSE_POINTS : POINTS;
     this.environment = environment;
@@ -135,7 +163,7 @@ public final class SchemeLatency {
   /** The calls of each region's clients, with the replica nearest to them. */
   private List<NodeLoad.ClientCalls> calls(ReplicaGroup configuration) {
     List<NodeLoad.ClientCalls> calls = new ArrayList<>();
-    demand
+    equivalent
         .byRegion()
         .forEach((region, rates) -> {
           int nearest = configuration.replicas().indexOf(nearest(configuration, region));

@@ -91,14 +91,11 @@ public final class Predictions {
     ClusterSize size = selected.size();
     int parts = size.groups() * size.leaders();
     this.demand = demand((need, region) -> 1.0 / parts);
-    this.latency =
-        new SchemeLatency(
-            environment, demand((need, region) -> need.mayLag(readPolicy) ? 0 : 1.0 / parts));
+    this.latency = model(environment, (need, region) -> need.mayLag(readPolicy) ? 0 : 1.0 / parts);
     this.nearLatency =
-        new SchemeLatency(
+        model(
             environment,
-            demand(
-                (need, region) -> need.writes() ? 1.0 / parts : nearShare(region) / size.groups()));
+            (need, region) -> need.writes() ? 1.0 / parts : nearShare(region) / size.groups());
     boolean leases = infrastructure.environment().clockDriftPpm() != null;
     ReplicaGroup read = selected.configuration(readPolicy, leases);
     this.leading =
@@ -127,6 +124,11 @@ public final class Predictions {
     int copies = selected.serving(infrastructure.latencies().nearest(placement, region).place());
     int asked = readPolicy instanceof ReadPolicy.FromQuorum quorums ? quorums.read() : 1;
     return (double) asked / copies;
+  }
+
+  private SchemeLatency model(Environment nodes, ToDoubleBiFunction<OperationNeed, String> share) {
+    CallRates work = demand((need, region) -> need.work() * share.applyAsDouble(need, region));
+    return SchemeLatency.ofWork(nodes, demand(share), work);
   }
 
   /** Calls a second by region, each operation with a weight. */

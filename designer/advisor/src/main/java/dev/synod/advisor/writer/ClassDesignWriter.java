@@ -161,6 +161,7 @@ record ClassDesignWriter(Requirements requirements, DesignChoice choice) {
               op.rate(),
               op.keySkew() == null ? 0 : op.keySkew().zipf(),
               op.keySkew() == null ? null : op.keySkew().keys(),
+              op.work(),
               Basis.MEASURED_INPUT));
     }
     return workload;

@@ -3,7 +3,9 @@ package dev.synod.deployment.template;
 import dev.synod.deployment.topology.Cluster;
 import dev.synod.deployment.topology.Machine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Formats the host names of nodes for configuration files, shell commands and Markdown. */
@@ -29,12 +31,14 @@ public final class HostNames {
 
   /** The machines' names in Markdown; those of more than two in a row as a range. */
   public static List<String> ranges(Cluster cluster, List<Machine> of) {
-    List<Machine> machines = cluster.machines();
+    Map<Machine, Integer> positions = new HashMap<>();
+    cluster.machines().forEach(machine -> positions.put(machine, positions.size()));
     List<String> ranges = new ArrayList<>();
     int first = 0;
     for (int next = 1; next <= of.size(); next++) {
       if (next == of.size()
-          || machines.indexOf(of.get(next)) != machines.indexOf(of.get(next - 1)) + 1) {
+          || positions.getOrDefault(of.get(next), -1)
+              != positions.getOrDefault(of.get(next - 1), -1) + 1) {
         List<Machine> range = of.subList(first, next);
         if (range.size() < 3) {
           range.forEach(machine -> ranges.add("`%s`".formatted(machine.name())));

@@ -87,6 +87,7 @@ public record ClassDesign(
    * @param perSecond calls a second by the region of the callers, spread evenly over its zones
    * @param zipf the exponent of the popularity of keys; 0 is even
    * @param keys the number of keys; null if not given
+   * @param work the CPU cost relative to a typical operation; null for 1
    */
   public record Load(
       String operation,
@@ -95,9 +96,22 @@ public record ClassDesign(
       Map<String, Double> perSecond,
       double zipf,
       @Nullable Double keys,
+      @Nullable Double work,
       Basis basis) {
     public Load {
       perSecond = Collections.unmodifiableMap(new LinkedHashMap<>(perSecond));
+    }
+
+    /** An operation with a typical CPU cost. */
+    public Load(
+        String operation,
+        Access access,
+        String kind,
+        Map<String, Double> perSecond,
+        double zipf,
+        @Nullable Double keys,
+        Basis basis) {
+      this(operation, access, kind, perSecond, zipf, keys, null, basis);
     }
   }
 

@@ -88,12 +88,13 @@ record Yugabytedb(Cluster cluster) implements SqlEngine {
   }
 
   private String places() {
+    String masters = addresses();
     return cluster.machines().stream()
         .map(machine ->
             "%s MASTERS=%s REGION=%s ZONE=%s GROUP=%s\n"
                 .formatted(
                     machine.name(),
-                    addresses(),
+                    masters,
                     Escape.host(machine.region()),
                     Escape.host(machine.zone()),
                     machine.votes() ? LIVE : "read"))

@@ -43,6 +43,15 @@ final class DynamodbService implements AutoCloseable {
   private final LossyRelay relay;
 
   DynamodbService(Path directory, String document) throws Exception {
+    this(directory, document, ".test", List.of());
+  }
+
+  /**
+   * @param suffix ends the name of each table
+   * @param application sources to compile with the generated ones
+   */
+  DynamodbService(Path directory, String document, String suffix, List<BuildFile> application)
+      throws Exception {
     Requirements requirements =
         RequirementsReader.read(
             "requirements.yaml",
@@ -51,14 +60,15 @@ final class DynamodbService implements AutoCloseable {
               throw new IOException(name);
             });
     design = Advisor.advise(requirements, "test");
-    files = BuildFiles.of(design, requirements);
+    files = new ArrayList<>(BuildFiles.of(design, requirements));
+    files.addAll(application);
     classes = compile(directory);
     emulator = DynamodbStandIn.start(directory.resolve("bin"));
     relay = new LossyRelay(emulator.port());
     // Starting Python takes a second, so only DynamodbTest runs create.sh itself.
     for (JsonNode table : JsonMapper.shared().readTree(text("tables.json"))) {
       if (table.get("region").asString().equals("us-east-1")) {
-        create(table);
+        create(table, suffix);
       }
     }
     relay.drain();
@@ -91,7 +101,7 @@ final class DynamodbService implements AutoCloseable {
     return new URLClassLoader(new URL[] {out.toUri().toURL()}, getClass().getClassLoader());
   }
 
-  private void create(JsonNode table) {
+  private void create(JsonNode table, String suffix) {
     List<AttributeDefinition> attributes = new ArrayList<>();
     List<KeySchemaElement> keys = new ArrayList<>();
     String partition = table.get("key").asString();
@@ -107,10 +117,18 @@ final class DynamodbService implements AutoCloseable {
     relay
         .client()
         .createTable(it ->
-            it.tableName(table.get("name").asString() + ".test")
+            it.tableName(table.get("name").asString() + suffix)
                 .billingMode("PAY_PER_REQUEST")
                 .attributeDefinitions(attributes)
                 .keySchema(keys));
+  }
+
+  /** Calls the static method {@code run} of a class of the application. */
+  Object run(String type) throws ReflectiveOperationException {
+    return classes
+        .loadClass(type)
+        .getMethod("run", DynamoDbClient.class)
+        .invoke(null, relay.client());
   }
 
   Design design() {
@@ -137,6 +155,7 @@ final class DynamodbService implements AutoCloseable {
       Method method =
           Arrays.stream(type.getDeclaredMethods())
               .filter(each -> each.getName().equals(parts[1]))
+              .filter(each -> each.getTypeParameters().length == 0)
               .findFirst()
               .orElseThrow();
       return method.invoke(

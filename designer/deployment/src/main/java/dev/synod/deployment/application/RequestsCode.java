@@ -31,45 +31,64 @@ public record RequestsCode(Cluster cluster, EngineFiles engine, StoredClass stor
   /** The method that runs an action under the lock. */
   public static final String ALONE = "alone";
 
-  /** Empty if no operation needs it. */
+  /**
+   * A generated class.
+   *
+   * @param methods the names of those that take an idempotency key
+   * @param locks whether it has the method {@link #ALONE}
+   */
+  public record Generated(BuildFile file, String type, List<String> methods, boolean locks) {}
+
+  /** Empty if no operation needs it, or if the engine writes a class of this name. */
   Optional<BuildFile> file() {
+    return engine.writesRequests() ? Optional.empty() : named(stored.type()).map(Generated::file);
+  }
+
+  /** Returns the class under the given name; empty if no operation needs it. */
+  public Optional<Generated> named(String type) {
     List<Operation> operations = stored.data().ops().stream().filter(this::needsKey).toList();
     List<TableConstraint> locked =
-        stored.table().constraints().stream()
-            .filter(constraint ->
-                engine.keeps(stored.table(), constraint) instanceof Enforcement.ByLock)
-            .toList();
-    if (engine.writesRequests() || (operations.isEmpty() && locked.isEmpty())) {
-      return Optional.empty();
-    }
-    return Optional.of(program(operations, locked));
+        stored.table().constraints().stream().filter(this::needsLock).toList();
+    return operations.isEmpty() && locked.isEmpty()
+        ? Optional.empty()
+        : Optional.of(program(type, operations, locked));
   }
 
+  private boolean needsLock(TableConstraint constraint) {
+    Enforcement enforcement = engine.keeps(stored.table(), constraint);
+    return enforcement instanceof Enforcement.ByLock
+        || (engine.writesRequests() && enforcement instanceof Enforcement.ByApplication);
+  }
+
+  /** A method stays when a new design makes retries harmless, because applications call it. */
   private boolean needsKey(Operation operation) {
-    List<CallPolicy> calls = stored.calls(operation);
-    return calls.isEmpty()
-        ? stored.data().countsAgain(operation)
-        : calls.stream().anyMatch(CallPolicy::idempotencyKey);
+    return stored.data().countsAgain(operation)
+        || stored.calls(operation).stream().anyMatch(CallPolicy::idempotencyKey);
   }
 
-  private BuildFile program(List<Operation> operations, List<TableConstraint> locked) {
+  private Generated program(String type, List<Operation> operations, List<TableConstraint> locked) {
     Set<String> taken = new HashSet<>(Set.of("idempotency", "locks", ALONE));
     List<Map<String, Object>> methods = new ArrayList<>();
+    List<String> names = new ArrayList<>();
     for (Operation operation : operations) {
-      methods.add(method(Escape.unique(taken, Escape.member(operation.id())), operation));
+      names.add(Escape.unique(taken, Escape.member(operation.id())));
+      methods.add(method(names.getLast(), operation));
     }
-    return Templates.java(RequestsCode.class, cluster.system(), stored.type())
-        .with("data", Escape.javadoc(stored.data().id()))
-        .with("store", store())
-        .with("joins", joins())
-        .with("methods", methods)
-        .with(
-            "locked",
-            locked.stream()
-                .map(constraint -> "\"" + Escape.javadoc(constraint.invariant().expr()) + "\"")
-                .collect(Collectors.joining(", ")))
-        .with("lock-prefix", Escape.host(stored.data().id()))
-        .joined(stored.type() + ".java", "Requests.template");
+    BuildFile file =
+        Templates.java(RequestsCode.class, cluster.system(), type)
+            .with("public", !engine.writesRequests())
+            .with("data", Escape.javadoc(stored.data().id()))
+            .with("store", store())
+            .with("joins", joins())
+            .with("methods", methods)
+            .with(
+                "locked",
+                locked.stream()
+                    .map(constraint -> "\"" + Escape.javadoc(constraint.invariant().expr()) + "\"")
+                    .collect(Collectors.joining(", ")))
+            .with("lock-prefix", Escape.host(stored.data().id()))
+            .joined(type + ".java", "Requests.template");
+    return new Generated(file, type, names, !locked.isEmpty());
   }
 
   private String store() {

@@ -150,6 +150,7 @@ public final class CloudInstances implements Runbook {
     if (recoveryRegion() != null) {
       files.add(templates.joined(PROMOTE, promotion().script()));
     }
+    new NoEnvironment(cluster, sql).file(templates).ifPresent(files::add);
     return module.files(files);
   }
 

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 public record OpenTofuModule(
     Cluster cluster, Provider provider, int longestName, List<String> problems) {
 
+  /** The file with the functions that the scripts run if they get no environment. */
+  public static final String NO_ENVIRONMENT = "no-environment.sh";
+
   /** The limit for the value of a label in Google Cloud. */
   private static final int LONGEST_TAG = 63;
 
@@ -79,7 +82,8 @@ public record OpenTofuModule(
   /**
    * Returns the shared files, followed by those of the service.
    *
-   * @param own the files of the service, with {@code example.tfvars} if it has required variables
+   * @param own the files of the service, with {@code example.tfvars} if it has required variables,
+   *     and with its part of {@link #NO_ENVIRONMENT} if the environment is optional
    */
   public List<BuildFile> files(List<BuildFile> own) {
     String system = Escape.host(cluster.system());
@@ -95,6 +99,8 @@ public record OpenTofuModule(
                 "passwords",
                 own.stream().anyMatch(file -> file.text().contains("\"random_password\"")))
             .with("variables", own.stream().anyMatch(file -> file.path().endsWith(".tfvars")))
+            .with("no-environment", own.stream().anyMatch(OpenTofuModule::isForNoEnvironment))
+            .with("azure", provider.name().equals("azurerm"))
             .with("rejected", !problems.isEmpty())
             .with("problems", problems.stream().map(Hcl::string).toList());
     return Stream.concat(
@@ -103,8 +109,17 @@ public record OpenTofuModule(
                 templates.joined("module.sh", "module/module.sh"),
                 templates.joined("common.tf", "module/common.tf"),
                 templates.joined(".gitignore", "module/gitignore")),
-            own.stream())
+            own.stream()
+                .map(file ->
+                    isForNoEnvironment(file)
+                        ? new BuildFile(
+                            file.path(), templates.text("module/" + NO_ENVIRONMENT) + file.text())
+                        : file))
         .toList();
+  }
+
+  private static boolean isForNoEnvironment(BuildFile file) {
+    return file.path().endsWith("/" + NO_ENVIRONMENT);
   }
 
   /**

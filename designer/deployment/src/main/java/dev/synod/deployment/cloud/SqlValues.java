@@ -60,10 +60,7 @@ record SqlValues(Cluster cluster, ManagedSql sql) {
             .with("client", isPostgresql() ? "psql" : sql.engine().name().toLowerCase(Locale.ROOT))
             .with("port", pools(Kind.BUILT_IN) ? 6432 : isPostgresql() ? 5432 : 3306)
             .with("proxy", pools(Kind.RDS_PROXY) && isAws())
-            .with(
-                "outbox",
-                Outbox.of(isPostgresql() ? Dialect.POSTGRESQL : Dialect.MARIADB, cluster.classes())
-                    .isPresent())
+            .with("outbox", hasOutbox())
             .with("max-connections", maxConnections())
             .with("standby", !sql.standbys().isEmpty())
             .with("standby-list", numbered(sql.standbys()))
@@ -88,6 +85,7 @@ record SqlValues(Cluster cluster, ManagedSql sql) {
     String name = sql.engine().name().toLowerCase(Locale.ROOT);
     String engine = aurora ? "aurora-" + name : isPostgresql() ? "postgres" : name;
     long mostGb = Math.min(10L * sql.volumeGb(), LARGEST_RDS_GB);
+    boolean grows = mostGb >= 1.1 * sql.volumeGb();
     boolean oldMariadb = sql.engine() == Engine.MARIADB && version().startsWith("10.");
     return templates
         .with("aurora", aurora)
@@ -99,7 +97,8 @@ record SqlValues(Cluster cluster, ManagedSql sql) {
         .with("isolation-parameter", oldMariadb ? "tx_isolation" : "transaction_isolation")
         .with("iops", sql.iops() > INCLUDED_IOPS ? String.valueOf(sql.iops()) : "")
         // RDS requires a limit at least 10% above the size, and 0 disables autoscaling.
-        .with("most-gigabytes", mostGb >= 1.1 * sql.volumeGb() ? mostGb : 0)
+        .with("most-gigabytes", grows ? mostGb : 0)
+        .with("grows", grows)
         .with("io-optimized", sql.storage() == StorageTier.IO_OPTIMIZED)
         .with("global", aurora && !sql.otherRegions().isEmpty())
         .with(
@@ -188,6 +187,32 @@ record SqlValues(Cluster cluster, ManagedSql sql) {
       problems.add("The module cannot add %s to this service.".formatted(pooler.kind().label()));
     }
     return problems;
+  }
+
+  /** Returns the parts of the design that {@code create.sh} applies only with an environment. */
+  List<String> onlyInModule() {
+    List<String> parts = new ArrayList<>();
+    if (!sql.otherRegions().isEmpty() || sql.backupRegion() != null) {
+      parts.add("the replicas or the recovery in another region");
+    }
+    if (sql.service() != Service.AURORA && !sql.replicasIn(sql.primary().region()).isEmpty()) {
+      parts.add("the read replicas");
+    }
+    if (pooler() != null) {
+      parts.add("the connection pooler");
+    }
+    if (!maxConnections().isEmpty()) {
+      parts.add("max_connections = " + maxConnections());
+    }
+    if (hasOutbox()) {
+      parts.add("the replication settings for the outbox");
+    }
+    return parts;
+  }
+
+  private boolean hasOutbox() {
+    return Outbox.of(isPostgresql() ? Dialect.POSTGRESQL : Dialect.MARIADB, cluster.classes())
+        .isPresent();
   }
 
   private boolean supports(Kind pooler) {

@@ -7,6 +7,7 @@ import dev.synod.deployment.Sample;
 import dev.synod.deployment.cloud.Workstation.Result;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Connections.Kind;
+import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.StorageTier;
 import dev.synod.design.document.Resources;
@@ -123,6 +124,7 @@ class AwsModulesTest {
         .allMatch(table -> table.matches("shop.*\\.staging"))
         .containsExactlyInAnyOrder(
             aws(HOME, "dynamodb list-tables --query TableNames").split(" ", -1));
+    assertThatEnvironmentsAreNotDuplicated();
     Result otherEnvironment = workstation.run("sh billing/back-up.sh production");
     Result otherSystem = workstation.run("SETTINGS=tickets.settings sh billing/back-up.sh staging");
 
@@ -146,6 +148,38 @@ class AwsModulesTest {
                     + " DBSubnetGroup.DBSubnetGroupName,"
                     + " VpcSecurityGroups[0].VpcSecurityGroupId]'"))
         .matches("(orders-rds-postgresql-staging) True \\1 (sg-\\w+) \\1-restored True \\1 \\2");
+  }
+
+  /** These directories have no state, so only the account shows that the module was applied. */
+  private static void assertThatEnvironmentsAreNotDuplicated() {
+    for (String script : List.of("orders/create.sh", "tickets/create.sh", "tables/tables.sh")) {
+      assertThat(workstation.run("sh " + script).output()).contains("already has an environment");
+    }
+    assertThat(directory.resolve("own/terraform.tfstate"))
+        .content()
+        .contains(":*:table/shop.orders.staging")
+        .doesNotContain("NoEnvironment");
+  }
+
+  @Test
+  void withoutAnEnvironmentExistingTablesAreKeptAndMissingOnesAreCreated() {
+    String region = AWAY;
+    workstation.write("plain", sortedTable(region));
+    String create =
+        "dynamodb create-table --billing-mode PAY_PER_REQUEST --table-name shop.%s"
+            + " --key-schema AttributeName=id,KeyType=HASH"
+            + " --attribute-definitions AttributeName=id,AttributeType=S";
+    aws(region, create.formatted("devices"));
+    aws(region, "dynamodb put-item --table-name shop.devices --item 'id={S=kept}'");
+    aws(region, create.formatted("readings"));
+
+    assertThat(workstation.run("sh plain/tables.sh").output())
+        .contains("shop.readings has the key id, but the design requires device,time");
+    aws(region, "dynamodb delete-table --table-name shop.readings");
+    assertThat(workstation.run("sh plain/tables.sh").successful())
+        .contains("shop.devices already exists", "shop.readings is ready");
+    assertThat(aws(region, "dynamodb scan --table-name shop.devices --query Items[].id.S"))
+        .isEqualTo("kept");
   }
 
   /** Returns the variable for the default subnets of a region and a new security group. */
@@ -197,7 +231,7 @@ class AwsModulesTest {
         "modules/tables",
         ManagedSample.of("dynamodb-global", "2026", "none", HOME).plus(AWAY, Role.VOTER).files());
     root.append("module \"tables\" {\nsource = \"../modules/tables\"\nenvironment = \"test\"\n}\n");
-    workstation.write("modules/sorted", sortedTable());
+    workstation.write("modules/sorted", sortedTable(HOME));
     root.append("module \"sorted\" {\nsource = \"../modules/sorted\"\nenvironment = \"test\"\n}\n");
     root.append(call("one-zone", "cache", AT_HOME, "one_zone"));
     root.append(call("abroad", "single", EVERYWHERE, "all"));
@@ -222,7 +256,7 @@ class AwsModulesTest {
             error -> assertThat(error).contains("\"db.r7g.nonsense\" is not an instance type"));
   }
 
-  private static Sample.Files sortedTable() {
+  private static Sample.Files sortedTable(String region) {
     return new Sample(
             "dynamodb",
             "dynamodb",
@@ -230,7 +264,7 @@ class AwsModulesTest {
             Scheme.SINGLE_SERVER,
             1,
             List.of(),
-            Sample.machine("a", Role.VOTER))
+            new Machines(region, "a", Role.VOTER, 1))
         .files(
             """
             system: shop

@@ -123,7 +123,7 @@ class ManagedFilesTest {
     workstation.write("db", RDS.files());
     workstation.program("tofu", "exit 1");
 
-    assertThat(workstation.run("sh db/create.sh --db-subnet-group-name private").output())
+    assertThat(workstation.run("sh db/create.sh -auto-approve").output())
         .contains("the first argument must be the environment");
     assertThat(workstation.run("sh db/create.sh staging").output())
         .contains("staging.tfvars does not exist");

@@ -58,8 +58,8 @@ class VendorCommandsTest {
               "gcloud sql instances create",
               "availability-type backup-location backup-start-time database-flags database-version"
                   + " deletion-protection edition enable-bin-log enable-point-in-time-recovery"
-                  + " network no-assign-ip project region ssl-mode storage-auto-increase"
-                  + " storage-size storage-type tier"),
+                  + " network no-assign-ip project region retained-transaction-log-days ssl-mode"
+                  + " storage-auto-increase storage-size storage-type tier"),
           documents("gcloud sql instances clone", "point-in-time project"),
           documents("gcloud sql operations wait", "project timeout"),
           documents("gcloud sql instances describe", "format project"),
@@ -68,12 +68,12 @@ class VendorCommandsTest {
           documents("gcloud sql backups restore", "backup-instance project quiet restore-instance"),
           documents(
               "server restore",
-              "name output private-dns-zone restore-time source-server subnet yes"),
+              "name output private-dns-zone resource-group restore-time source-server subnet yes"),
           documents(
               "server geo-restore",
               "geo-redundant-backup location name output private-dns-zone source-server subnet"
                   + " yes"),
-          documents("server update", "allow-same-zone name output zonal-resiliency"),
+          documents("server update", "allow-same-zone name output resource-group zonal-resiliency"),
           documents("mongod ", "bind_ip_all config dbpath port replSet"),
           documents("mongos ", "config configdb port"),
           documents("mongosh", "eval file host json norc port quiet shell tls tlsCAFile"),

@@ -46,7 +46,12 @@ record CosmosdbAccount(Cluster cluster) implements Runbook {
     List<BuildFile> files =
         new ArrayList<>(
             templates.files(
-                "main.tf", "variables.tf", "outputs.tf", "example.tfvars", "restore.sh"));
+                "main.tf",
+                "variables.tf",
+                "outputs.tf",
+                "example.tfvars",
+                "restore.sh",
+                OpenTofuModule.NO_ENVIRONMENT));
     if (!regionLosses().isEmpty()) {
       files.add(templates.file("take-offline.sh"));
     }
@@ -67,7 +72,13 @@ record CosmosdbAccount(Cluster cluster) implements Runbook {
   }
 
   private Map<String, Object> container(StoredClass stored) {
-    return Map.of("name", Hcl.string(stored.table().name()), "throughput", throughput(stored));
+    return Map.of(
+        "name",
+        Hcl.string(stored.table().name()),
+        "argument",
+        Escape.shell(stored.table().name()),
+        "throughput",
+        throughput(stored));
   }
 
   private int throughput(StoredClass stored) {

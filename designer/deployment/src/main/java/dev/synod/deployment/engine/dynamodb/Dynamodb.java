@@ -1,5 +1,6 @@
 package dev.synod.deployment.engine.dynamodb;
 
+import dev.synod.deployment.application.RequestsCode;
 import dev.synod.deployment.cloud.Hcl;
 import dev.synod.deployment.cloud.OpenTofuModule.Checked;
 import dev.synod.deployment.database.Enforcement;
@@ -65,7 +66,9 @@ record Dynamodb(Cluster cluster, List<TransactionDesign> transactions)
                       local().stream().map(this::section).collect(Collectors.joining()))
                   .text("transactions-page")));
     }
-    files.addAll(new DynamodbCode(tables(), transactions).files());
+    files.addAll(
+        new DynamodbCode(tables(), transactions)
+            .files(stored -> new RequestsCode(cluster, this, stored)));
     return files;
   }
 

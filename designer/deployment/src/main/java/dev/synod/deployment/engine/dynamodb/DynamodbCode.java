@@ -1,5 +1,7 @@
 package dev.synod.deployment.engine.dynamodb;
 
+import dev.synod.deployment.application.RequestsCode;
+import dev.synod.deployment.application.RequestsCode.Generated;
 import dev.synod.deployment.engine.dynamodb.DynamodbStatement.Retries;
 import dev.synod.deployment.table.StoredClass;
 import dev.synod.deployment.template.BuildFile;
@@ -12,7 +14,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Java for the AWS SDK: a class for each data class and each transaction, and the classes that they
@@ -57,15 +61,25 @@ record DynamodbCode(DynamodbTables tables, List<TransactionDesign> transactions)
           + " reconcile it. Each region has its own idempotency records, so never retry a"
           + " request in another region.";
 
-  List<BuildFile> files() {
+  /**
+   * Returns the classes.
+   *
+   * @param onStore generates the methods that a data class had in release 4b79ef9e
+   */
+  List<BuildFile> files(Function<StoredClass, RequestsCode> onStore) {
     List<BuildFile> files = new ArrayList<>();
     for (StoredClass stored : tables.classes()) {
-      files.add(file(stored.type(), "Requests for " + stored.data().id(), methods(stored)));
+      Generated delegate = onStore.apply(stored).named(stored.type() + "OnStore").orElse(null);
+      files.add(
+          file(stored.type(), "Requests for " + stored.data().id(), methods(stored), delegate));
+      if (delegate != null) {
+        files.add(delegate.file());
+      }
     }
     for (DynamodbTransaction each : DynamodbTransaction.of(tables, transactions)) {
       String method =
           DynamodbMethod.of(each.statement(), "run", each.id(), "Applies all steps atomically.");
-      files.add(file(each.type(), "The transaction " + each.id(), method));
+      files.add(file(each.type(), "The transaction " + each.id(), method, null));
     }
     Stream.of("DynamodbAction", "DynamodbRequest", "DynamodbSender", "DynamodbValues")
         .map(type ->
@@ -115,14 +129,18 @@ record DynamodbCode(DynamodbTables tables, List<TransactionDesign> transactions)
         .text("cancel-method");
   }
 
-  private BuildFile file(String type, String subject, String methods) {
-    String used = methods + " DynamoDbClient";
+  private BuildFile file(
+      String type, String subject, String methods, @Nullable Generated delegate) {
+    String used = methods + " DynamoDbClient" + (delegate == null ? "" : " IdempotencyKey Outcome");
     return Templates.java(DynamodbCode.class, tables.system(), type)
         .with(
             "imports",
             IMPORTS.stream()
                 .filter(name -> used.contains(name.substring(name.lastIndexOf('.') + 1)))
                 .toList())
+        .with("delegate", delegate == null ? "" : delegate.type())
+        .with("delegated", delegate == null ? List.of() : delegate.methods())
+        .with("locks", delegate != null && delegate.locks())
         .with("subject", Escape.javadoc(subject))
         .with("guarantee", Escape.comment(" *", tables.transactions() ? ONCE : AT_MOST_ONCE))
         .with("methods", methods.lines().toList())

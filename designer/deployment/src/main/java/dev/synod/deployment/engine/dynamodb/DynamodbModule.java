@@ -56,7 +56,7 @@ record DynamodbModule(Cluster cluster, DynamodbTables tables, boolean strong, bo
       double writes,
       @Nullable Capacity capacity) {}
 
-  private record Capacity(int reads, int writes) {}
+  private record Capacity(long reads, long writes) {}
 
   OpenTofuModule module() {
     List<String> problems = new ArrayList<>();
@@ -80,7 +80,16 @@ record DynamodbModule(Cluster cluster, DynamodbTables tables, boolean strong, bo
                     String.join(", ", cluster.regions().stream().map(Hcl::word).toList()))
                 .with("strong", strong)
                 .with("tables", definitions().stream().flatMap(this::entries).toList())
-                .files("main.tf", "outputs.tf", "tables.json", "back-up.sh", "restore.sh"));
+                .with("records", Escape.shell(tables.records()))
+                .with("calls", definitions().stream().flatMap(this::arguments).toList())
+                .files(
+                    "main.tf",
+                    "outputs.tf",
+                    "tables.json",
+                    "tables.sh",
+                    "back-up.sh",
+                    "restore.sh",
+                    OpenTofuModule.NO_ENVIRONMENT));
   }
 
   boolean exceedsQuota() {
@@ -166,9 +175,45 @@ record DynamodbModule(Cluster cluster, DynamodbTables tables, boolean strong, bo
                     "stream",
                     hasTopic(table),
                     "capacity",
-                    capacity(table),
+                    json(table.capacity()),
                     "warm",
-                    warm(table)));
+                    json(warm(table))));
+  }
+
+  /** Returns the same entries as shell arguments, for {@code each_table}. */
+  private Stream<String> arguments(Definition table) {
+    List<String> regions = cluster.regions().stream().map(Hcl::word).toList();
+    int homes = table.global() ? 1 : regions.size();
+    Table.Column sort = table.key().sort();
+    return regions.stream()
+        .limit(homes)
+        .map(region ->
+            String.join(
+                " ",
+                region,
+                Escape.shell(table.name()),
+                Escape.shell(table.key().attribute()),
+                Escape.shell(sort == null ? "" : sort.name()),
+                table.key().sortsNumbers() ? "N" : "S",
+                String.valueOf(table.expires()),
+                Escape.shell(String.join(" ", regions.subList(homes, regions.size()))),
+                options(table)));
+  }
+
+  private String options(Definition table) {
+    Capacity capacity = table.capacity();
+    Capacity warm = warm(table);
+    return (capacity == null
+            ? "--billing-mode PAY_PER_REQUEST"
+            : "--provisioned-throughput ReadCapacityUnits=%s,WriteCapacityUnits=%s"
+                .formatted(capacity.reads(), capacity.writes()))
+        + (warm == null
+            ? ""
+            : " --warm-throughput ReadUnitsPerSecond=%s,WriteUnitsPerSecond=%s"
+                .formatted(warm.reads(), warm.writes()))
+        + (hasTopic(table)
+            ? " --stream-specification StreamEnabled=true,StreamViewType=NEW_AND_OLD_IMAGES"
+            : "");
   }
 
   /** A connector publishes the events of a data class from the stream of its table. */
@@ -186,20 +231,18 @@ record DynamodbModule(Cluster cluster, DynamodbTables tables, boolean strong, bo
             .formatted(Escape.quoted(sort.name()), key.sortsNumbers() ? "N" : "S");
   }
 
-  private static String capacity(Definition table) {
-    Capacity capacity = table.capacity();
-    return capacity == null ? "null" : units(capacity.reads(), capacity.writes());
-  }
-
-  private static String warm(Definition table) {
+  private static @Nullable Capacity warm(Definition table) {
     return table.capacity() != null
             || (table.reads() <= FIRST_READS && table.writes() <= FIRST_WRITES)
-        ? "null"
-        : units(Math.max(FIRST_READS, table.reads()), Math.max(FIRST_WRITES, table.writes()));
+        ? null
+        : new Capacity(
+            (long) Math.ceil(Math.max(FIRST_READS, table.reads())),
+            (long) Math.ceil(Math.max(FIRST_WRITES, table.writes())));
   }
 
-  private static String units(double reads, double writes) {
-    return "{\"reads\": %s, \"writes\": %s}"
-        .formatted((long) Math.ceil(reads), (long) Math.ceil(writes));
+  private static String json(@Nullable Capacity units) {
+    return units == null
+        ? "null"
+        : "{\"reads\": %s, \"writes\": %s}".formatted(units.reads(), units.writes());
   }
 }

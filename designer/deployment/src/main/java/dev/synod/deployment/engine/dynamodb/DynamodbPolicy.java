@@ -4,11 +4,13 @@ import static dev.synod.deployment.text.JsonText.object;
 
 import dev.synod.deployment.engine.dynamodb.DynamodbRequest.Verb;
 import dev.synod.deployment.text.JsonText;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The IAM policy that allows the requests of some statements, and no others. */
 final class DynamodbPolicy {
@@ -17,7 +19,7 @@ final class DynamodbPolicy {
 
   /**
    * IAM authorizes each action of a transaction as if it were a request of its own. The module
-   * replaces {@code ENVIRONMENT}.
+   * replaces {@code ENVIRONMENT}, and removes the statement for tables without an environment.
    *
    * @param records the table of idempotency records
    */
@@ -35,11 +37,26 @@ final class DynamodbPolicy {
         case RECORD_FIRST -> allow(tables, records, Verb.GET, Verb.PUT, Verb.DELETE);
       }
     }
-    List<?> grants =
-        tables.entrySet().stream()
-            .map(table -> grant(table.getKey(), table.getValue(), regions))
-            .toList();
+    List<Map<String, Object>> grants = new ArrayList<>();
+    tables.forEach((table, verbs) -> grants.add(grant(table, verbs, regions)));
+    grants.add(withoutEnvironment(tables.keySet()));
     return JsonText.of(object("Version", "2012-10-17", "Statement", grants)) + "\n";
+  }
+
+  /** Applications that attach the file as it is may send requests of their own. */
+  private static Map<String, Object> withoutEnvironment(Set<String> tables) {
+    return object(
+        "Sid",
+        "NoEnvironment",
+        "Effect",
+        "Allow",
+        "Action",
+        Stream.of(Verb.values()).map(verb -> "dynamodb:" + verb.operation()).toList(),
+        "Resource",
+        tables.stream()
+            .flatMap(table -> Stream.of(table, table + ".restored"))
+            .map(table -> "arn:aws:dynamodb:*:*:table/" + table)
+            .toList());
   }
 
   private static void allow(Map<String, Set<Verb>> tables, String table, Verb... verbs) {

@@ -64,6 +64,11 @@ record Spanner(Cluster cluster) implements EngineFiles, Runbook {
                 "restore.sh"));
     files.add(
         BuildFile.of(cluster, "schema.sql", SqlSchema.plain(Dialect.SPANNER, cluster).text()));
+    files.add(
+        templates
+            .with("database", cluster.database().replace('-', '_'))
+            .with("description", Escape.shell(cluster.system()))
+            .file(OpenTofuModule.NO_ENVIRONMENT));
     return module().files(files);
   }
 

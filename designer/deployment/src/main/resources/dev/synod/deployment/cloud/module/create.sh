@@ -21,6 +21,10 @@ provider "{{provider}}" {
 {{/configuration}}
 }
 END
+{{#no-environment}}
+[ -f "$environment.settings" ] ||
+  echo "create.sh: a new environment starts empty. It does not adopt resources that were created without an environment." >&2
+{{/no-environment}}
 unset TF_WORKSPACE
 "$tofu" init -input=false || fail "init failed. It needs access to the provider registry and the state backend."
 "$tofu" workspace select -or-create "$environment"

@@ -29,6 +29,17 @@ read_settings() {
   eval "$settings"
 }
 
+{{#no-environment}}
+if [ -z "${SETTINGS:-}" ] && [ -f "$(dirname "$0")/no-environment.sh" ]; then
+  . "$(dirname "$0")/no-environment.sh"
+  if command -v "$action" >/dev/null && omits_environment "$@"; then
+    echo "${0##*/}: no environment was given, so this applies to the resources outside the module." >&2
+    "$action" "$@"
+    exit
+  fi
+fi
+
+{{/no-environment}}
 environment=${1:-}
 case $environment in
   '' | [!a-z]* | *[!a-z0-9]* | ?????????????*)

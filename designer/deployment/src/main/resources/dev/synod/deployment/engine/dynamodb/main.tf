@@ -73,8 +73,13 @@ resource "aws_dynamodb_table" "main" {
   }
 }
 
+locals {
+  policy = jsondecode(replace(file("${path.module}/policy.json"), ".ENVIRONMENT\"", ".${var.environment}\""))
+  grants = [for grant in local.policy.Statement : grant if try(grant.Sid, "") != "NoEnvironment"]
+}
+
 resource "aws_iam_policy" "application" {
   name   = local.name
-  policy = replace(file("${path.module}/policy.json"), ".ENVIRONMENT\"", ".${var.environment}\"")
+  policy = jsonencode({ Version = local.policy.Version, Statement = local.grants })
   tags   = local.tags
 }

@@ -28,7 +28,8 @@ final class CacheNameNotice {
     return List.of(
         new Assumption(
             Assumption.NOTICE + data.id() + ".name",
-            "`%s` is stored in %s, because its name does not make it a cache. If it is one, set `cache: true`"
+            ("`%s` is stored in %s, because its name does not make it a cache."
+                    + " If it is one, set `cache: true`")
                 .formatted(data.id(), engine.engine()),
             null,
             "the requirements do not declare it a cache",

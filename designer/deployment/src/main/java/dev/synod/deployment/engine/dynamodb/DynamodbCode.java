@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,10 @@ record DynamodbCode(DynamodbTables tables, List<TransactionDesign> transactions)
           "next",
           "secondsFromNow",
           "wait");
+
+  /** An unqualified call, or a string or comment, in which nothing is a call. */
+  private static final Pattern CALL =
+      Pattern.compile("(?s)\"(?:[^\"\\\\]++|\\\\.)*+\"|/\\*.*?\\*/|(?<![.\\w])\\w+(?=\\()");
 
   private static final List<String> IMPORTS =
       List.of(
@@ -143,7 +148,17 @@ record DynamodbCode(DynamodbTables tables, List<TransactionDesign> transactions)
         .with("locks", delegate != null && delegate.locks())
         .with("subject", Escape.javadoc(subject))
         .with("guarantee", Escape.comment(" *", tables.transactions() ? ONCE : AT_MOST_ONCE))
-        .with("methods", methods.lines().toList())
+        .with("methods", qualified(methods, delegate).lines().toList())
         .joined(type + ".java", "DynamodbRequests.template");
+  }
+
+  /** The delegate's methods keep their released names, even if those hide a static import. */
+  private static String qualified(String methods, @Nullable Generated delegate) {
+    List<String> hidden =
+        delegate == null
+            ? List.of()
+            : delegate.methods().stream().filter(RESERVED::contains).toList();
+    return CALL.matcher(methods)
+        .replaceAll(call -> hidden.contains(call.group()) ? "DynamodbValues.$0" : "$0");
   }
 }

@@ -21,6 +21,15 @@ public record RunSettings(
     boolean expectsFaults,
     @Nullable Function<RunThreads, ThreadControl> control) {
 
+  /** The settings of a test that expects faults. */
+  public RunSettings(
+      RunLimits limits,
+      Set<Fault> faults,
+      int faultLimit,
+      @Nullable Function<RunThreads, ThreadControl> control) {
+    this(limits, faults, faultLimit, true, control);
+  }
+
   /** Returns whether the agent controls the JVM's waits, clocks and threads. */
   public boolean instrumented() {
     return control != null;

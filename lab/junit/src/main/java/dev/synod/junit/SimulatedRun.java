@@ -241,15 +241,16 @@ public final class SimulatedRun {
   }
 
   /**
-   * Returns a DataSource for a real PostgreSQL, MySQL, MariaDB or embedded H2 database. The seed
-   * orders its statements and commits, makes some of them fail, and controls the server's clock.
+   * Returns a DataSource for a real PostgreSQL, MySQL, MariaDB or H2 database. The seed orders its
+   * statements and commits, makes some of them fail, and controls the server's clock.
    *
-   * <p><b>After each run, the database's tables and sequences are overwritten</b> with what they
-   * contained at the first call. Use a disposable database that no other client writes to.
+   * <p>The result leads to a clone of the database, which is made at the first call, reset after
+   * each run and dropped after the last. A database that the system property {@code
+   * synod.jdbc.disposable} lists is overwritten instead, as is an empty one that cannot be cloned.
    *
    * @param dataSource a pool or an unpooled DataSource, created before the simulation
-   * @throws IllegalStateException if the database is not supported, has more than 100,000 rows or
-   *     another writing client, or if its user lacks privileges
+   * @throws IllegalStateException if the database is not supported, has more than 100,000 rows, or
+   *     has data and cannot be cloned, or if its user lacks privileges
    */
   public DataSource jdbc(DataSource dataSource) {
     threads.enter();

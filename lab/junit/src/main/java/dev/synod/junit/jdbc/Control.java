@@ -14,6 +14,17 @@ record Control(Connection connection) {
 
   private static final String ROW_LIMIT = "synod.jdbc.rows";
 
+  /** Returns a new connection after some work on it, or closes it if that fails. */
+  static Connection prepared(Connection connection, Session.Action work) throws SQLException {
+    try {
+      work.run();
+      return connection;
+    } catch (SQLException | RuntimeException failure) {
+      connection.close();
+      throw failure;
+    }
+  }
+
   void execute(String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
@@ -61,7 +72,7 @@ record Control(Connection connection) {
     return column(sql, parameters).getFirst();
   }
 
-  /** Rejects a database that is too large to be a test's own, before anything is overwritten. */
+  /** Rejects a database that is too large to be copied for a test. */
   void checkSize(List<String> tables) throws SQLException {
     long limit = Long.getLong(ROW_LIMIT, 100_000);
     long rows = 0;
@@ -71,7 +82,7 @@ record Control(Connection connection) {
       if (rows > limit) {
         throw new UncontrolledException(
             ("The database has more than %s rows, counted up to the table %s. A simulation"
-                    + " overwrites the data after each seed, so use a small, disposable database,"
+                    + " copies the data for each seed, so use a small database,"
                     + " or raise the limit with -D%s.")
                 .formatted(limit, table, ROW_LIMIT));
       }

@@ -21,7 +21,7 @@ final class Database {
   private final List<Session> sessions = new ArrayList<>();
   private final Map<String, Sql> statements = new LinkedHashMap<>();
 
-  Database(Source source, Source.Opened control) throws SQLException {
+  Database(Source source, Source.Opened control, Sandbox.Route route) throws SQLException {
     this.controlSource = source;
     this.control = control;
     this.controlAutoCommit = control.connection().getAutoCommit();
@@ -30,8 +30,8 @@ final class Database {
       control.connection().setReadOnly(false);
       control.connection().setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     }
-    this.markers = new Markers(new Control(control.connection()));
-    this.engine = Engine.of(control.connection(), markers);
+    this.markers = new Markers(new Control(control.connection()), route.cloned());
+    this.engine = Engine.of(control.connection(), markers, route.login());
   }
 
   Sql translate(String text) {

@@ -3,11 +3,14 @@ package dev.synod.junit.jdbc;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.TestScope;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -16,21 +19,27 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The databases of a test. DataSources with the same URL share one, with its locks and reset. */
+/** The databases of a test. The DataSources of one database share its locks and reset. */
 final class Databases implements AutoCloseable {
 
-  private record Member(Source source, Database database) {}
+  private record Member(DataSource original, Source source, Database database) {}
 
   /** The DataSources that a simulation uses, which are closed to real threads meanwhile. */
   private static final Map<DataSource, Databases> IN_USE = new ConcurrentHashMap<>();
 
   private final TestScope scope;
-  private final Map<String, Database> byUrl = new LinkedHashMap<>();
+  private final Map<Product.Identity, Database> databases = new LinkedHashMap<>();
   private final IdentityHashMap<DataSource, Member> members = new IdentityHashMap<>();
   private final Map<Database, DatabaseRun> runs = new LinkedHashMap<>();
   private final List<Source> used = new ArrayList<>();
   private final Set<String> heldBack = new ConcurrentSkipListSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final Deque<Session.Action> watches = new ArrayDeque<>();
+  private final Sandbox own = Sandbox.forRuns();
+
+  /** That of the Spring test, if there is one, so that the runs see its set-up. */
+  private Sandbox sandbox = own;
+
   private @Nullable Thread shutdownHook;
   private volatile @Nullable Thread testThread;
 
@@ -60,10 +69,12 @@ final class Databases implements AutoCloseable {
   }
 
   /** Makes a DataSource part of the current run. Must be called outside the simulation. */
-  Pools join(RunThreads threads, DataSource target) throws SQLException {
+  Pools join(RunThreads threads, SimulatedDataSource wrapper) throws SQLException {
+    DataSource target = wrapper.target();
     Member member = members.get(target);
     if (member == null) {
-      member = add(target);
+      sandbox = Objects.requireNonNullElse(wrapper.sandbox(), sandbox);
+      member = add(wrapper);
     }
     if (runs.isEmpty()) {
       threads.resources().onEnd(this::endRun);
@@ -73,21 +84,36 @@ final class Databases implements AutoCloseable {
     return new Pools(run, member.source());
   }
 
-  private Member add(DataSource target) throws SQLException {
-    Source source = new Source(target);
+  private Member add(SimulatedDataSource wrapper) throws SQLException {
+    DataSource target = wrapper.target();
+    if (shutdownHook == null) {
+      shutdownHook = new Thread(this::stopAndReset, "synod-jdbc-reset");
+      Runtime.getRuntime().addShutdownHook(shutdownHook);
+    }
+    Sandbox.Route route = sandbox.route(target);
+    route.caveats().forEach(scope::caveat);
+    Source source = new Source(route.source());
     Worker opener = new Worker();
     try {
       Source.Opened opened = source.open(opener);
-      String url = opened.connection().getMetaData().getURL().replaceFirst("[?;].*", "");
-      Database known = byUrl.get(url);
+      Database known = databases.get(route.login().database);
       if (known != null) {
         source.close(opened, true);
       }
-      Member member = new Member(source, known == null ? open(url, source, opened) : known);
+      Member member =
+          new Member(target, source, known == null ? open(route, source, opened) : known);
       members.put(target, member);
       IN_USE.put(target, this);
-      if (source.hidesPool()) {
-        scope.caveat("the size and timeout of the connection pool, which is not a HikariCP pool");
+      if (route.cloned() && known == null && route.login().product == Product.H2) {
+        watches.push(DirectUse.watchDatabase(target));
+      }
+      if (route.cloned() && wrapper.sandbox() == null) {
+        watches.push(DirectUse.watchPool(target));
+        if (!scope.settings().instrumented() && !DirectUse.isVisible(target, route.login())) {
+          scope.caveat(
+              "whether the code bypasses run.jdbc and reaches the original database; the agent"
+                  + " detects that");
+        }
       }
       return member;
     } catch (SQLException | RuntimeException failure) {
@@ -98,20 +124,16 @@ final class Databases implements AutoCloseable {
     }
   }
 
-  private Database open(String url, Source source, Source.Opened opened) throws SQLException {
+  private Database open(Sandbox.Route route, Source source, Source.Opened opened)
+      throws SQLException {
     Database database;
     try {
-      Hosts.requireDisposable(url, System.getProperty(Hosts.PROPERTY, ""));
-      database = new Database(source, opened);
+      database = new Database(source, opened, route);
     } catch (SQLException | RuntimeException failure) {
       source.close(opened, true);
       throw failure;
     }
     try {
-      if (shutdownHook == null) {
-        shutdownHook = new Thread(this::stopAndReset, "synod-jdbc-reset");
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
-      }
       database.engine.open();
     } catch (SQLException | RuntimeException failure) {
       try {
@@ -123,11 +145,11 @@ final class Databases implements AutoCloseable {
     }
     database.engine.caveats().forEach(scope::caveat);
     database.markers.caveats().forEach(scope::caveat);
-    byUrl.put(url, database);
+    databases.put(route.login().database, database);
     return database;
   }
 
-  /** Ctrl-C would otherwise leave a seed's rows behind or, on MySQL, a table that is half reset. */
+  /** Ctrl-C would otherwise leave a clone behind, or a seed's rows in a disposable database. */
   private void stopAndReset() {
     scope.watch().report("the JVM is shutting down");
     try {
@@ -167,8 +189,8 @@ final class Databases implements AutoCloseable {
 
   private void remove(Member member) throws SQLException {
     Source source = member.source();
-    members.remove(source.target);
-    IN_USE.remove(source.target, this);
+    members.remove(member.original());
+    IN_USE.remove(member.original(), this);
     while (!source.spare.isEmpty()) {
       member.database().disconnect(source.spare.pop());
     }
@@ -181,9 +203,11 @@ final class Databases implements AutoCloseable {
   public void close() {
     List<Session.Action> work = new ArrayList<>();
     runs.values().forEach(run -> work.add(run::end));
-    byUrl.values().forEach(database -> work.add(database::close));
-    byUrl.values().forEach(database -> work.add(database.controlSource::close));
+    databases.values().forEach(database -> work.add(database::close));
+    databases.values().forEach(database -> work.add(database.controlSource::close));
     members.values().forEach(member -> work.add(member.source()::close));
+    work.addAll(watches);
+    work.add(own::close);
     try {
       doAll(work);
     } finally {
@@ -194,7 +218,7 @@ final class Databases implements AutoCloseable {
   }
 
   /** Does all of the work, even if a part fails or the thread has been interrupted. */
-  private static void doAll(List<Session.Action> work) {
+  static void doAll(List<Session.Action> work) {
     boolean interrupted = Thread.interrupted();
     RuntimeException first = null;
     for (Session.Action action : work) {

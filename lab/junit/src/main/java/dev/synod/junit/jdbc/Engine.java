@@ -29,16 +29,12 @@ sealed interface Engine permits PostgresEngine, MysqlEngine, H2Engine {
    */
   record Conflict(List<Session> holders) {}
 
-  static Engine of(Connection control, Markers markers) throws SQLException {
-    String product = control.getMetaData().getDatabaseProductName();
+  static Engine of(Connection control, Markers markers, Login original) throws SQLException {
     Control queries = new Control(control);
-    return switch (product) {
-      case "PostgreSQL" -> new PostgresEngine(queries, markers);
-      case "MySQL", "MariaDB" -> new MysqlEngine(queries, markers);
-      case "H2" -> new H2Engine(queries, markers);
-      default ->
-          throw new UncontrolledException(
-              "The database is " + product + ". Use PostgreSQL, MySQL, MariaDB or H2.");
+    return switch (original.product) {
+      case POSTGRESQL -> new PostgresEngine(queries, markers);
+      case MYSQL -> new MysqlEngine(queries, markers, original.database.name());
+      case H2 -> new H2Engine(queries, markers);
     };
   }
 

@@ -187,7 +187,10 @@ final class H2Data {
 
   private void restore(Table table) throws SQLException {
     Object triggers = Reflection.read(table.table, "triggers");
+    // A stored row may violate a constraint that was added with NOCHECK.
+    Object constraints = Reflection.read(table.table, "constraints");
     Reflection.write(table.table, "triggers", null);
+    Reflection.write(table.table, "constraints", null);
     try {
       control.execute("TRUNCATE TABLE " + table.name);
       control.execute(
@@ -195,6 +198,7 @@ final class H2Data {
               .formatted(table.name, table.columns, table.copy));
     } finally {
       Reflection.write(table.table, "triggers", triggers);
+      Reflection.write(table.table, "constraints", constraints);
     }
     table.version = table.currentVersion();
   }

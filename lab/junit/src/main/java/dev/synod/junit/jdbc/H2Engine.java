@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,17 +66,23 @@ final class H2Engine implements Engine {
     this.data = new H2Data(control, markers, database, session);
   }
 
+  private static Optional<Object> embeddedSession(Control control) throws SQLException {
+    Class<?> type = Reflection.load(control.connection(), "org.h2.jdbc.JdbcConnection");
+    return Optional.of(Reflection.get(control.connection().unwrap(type), "getSession"))
+        .filter(session -> session.getClass().getSimpleName().equals("SessionLocal"));
+  }
+
+  /** Returns H2's object for the database, unless that is on a server. */
+  static Optional<Object> embeddedDatabase(Control control) throws SQLException {
+    return embeddedSession(control).map(session -> Reflection.get(session, "getDatabase"));
+  }
+
   private static Object local(Control control) throws SQLException {
-    Object connection =
-        control
-            .connection()
-            .unwrap(Reflection.load(control.connection(), "org.h2.jdbc.JdbcConnection"));
-    Object session = Reflection.get(connection, "getSession");
-    if (!session.getClass().getSimpleName().equals("SessionLocal")) {
-      throw new UncontrolledException(
-          "A simulation needs H2 2.x in embedded mode, with a URL such as jdbc:h2:mem:test.");
-    }
-    return session;
+    return embeddedSession(control)
+        .orElseThrow(() ->
+            new UncontrolledException(
+                "A simulation needs H2 2.x. A database on an H2 server must be cloned, so connect"
+                    + " as an administrator, and do not declare it disposable."));
   }
 
   @Override
@@ -110,15 +116,7 @@ final class H2Engine implements Engine {
   }
 
   private void statementStarts() {
-    RunThreads threads = RunThreads.current();
-    if (threads != null) {
-      throw threads
-          .scope()
-          .watch()
-          .uncontrolled(
-              "A simulated thread uses H2 directly. Get each connection from the result of"
-                  + " run.jdbc.");
-    }
+    DirectUse.reject("H2");
     Object session = SESSIONS.get(Thread.currentThread());
     if (session != null) {
       Reflection.write(session, "commandStartOrEnd", now);

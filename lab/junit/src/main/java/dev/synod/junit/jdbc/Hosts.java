@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,23 +23,30 @@ final class Hosts {
    * @param allowed further hosts, separated by commas
    */
   static void requireDisposable(String url, String allowed) {
-    Matcher servers = SERVERS.matcher(url);
-    if (!servers.find()) {
-      return;
-    }
-    for (String server : servers.group(1).split(",", -1)) {
-      // Some versions of MariaDB's driver report address=(host=h)(port=p).
-      String host = server.replaceFirst(":\\d+$", "").replaceFirst(".*\\(host=([^)]*).*", "$1");
-      if (!host.matches(LOCAL)
-          && Arrays.stream(allowed.split(","))
-              .map(String::strip)
-              .noneMatch(host::equalsIgnoreCase)) {
+    for (String host : remoteHosts(url)) {
+      if (Arrays.stream(allowed.split(",")).map(String::strip).noneMatch(host::equalsIgnoreCase)) {
         throw new UncontrolledException(
-            ("The database is on another host, %s. A simulation overwrites the data after each"
-                 + " seed, including what other clients write. If the database is disposable, as a"
-                 + " container in CI is, set -D%s=%1$s.")
+            ("The database is on another host, %s. If its databases are disposable, as those of a"
+                 + " container in CI are, set -D%s=%1$s. A simulation then creates clones on that"
+                 + " server, and overwrites a database that it cannot clone.")
                 .formatted(host, PROPERTY));
       }
     }
+  }
+
+  static boolean isRemote(String url) {
+    return !remoteHosts(url).isEmpty();
+  }
+
+  private static List<String> remoteHosts(String url) {
+    Matcher servers = SERVERS.matcher(url);
+    if (!servers.find()) {
+      return List.of();
+    }
+    // Some versions of MariaDB's driver report address=(host=h)(port=p).
+    return Arrays.stream(servers.group(1).split(",", -1))
+        .map(server -> server.replaceFirst(":\\d+$", "").replaceFirst(".*\\(host=([^)]*).*", "$1"))
+        .filter(host -> !host.matches(LOCAL))
+        .toList();
   }
 }

@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * survives {@code TRUNCATE}, {@code ALTER} and {@code RENAME}, and is dropped with its table, so a
  * table that the application has recreated needs no special case. Old data is never restored,
  * because a difference may as well come from the next test's setup.
+ *
+ * <p>Only a disposable database is marked. A clone is never used again, but may inherit markers.
  */
 final class Markers {
 
@@ -66,9 +68,11 @@ final class Markers {
   private final Control control;
   private final List<Marker> placed = new ArrayList<>();
   private final List<String> caveats = new ArrayList<>();
+  private final boolean cloned;
   private boolean dirty;
 
-  Markers(Control control) {
+  Markers(Control control, boolean cloned) {
+    this.cloned = cloned;
     this.control = control;
   }
 
@@ -77,6 +81,9 @@ final class Markers {
     List<Marker> wanted = new ArrayList<>();
     List<String> different = new ArrayList<>();
     for (Table table : tables) {
+      if (cloned && table.found().isEmpty()) {
+        continue;
+      }
       String fingerprint = Fingerprint.of(control, table.query(), table.triggers());
       if (!table.found().stream()
           .allMatch(marker -> marker.name().toLowerCase(Locale.ROOT).contains(fingerprint))) {
@@ -84,6 +91,10 @@ final class Markers {
       }
       // On H2, the name of a constraint must be unique in its schema.
       wanted.addAll(table.markers().apply(PREFIX + wanted.size() + "_" + fingerprint));
+    }
+    if (cloned) {
+      different.forEach(name -> caveats.add("what an interrupted simulation left in " + name));
+      return;
     }
     checkLeftovers(different);
     if (tables.stream().anyMatch(table -> !table.found().isEmpty())) {
@@ -115,9 +126,9 @@ final class Markers {
     if (choice.equals("reject")) {
       throw new UncontrolledException(
           ("An earlier simulation did not reset this database, for example because its JVM was"
-                  + " killed. These tables differ from its starting data: %s. Restore their rows,"
-                  + " or drop and recreate them. If their current contents are correct, run the"
-                  + " test once with -D%s=accept.")
+               + " killed. These tables differ from its starting data: %s. It ran without a clone,"
+               + " and Synod has no copy of their rows. Drop and recreate them. If their current"
+               + " contents are correct, run the test once with -D%s=accept.")
               .formatted(names, PROPERTY));
     }
     caveats.add(

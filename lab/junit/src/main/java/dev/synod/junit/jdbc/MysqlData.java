@@ -23,6 +23,9 @@ final class MysqlData {
 
   private record Sequence(String name, String next) {}
 
+  /** These modes keep a stored zero from becoming a new ID, and accept any stored date. */
+  static final String MODES = "NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES";
+
   private static final String TABLES =
       """
       select table_name, table_type, auto_increment, table_comment from information_schema.tables
@@ -30,13 +33,6 @@ final class MysqlData {
         and table_name <> '%s' order by 1
       """
           .formatted(MysqlTriggers.JOURNAL);
-
-  private static final String COLUMNS =
-      """
-      select column_name from information_schema.columns
-      where table_schema = database() and table_name = ?
-        and coalesce(generation_expression, '') = '' order by ordinal_position
-      """;
 
   private static final Pattern MARKER = Pattern.compile(" ?" + Markers.PREFIX + "\\w+");
   private static final int LONGEST_COMMENT = 2048;
@@ -62,12 +58,17 @@ final class MysqlData {
     return "`" + name.replace("`", "``") + "`";
   }
 
-  void copy() throws SQLException {
-    // These modes keep a stored zero from becoming a new ID, and accept any stored date.
+  /** Lets a session insert whatever a table can contain, also against its present constraints. */
+  static void acceptStoredRows(Control control, boolean mariadb) throws SQLException {
     control.execute(
-        "set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO', lock_wait_timeout = 30"
-            + (mariadb ? "" : ", information_schema_stats_expiry = 0"));
+        "set foreign_key_checks = 0, sql_mode = '%s', lock_wait_timeout = 30, %s = 0"
+            .formatted(
+                MODES, mariadb ? "check_constraint_checks" : "information_schema_stats_expiry"));
     control.execute("set session transaction isolation level repeatable read");
+  }
+
+  void copy() throws SQLException {
+    acceptStoredRows(control, mariadb);
     List<List<String>> found = control.rows(TABLES);
     names = found.stream().map(List::getFirst).toList();
     control.checkSize(names.stream().map(MysqlData::quote).toList());
@@ -89,7 +90,8 @@ final class MysqlData {
                     + " select 1 from information_schema.routines where routine_schema ="
                     + " database()")
             .isEmpty();
-    restore(tables);
+    // Even a database that counts as empty has a migration history, which a kill must not erase.
+    restore(tables.stream().filter(table -> !Disposable.isMigrationHistory(table.name())).toList());
     checksums = checksums();
     control.execute("start transaction with consistent snapshot");
   }
@@ -137,7 +139,8 @@ final class MysqlData {
   }
 
   private void copy(String name, String nextId) throws SQLException {
-    List<String> columns = control.column(COLUMNS, name).stream().map(MysqlData::quote).toList();
+    List<String> columns =
+        control.column(MysqlRows.COLUMNS, name).stream().map(MysqlData::quote).toList();
     Table table = new Table(name, "synod_copy_" + tables.size(), columns, nextId);
     control.execute(
         "create temporary table %s as select %s from %s"
@@ -188,9 +191,16 @@ final class MysqlData {
   private void fill(Table table) throws SQLException {
     String name = quote(table.name());
     control.execute("truncate table " + name);
-    control.execute(
-        "insert into %s (%s) select * from %s"
-            .formatted(name, String.join(", ", table.columns()), table.copy()));
+    try {
+      control.execute(
+          "insert into %s (%s) select * from %s"
+              .formatted(name, String.join(", ", table.columns()), table.copy()));
+    } catch (SQLException failure) {
+      throw new SQLException(
+          "the table %s of the database %s was emptied and could not be filled again: %s"
+              .formatted(name, control.connection().getCatalog(), failure.getMessage()),
+          failure);
+    }
     if (!table.nextId().isEmpty()) {
       String counter =
           "select auto_increment from information_schema.tables"
@@ -208,6 +218,7 @@ final class MysqlData {
       control.execute("drop temporary table " + table.copy());
     }
     control.execute(
-        "set foreign_key_checks = default, sql_mode = default, lock_wait_timeout = default");
+        "set foreign_key_checks = default, sql_mode = default, lock_wait_timeout = default"
+            + (mariadb ? ", check_constraint_checks = default" : ""));
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +52,13 @@ final class MysqlEngine implements Engine {
   private final MysqlData data;
   private final List<String> caveats = new ArrayList<>();
   private final Set<String> routines = new HashSet<>();
-  private Set<String> otherDatabases = Set.of();
+  private final MysqlNames names;
   private boolean locked;
 
-  MysqlEngine(Control control, Markers markers) throws SQLException {
+  MysqlEngine(Control control, Markers markers, String original) throws SQLException {
+    this.names =
+        new MysqlNames(
+            control, Map.of(original.toLowerCase(Locale.ROOT), control.value("select database()")));
     this.control = control;
     this.mariadb = control.value("select version()").contains("MariaDB");
     this.connectorJ = control.connection().getMetaData().getDriverName().startsWith("MySQL");
@@ -64,9 +68,6 @@ final class MysqlEngine implements Engine {
 
   @Override
   public void open() throws SQLException {
-    if (control.value("select database()").isEmpty()) {
-      throw new UncontrolledException("The JDBC URL must name the database to simulate.");
-    }
     locked =
         control.value("select get_lock(concat('synod ', sha2(database(), 224)), 0)").equals("1");
     if (!locked) {
@@ -86,11 +87,6 @@ final class MysqlEngine implements Engine {
               + " With Testcontainers, connect as root",
           failure);
     }
-    otherDatabases =
-        Set.copyOf(
-            control.column(
-                "select lower(schema_name) from information_schema.schemata"
-                    + " where schema_name <> database() and schema_name not like '%\\_schema'"));
     for (List<String> row : control.rows(DEFINITIONS)) {
       routines.add(row.get(2));
       Tokens tokens = new Tokens(row.get(1), Tokens.Syntax.MYSQL);
@@ -214,25 +210,9 @@ final class MysqlEngine implements Engine {
                 .formatted(text.strip(), word));
       }
     }
-    Sql sql = Sql.of(text, tokens, sleep, wait);
-    rejectOtherDatabase(sql);
-    return sql;
-  }
-
-  private void rejectOtherDatabase(Sql sql) {
-    Tokens tokens = sql.tokens();
-    for (int index = 1; index < tokens.size(); index++) {
-      boolean target =
-          tokens.at(index - 1).matches("into|update|call|truncate|table")
-              || (tokens.is(index - 1, "from") && tokens.is(index - 2, "delete"));
-      boolean named = (target && tokens.is(index + 1, ".")) || tokens.is(index - 1, "use");
-      if (named && otherDatabases.contains(tokens.name(index)) && !tokens.is(index - 2, "key")) {
-        throw new UncontrolledException(
-            "The statement `%s` writes to the database %s. Only the database in the JDBC URL is"
-                    .formatted(sql.text().strip(), tokens.name(index))
-                + " reset between seeds, so use a separate DataSource for it.");
-      }
-    }
+    // The connections to a clone replace the names. This rejects writes that no reset would undo.
+    names.confine(text);
+    return Sql.of(text, tokens, sleep, wait);
   }
 
   @Override

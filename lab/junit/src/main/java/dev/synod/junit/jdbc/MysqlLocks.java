@@ -3,6 +3,7 @@ package dev.synod.junit.jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -37,14 +38,22 @@ final class MysqlLocks {
 
   /** Must be called while the simulation has no open transaction. */
   void checkOtherWriters() throws SQLException {
+    Optional<Long> writer = otherWriter();
+    if (writer.isPresent()) {
+      throw Control.otherClient("connection " + writer.get() + " has uncommitted changes");
+    }
+  }
+
+  /** Returns a connection to the database that has uncommitted changes. */
+  Optional<Long> otherWriter() throws SQLException {
     for (Transaction transaction : transactions()) {
       String query =
           "select user from information_schema.processlist where id = ? and db = database()";
       if (transaction.wrote() && !control.rows(query, transaction.session()).isEmpty()) {
-        throw Control.otherClient(
-            "connection " + transaction.session() + " has uncommitted changes");
+        return Optional.of(transaction.session());
       }
     }
+    return Optional.empty();
   }
 
   private List<Transaction> transactions() throws SQLException {

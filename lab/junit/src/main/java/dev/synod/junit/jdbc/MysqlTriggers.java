@@ -105,7 +105,7 @@ final class MysqlTriggers {
   private void create(Trigger trigger) throws SQLException {
     control.execute("set sql_mode = '" + trigger.modes() + "'");
     control.execute(trigger.definition());
-    control.execute("set sql_mode = 'NO_AUTO_VALUE_ON_ZERO'");
+    control.execute("set sql_mode = '" + MysqlData.MODES + "'");
   }
 
   /** Drops the journal, unless it has a trigger that could not be recreated. */

@@ -51,6 +51,7 @@ final class PostgresData {
         coalesce(pg_partition_root(conrelid), conrelid)::oid from pg_constraint where contype = 'f'
       """;
 
+  /** What must not apply to a refill. Stored rows may violate a constraint that is NOT VALID. */
   private static final String TRIGGERS =
       """
       select coalesce(pg_partition_root(tgrelid), tgrelid)::oid,
@@ -62,6 +63,13 @@ final class PostgresData {
       select ev_class, format('alter table %s disable rule %I;', ev_class::regclass, rulename),
         format('alter table %s enable rule %I;', ev_class::regclass, rulename)
       from pg_rewrite where ev_type = '3' and ev_enabled = 'O'
+      union all
+      select coalesce(pg_partition_root(conrelid), conrelid)::oid,
+        format('alter table %s drop constraint %I;', conrelid::regclass, conname),
+        format('alter table %s add constraint %I %s;', conrelid::regclass, conname,
+          pg_get_constraintdef(oid))
+      from pg_constraint
+      where not convalidated and conrelid <> 0 and coninhcount = 0 and conparentid = 0
       """;
 
   private static final String RELATIONS =

@@ -5,11 +5,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +92,33 @@ final class Reflection {
     }
   }
 
-  private static Field field(Object target, String name) {
+  /** Reads a property through its getter or, without one, its field. Null if there is neither. */
+  static @Nullable Object property(Object bean, String name) {
+    try {
+      return call(bean, "get" + Character.toUpperCase(name.charAt(0)) + name.substring(1));
+    } catch (UncontrolledException noGetter) {
+      try {
+        return read(bean, name);
+      } catch (UncontrolledException noField) {
+        return null;
+      }
+    }
+  }
+
+  /** Returns the values of an object's accessible fields, except for null. */
+  static List<Object> values(Object target) {
+    List<Object> values = new ArrayList<>();
+    for (Class<?> owner = target.getClass(); owner != null; owner = owner.getSuperclass()) {
+      for (Field field : owner.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+          Optional.ofNullable(read(target, field.getName())).ifPresent(values::add);
+        }
+      }
+    }
+    return values;
+  }
+
+  static Field field(Object target, String name) {
     Class<?> type = target instanceof Class<?> owner ? owner : target.getClass();
     return FIELDS.computeIfAbsent(
         List.of(type, name),

@@ -6,13 +6,15 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A DataSource whose statements are steps of a simulation. It can outlive any number of
- * simulations. In real threads it passes calls on, except that {@link #getConnection()} blocks
- * while a simulation uses the database.
+ * simulations. In real threads it passes calls on to the current sandbox or the target, except that
+ * {@link #getConnection()} blocks while a simulation uses the database.
  */
 @Internal
 public final class SimulatedDataSource implements DataSource, AutoCloseable {
@@ -20,16 +22,39 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
   private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
 
   private final DataSource target;
+  private final Supplier<@Nullable Sandbox> sandbox;
 
-  private SimulatedDataSource(DataSource target) {
+  private SimulatedDataSource(DataSource target, Supplier<@Nullable Sandbox> sandbox) {
+    this.sandbox = sandbox;
     this.target = target;
   }
 
   /** Wraps a DataSource, unless it is wrapped already. This opens no connection. */
   public static SimulatedDataSource of(DataSource target) {
-    return target instanceof SimulatedDataSource wrapped
-        ? wrapped
-        : new SimulatedDataSource(target);
+    return target instanceof SimulatedDataSource wrapped ? wrapped : of(target, () -> null);
+  }
+
+  /** Wraps a DataSource that leads to a sandbox, in all threads, whenever there is one. */
+  public static SimulatedDataSource of(DataSource target, Supplier<@Nullable Sandbox> sandbox) {
+    return new SimulatedDataSource(
+        target instanceof SimulatedDataSource wrapped ? wrapped.target : target, sandbox);
+  }
+
+  /** Returns the current sandbox, also that of a bean that was passed to {@code run.jdbc}. */
+  @Nullable Sandbox sandbox() {
+    Sandbox own = sandbox.get();
+    try {
+      return own == null && target.isWrapperFor(SimulatedDataSource.class)
+          ? target.unwrap(SimulatedDataSource.class).sandbox.get()
+          : own;
+    } catch (SQLException | UnsupportedOperationException unknown) {
+      return null;
+    }
+  }
+
+  private DataSource destination() {
+    Sandbox current = sandbox.get();
+    return current == null ? target : current.redirect(target);
   }
 
   /** Returns the wrapped DataSource. */
@@ -59,7 +84,7 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
         .attached(
             target,
             Pools.class,
-            () -> DatabaseRun.control(threads, () -> Databases.of(threads).join(threads, target)));
+            () -> DatabaseRun.control(threads, () -> Databases.of(threads).join(threads, this)));
   }
 
   /** Gets a real connection for the simulation, also through further wrappers of this class. */
@@ -82,14 +107,14 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
       return target.getConnection();
     }
     Databases.awaitFree(target);
-    return guarded(target.getConnection());
+    return guarded(destination().getConnection());
   }
 
   @Override
   public Connection getConnection(String user, String password) throws SQLException {
     rejectInSimulation("DataSource.getConnection(user, password) is not simulated.");
     Databases.awaitFree(target);
-    return guarded(target.getConnection(user, password));
+    return guarded(destination().getConnection(user, password));
   }
 
   private static Connection guarded(Connection real) {
@@ -123,6 +148,8 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
     T inner = type.isInstance(target) ? type.cast(target) : target.unwrap(type);
     if (inner instanceof DataSource && DataSource.class.isAssignableFrom(type)) {
       rejectInSimulation(DriverObject.escapes("unwrap(" + type.getSimpleName() + ".class)"));
+      DataSource current = destination();
+      return type.isInstance(current) ? type.cast(current) : current.unwrap(type);
     }
     return inner;
   }

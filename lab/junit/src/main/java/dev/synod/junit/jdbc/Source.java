@@ -24,7 +24,12 @@ final class Source {
    */
   record Opened(Connection connection, Connection borrowed) {}
 
-  private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
+  /** Work on a connection that has a result. */
+  @FunctionalInterface
+  interface Query<T> {
+    T on(Control control) throws SQLException;
+  }
+
   private static final int UNLIMITED = 10_000;
   private static final int HIKARI_DEFAULT_SIZE = 10;
 
@@ -39,11 +44,7 @@ final class Source {
 
   Source(DataSource target) {
     this.target = target;
-    Class<?> type = target.getClass();
-    while (type != null && !type.getName().equals(HIKARI)) {
-      type = type.getSuperclass();
-    }
-    if (type == null) {
+    if (!Hikari.is(target)) {
       this.copy = null;
       this.poolSize = UNLIMITED;
       this.poolTimeoutNanos = Session.NO_TIMEOUT;
@@ -53,20 +54,13 @@ final class Source {
       this.poolSize = size < 1 ? HIKARI_DEFAULT_SIZE : size;
       this.poolTimeoutNanos =
           millis == Integer.MAX_VALUE ? Session.NO_TIMEOUT : TimeUnit.MILLISECONDS.toNanos(millis);
-      this.copy = unlimitedCopy(target, (DataSource) Reflection.create(type));
+      this.copy = unlimitedCopy(target);
     }
   }
 
-  private static DataSource unlimitedCopy(DataSource pool, DataSource copy) {
-    Reflection.call(pool, "copyStateTo", copy);
-    Reflection.write(copy, "metricsTrackerFactory", null);
-    Reflection.write(copy, "metricRegistry", null);
-    Reflection.write(copy, "healthCheckRegistry", null);
-    Reflection.call(copy, "setPoolName", "synod-simulation");
-    Reflection.call(copy, "setRegisterMbeans", false);
-    Reflection.call(copy, "setLeakDetectionThreshold", 0L);
+  private static DataSource unlimitedCopy(DataSource pool) {
+    DataSource copy = Hikari.copy(pool);
     Reflection.call(copy, "setMaximumPoolSize", UNLIMITED);
-    Reflection.call(copy, "setMinimumIdle", 0);
     Reflection.call(copy, "setConnectionTimeout", Worker.limitNanos() / 1_000_000);
     return copy;
   }
@@ -77,13 +71,36 @@ final class Source {
   }
 
   /** Whether this seems to be, or to wrap, a pool whose limits are not modeled. */
-  boolean hidesPool() {
+  static boolean hidesPool(DataSource target) {
     String limits =
         "getMax(Active|Total|Connections|PoolSize)|getTargetDataSource|getDataSource"
             + "|getResolvedDataSources";
-    return !isPool()
+    return !Hikari.is(target)
         && Arrays.stream(target.getClass().getMethods())
             .anyMatch(method -> method.getName().matches(limits));
+  }
+
+  /** Uses one connection of a DataSource, even if the application has exhausted its pool. */
+  static <T> T inspect(DataSource target, Query<T> query) throws SQLException {
+    Source source = new Source(target);
+    Worker opener = new Worker();
+    try {
+      Opened opened = source.open(opener);
+      try {
+        return query.on(new Control(opened.connection()));
+      } finally {
+        try {
+          if (!opened.connection().getAutoCommit()) {
+            opened.connection().rollback();
+          }
+        } finally {
+          source.close(opened, true);
+        }
+      }
+    } finally {
+      opener.stop();
+      source.close();
+    }
   }
 
   Opened open(Worker worker) throws SQLException {

@@ -16,17 +16,26 @@ final class Tokens {
     STANDARD("--[^\\n]*+", "[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'(?:[^']++|'')*+'|" + DOLLAR_QUOTED),
     /** PostgreSQL, where a dollar-quoted string is the body of a routine. */
     ROUTINE("--[^\\n]*+|\\$\\w*+\\$", "[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'(?:[^']++|'')*+'"),
-    MYSQL("(?:--\\s|#)[^\\n]*+", "'(?:[^'\\\\]++|\\\\.|'')*+'|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"");
+    MYSQL("(?:--\\s|#)[^\\n]*+", MYSQL_STRING),
+    /** MySQL with the contents of executable comments, and each unusual name as one word. */
+    MYSQL_NAMES(
+        "/\\*M?!\\d*+|\\*/(?!\\*)|(?:--\\s|#)[^\\n]*+", MYSQL_STRING, "[\\w$\\x{80}-\\x{ffff}]++");
 
     @SuppressWarnings("ImmutableEnumChecker") // a pattern is immutable
     private final Pattern token;
 
     Syntax(String comment, String string) {
+      this(comment, string, "[\\p{L}_][\\p{L}\\p{N}_]*+");
+    }
+
+    Syntax(String comment, String string, String word) {
       this.token =
           Pattern.compile(
-              "(?<skip>\\s++|/\\*.*?\\*/|%s)|(?<string>%s)".formatted(comment, string)
+              "(?<skip>\\s++|%s|/\\*.*?\\*/)|(?<string>%s)".formatted(comment, string)
                   + "|(?<quoted>\"(?:[^\"]++|\"\")*+\"|`(?:[^`]++|``)*+`)"
-                  + "|(?<word>[\\p{L}_][\\p{L}\\p{N}_]*+)|\\d++(?:\\.\\d++)?|\\?\\?|::|.",
+                  + "|(?<word>"
+                  + word
+                  + ")|\\d++(?:\\.\\d++)?|\\?\\?|::|.",
               Pattern.DOTALL);
     }
   }
@@ -40,6 +49,8 @@ final class Tokens {
 
   private record Token(Kind kind, String text, int start, int end) {}
 
+  private static final String MYSQL_STRING =
+      "'(?:[^'\\\\]++|\\\\.|'')*+'|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"";
   private static final String DOLLAR_QUOTED = "\\$(?<tag>\\w*+)\\$.*?\\$\\k<tag>\\$";
 
   private final String sql;

@@ -1,10 +1,11 @@
 /**
  * Runs the statements of simulated threads on a real database, one at a time.
  *
- * <p>{@link dev.synod.junit.jdbc.SimulatedDataSource} is the entry point. A {@code Database} lives
- * for all seeds of a test and owns the real connections. A {@code DatabaseRun} holds what belongs
- * to one seed: the modeled pools and the lock waits. An {@code Engine} contains everything that
- * differs between PostgreSQL, MySQL or MariaDB, and H2. No class here links against a driver.
+ * <p>{@link dev.synod.junit.jdbc.SimulatedDataSource} is the entry point. A {@link
+ * dev.synod.junit.jdbc.Sandbox} replaces each database with a {@code Clone}. A {@code Database}
+ * lives for all seeds of a test and owns the real connections. A {@code DatabaseRun} holds what
+ * belongs to one seed: the modeled pools and the lock waits. An {@code Engine} contains everything
+ * that differs between PostgreSQL, MySQL or MariaDB, and H2. No class here links against a driver.
  */
 @NullMarked
 package dev.synod.junit.jdbc;

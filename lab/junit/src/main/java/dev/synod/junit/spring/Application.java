@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.escape.OwnCode;
+import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.hook.InstanceHook;
 import java.util.ArrayList;
@@ -31,6 +32,8 @@ final class Application {
   private final List<InstanceHook> hooks;
   private final List<InstanceContext> instances = new ArrayList<>();
   private volatile @Nullable RunThreads run;
+  private volatile @Nullable Sandbox sandbox;
+  private volatile @Nullable Thread closer;
   private volatile boolean inSimulatedTest;
 
   private Application(MergedContextConfiguration configuration, List<Class<?>> remoteTypes) {
@@ -110,8 +113,43 @@ final class Application {
     }
   }
 
-  void closeFurtherInstances() {
+  /** The calling thread is closing the first instance. */
+  void closes() {
+    closer = Thread.currentThread();
     instances.stream().skip(1).forEach(instance -> instance.context().close());
+  }
+
+  /** Sends the connections of all instances to a sandbox or, without one, to the real databases. */
+  void use(@Nullable Sandbox current) {
+    sandbox = current;
+    ApplicationContext parent = instances.getFirst().context().getParent();
+    if (parent instanceof ConfigurableApplicationContext outer
+        && outer.isActive()
+        && outer.containsBean(BEAN)) {
+      of(outer).use(current);
+    }
+  }
+
+  @Nullable Sandbox sandbox() {
+    // A context stops where it started. It would otherwise drop the schema of the class's clone.
+    if (Thread.currentThread().equals(closer)) {
+      return null;
+    }
+    if (sandbox == null) {
+      Sandboxes.applyToNewContext();
+    }
+    return sandbox;
+  }
+
+  /** Clears the cached rows and the ranges of IDs that came from a clone. */
+  void forgetData() {
+    for (InstanceContext instance : instances) {
+      if (instance.context().isActive()) {
+        new PersistenceMemory(instance.context()).clear();
+        SimulatedCaches.clear(instance.beans().internal());
+        SimulatedCaches.clear(instance.beans().external());
+      }
+    }
   }
 
   void beginTest(boolean simulated) {

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ final class DataSources {
 
   private final @Nullable DataSources first;
   private final Runnable onConnect;
+  private final Supplier<@Nullable Sandbox> sandbox;
 
   /** By the bean's name, and the fields that lead from the bean to the pool. */
   private final Map<String, SimulatedDataSource> wrappers = new LinkedHashMap<>();
@@ -54,8 +57,11 @@ final class DataSources {
    *
    * @param first those of the first instance, unless this is the first
    * @param onConnect runs in each thread that asks for a connection
+   * @param sandbox returns that of the test in progress
    */
-  DataSources(@Nullable DataSources first, Runnable onConnect) {
+  DataSources(
+      @Nullable DataSources first, Runnable onConnect, Supplier<@Nullable Sandbox> sandbox) {
+    this.sandbox = sandbox;
     this.first = first;
     this.onConnect = onConnect;
   }
@@ -155,7 +161,8 @@ final class DataSources {
 
   private DataSource wrap(String path, DataSource pool) {
     SimulatedDataSource shared = first == null ? null : first.wrappers.get(path);
-    SimulatedDataSource wrapper = SimulatedDataSource.of(shared == null ? pool : shared.target());
+    SimulatedDataSource wrapper =
+        SimulatedDataSource.of(shared == null ? pool : shared.target(), sandbox);
     wrappers.put(path, wrapper);
     return (DataSource) Reflection.proxy(pool, call -> intercept(call, wrapper));
   }

@@ -44,7 +44,10 @@ final class InstanceContext
     this.starter = new StarterBeans(context);
     this.startup = new Startup(application, context, beans);
     this.dataSources =
-        new DataSources(earlier.isEmpty() ? null : earlier.getFirst().dataSources, this::connects);
+        new DataSources(
+            earlier.isEmpty() ? null : earlier.getFirst().dataSources,
+            this::connects,
+            application::sandbox);
   }
 
   void install() {
@@ -115,7 +118,7 @@ final class InstanceContext
       beans.createLazyBeans();
       jobs.refreshed();
     } else if (event instanceof ContextClosedEvent && number == 1) {
-      application.closeFurtherInstances();
+      application.closes();
     }
     startup.observe(event);
   }

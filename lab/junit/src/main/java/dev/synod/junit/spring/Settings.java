@@ -48,6 +48,11 @@ record Settings(List<Simulated> annotations) {
     return all;
   }
 
+  /** Whether the class itself or an enclosing one is annotated, and not only some methods. */
+  static boolean coverClass(Class<?> testClass) {
+    return !ofClass(testClass).isEmpty();
+  }
+
   /** Returns how many instances the methods of a class need at most. */
   static int mostInstances(Class<?> testClass) {
     return anywhereIn(testClass).stream()

@@ -8,11 +8,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs the methods of a Spring Boot test in a simulation, with the application's own beans and
  * database. A test method that has a {@link dev.synod.junit.SimulatedRun} parameter runs once per
- * seed. It can also have an {@link Instances} parameter.
+ * seed. It can also have an {@link Instances} parameter. Each method runs with its set-up and
+ * tear-down on a clone of the database.
  *
  * <pre><code>
  * &#64;SpringBootTest
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(SimulatedExtension.class)
+// Tests may share a context, whose connections lead to one clone at a time.
+@ResourceLock("dev.synod.junit.spring.Simulated")
 public @interface Simulated {
 
   /** The number of seeds to try. If neither the method nor the class sets it, it is 1,000. */

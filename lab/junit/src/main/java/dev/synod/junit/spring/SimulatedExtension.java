@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -18,19 +19,29 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 /** Replaces the one call of a test method with a simulation that calls it for each seed. */
 final class SimulatedExtension
     implements TestInstancePostProcessor,
+        BeforeAllCallback,
         BeforeEachCallback,
         AfterEachCallback,
         ParameterResolver,
         InvocationInterceptor {
 
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    Sandboxes.install(context);
+  }
+
   /** Further instances start before the set-up, so that their startup code cannot undo it. */
   @Override
   public void postProcessTestInstance(Object test, ExtensionContext context) {
+    Sandboxes.install(context);
     application(context).startInstances(Settings.mostInstances(test.getClass()));
   }
 
   @Override
   public void beforeEach(ExtensionContext context) {
+    if (isSimulated(context.getRequiredTestMethod())) {
+      Sandboxes.refuseSetUpInAnotherContext(context);
+    }
     application(context).beginTest(isSimulated(context.getRequiredTestMethod()));
   }
 
@@ -89,7 +100,7 @@ final class SimulatedExtension
     interceptTestMethod(invocation, call, context);
   }
 
-  private static boolean isSimulated(Method method) {
+  static boolean isSimulated(Method method) {
     return List.of(method.getParameterTypes()).contains(SimulatedRun.class);
   }
 

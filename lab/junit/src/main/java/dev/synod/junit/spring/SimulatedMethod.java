@@ -86,8 +86,10 @@ final class SimulatedMethod {
         .isPresent()) {
       throw new IllegalStateException(
           "a simulated test cannot run in a test transaction, because its requests would not see"
-              + " the set-up and would wait for its locks. Remove @Transactional from the test, or"
-              + " set propagation = NOT_SUPPORTED. The simulation resets the database itself.");
+              + " the set-up and would wait for its locks. Annotate this method with"
+              + " @Transactional(propagation = NOT_SUPPORTED). It runs with its set-up on a clone"
+              + " of the database, unless the database is disposable. Other tests may still need"
+              + " the rollback.");
     }
   }
 

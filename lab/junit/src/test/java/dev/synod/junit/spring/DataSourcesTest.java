@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class DataSourcesTest {
 
-  private final DataSources sources = new DataSources(null, () -> {});
+  private final DataSources sources = new DataSources(null, () -> {}, () -> null);
 
   @Test
   void aTracingProxyAroundASimulatedPoolIsAccepted() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -25,20 +26,28 @@ public final class Launch {
     return run(test, method).orElseGet(() -> fail(method + " passed"));
   }
 
+  static void allPass(Class<?> tests) {
+    TestExecutionSummary summary = run(DiscoverySelectors.selectClass(tests));
+    summary
+        .getFailures()
+        .forEach(each -> fail(each.getTestIdentifier().getUniqueId(), each.getException()));
+    assertThat(summary.getTestsSucceededCount()).isPositive();
+  }
+
+  private static TestExecutionSummary run(DiscoverySelector selector) {
+    SummaryGeneratingListener listener = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(LauncherDiscoveryRequestBuilder.request().selectors(selector).build(), listener);
+    return listener.getSummary();
+  }
+
   private static Optional<Throwable> run(Class<?> test, String name) {
     Method method =
         Arrays.stream(test.getDeclaredMethods())
             .filter(each -> each.getName().equals(name))
             .findFirst()
             .orElseThrow();
-    SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherFactory.create()
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectMethod(test, method))
-                .build(),
-            listener);
-    TestExecutionSummary summary = listener.getSummary();
+    TestExecutionSummary summary = run(DiscoverySelectors.selectMethod(test, method));
     assertThat(summary.getTestsSucceededCount() + summary.getFailures().size()).isOne();
     return summary.getFailures().stream().findFirst().map(each -> each.getException());
   }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a simulation does on each database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -354,7 +355,8 @@ abstract class DatabaseContract {
   }
 
   @Test
-  void rejectsADatabaseThatAnotherClientWritesTo() throws SQLException {
+  @ExtendWith(InPlace.class)
+  void rejectsADisposableDatabaseThatAnotherClientWritesTo() throws SQLException {
     try (Connection other = pool.getConnection()) {
       other.setAutoCommit(false);
       update(other, DEPOSIT, 1, 2);

@@ -113,7 +113,6 @@ class H2SimulationTest extends DatabaseContract {
         .explore(run -> script(run.jdbc(pool), "create table if not exists account (id int)"));
     assertRejected(
         "EXTRA", database -> script(database, "create table if not exists extra (a int)"));
-    script(pool, "drop table extra");
   }
 
   @Test

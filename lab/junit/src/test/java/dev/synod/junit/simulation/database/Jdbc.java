@@ -1,5 +1,7 @@
 package dev.synod.junit.simulation.database;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,6 +19,13 @@ final class Jdbc {
   }
 
   private Jdbc() {}
+
+  /** Reads a resource in which each statement ends with a semicolon at the end of a line. */
+  static String[] statements(String resource) throws IOException {
+    try (var text = Jdbc.class.getResourceAsStream(resource)) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8).split(";\\R");
+    }
+  }
 
   static void script(DataSource source, String... statements) {
     try (Connection connection = source.getConnection();

@@ -16,7 +16,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What MySQL and MariaDB add to the contract. */
 abstract class MysqlContract extends DatabaseContract {
@@ -31,6 +33,14 @@ abstract class MysqlContract extends DatabaseContract {
         "40001",
         "set innodb_lock_wait_timeout = 3",
         "uuid()");
+  }
+
+  @Nested
+  class Clones extends MysqlCloneContract {
+    @Override
+    String url() {
+      return dialect.url();
+    }
   }
 
   @Test
@@ -91,6 +101,7 @@ abstract class MysqlContract extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void aKillInAResetIsReportedAndTheTriggersComeBack() throws Exception {
     String url = dialect.url().replace("contract", "killed");
     try (HikariDataSource killed = Servers.pool(url, 1)) {
@@ -127,6 +138,7 @@ abstract class MysqlContract extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void namesTheMissingPrivileges() {
     script(pool, "create user guest@'127.0.0.1'", "grant all on contract.* to guest@'127.0.0.1'");
     try (HikariDataSource guest = Servers.pool(dialect.url().replace("=root", "=guest"), 1)) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 import javax.sql.rowset.serial.SerialClob;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
 
 class PostgresSimulationTest extends DatabaseContract {
@@ -66,6 +67,7 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void anOwnerWithoutOtherPrivilegesSimulatesAnInvolvedSchemaAndLeavesItUnchanged()
       throws SQLException {
     String url = Servers.postgres("shop").replace("user=postgres", "user=clerk");
@@ -92,6 +94,7 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void namesTheMissingPrivileges() {
     script(pool, "create user guest");
     try (HikariDataSource guest = Servers.pool(dialect.url().replace("=postgres", "=guest"), 1)) {
@@ -177,6 +180,7 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void aLockOfAnotherClientEndsTheTestInsteadOfHanging() throws SQLException {
     System.setProperty("synod.jdbc.seconds", "1");
     try (Connection other = pool.getConnection()) {
@@ -211,6 +215,7 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Test
+  @ExtendWith(InPlace.class)
   void theNextTestRepairsTheSchemaAfterOneThatLostItsConnections() throws SQLException {
     String defaults = "select pg_get_expr(adbin, adrelid) from pg_attrdef order by 1";
     List<String> before = column(pool, defaults);

@@ -82,6 +82,7 @@ final class StoppedJvm {
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "-D" + InPlace.PROPERTY + "=" + System.getProperty(InPlace.PROPERTY, ""),
             "-cp",
             System.getProperty("java.class.path"),
             StoppedJvm.class.getName());

@@ -15,10 +15,12 @@ import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** {@link MysqlContract} has the same for MySQL and MariaDB, whose servers it starts anyway. */
+@ExtendWith(InPlace.class)
 class StoppedJvmTest {
   private static final String LEFTOVERS = "synod.jdbc.leftovers";
   private static final String ITEM =
@@ -36,7 +38,8 @@ class StoppedJvmTest {
   static void assertLeftovers(DataSource source, String tables) {
     assertThatThrownBy(() -> simulate(source))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContainingAll("its starting data: " + tables + ". ", LEFTOVERS + "=accept");
+        .hasMessageContainingAll(
+            "its starting data: " + tables + ". ", "has no copy", LEFTOVERS + "=accept");
   }
 
   private static int markers(DataSource source) throws SQLException {

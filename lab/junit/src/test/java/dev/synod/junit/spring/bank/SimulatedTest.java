@@ -52,7 +52,7 @@ class SimulatedTest {
 
   @ParameterizedTest
   @CsvSource({
-    "inTestTransaction, Remove @Transactional",
+    "inTestTransaction, propagation = NOT_SUPPORTED",
     "withoutDatabase, never used a DataSource",
     "unusedInstance, instance 2 never executed a statement",
     "beanOfAnotherInstance, a thread of instance 2 used a bean of instance 1",

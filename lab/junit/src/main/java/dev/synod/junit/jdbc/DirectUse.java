@@ -1,0 +1,90 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.run.RunThreads;
+import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+
+/**
+ * Stops simulated threads that use the DataSource that was passed to {@code run.jdbc} instead of
+ * its result. They would write to the original database, and check invariants on data that no
+ * request has touched. This works without the agent for a running HikariCP pool and embedded H2.
+ */
+final class DirectUse {
+
+  private DirectUse() {}
+
+  /** Whether one of the two watches applies to a DataSource. */
+  static boolean isVisible(DataSource original, Login login) {
+    return login.url.matches("jdbc:h2:(?!tcp:|ssl:).*") || Hikari.running(original) != null;
+  }
+
+  /** Starts to watch an embedded H2 database, and returns what ends that. */
+  static Session.Action watchDatabase(DataSource original) throws SQLException {
+    return Source.inspect(original, H2Engine::embeddedDatabase)
+        .map(
+            database -> intercept(database, "eventListener", "setProgress", values -> reject("H2")))
+        .orElse(() -> {});
+  }
+
+  /** Starts to watch a pool, and returns what ends that. */
+  static Session.Action watchPool(DataSource original) throws SQLException {
+    Object pool = Hikari.running(original);
+    if (pool == null) {
+      return () -> {};
+    }
+    if ((int) Reflection.get(pool, "getTotalConnections") == 0) {
+      // A wait for a drained pool would be reported as the use of a real thread instead.
+      SimulatedDataSource.bypass(original).close();
+    }
+    return intercept(
+        pool,
+        "metricsTracker",
+        "recordBorrowStats",
+        values -> {
+          Objects.requireNonNull(RunThreads.current())
+              .outside(() -> Reflection.call(pool, "recycle", values[0]));
+          reject("the connection pool");
+        });
+  }
+
+  /** Ends the test if the calling thread is simulated. */
+  static void reject(String what) {
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      throw threads
+          .scope()
+          .watch()
+          .uncontrolled(
+              "A simulated thread uses "
+                  + what
+                  + " directly. Get each connection from the result of run.jdbc.");
+    }
+  }
+
+  /** Wraps the listener in a field, to learn when a simulated thread causes an event. */
+  private static Session.Action intercept(
+      Object owner, String field, String event, Consumer<Object[]> action) {
+    Object before = Reflection.read(owner, field);
+    Class<?> type = Reflection.field(owner, field).getType();
+    Object listener =
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, values) -> {
+              if (method.getName().equals(event) && RunThreads.current() != null) {
+                action.accept(values);
+              }
+              method.setAccessible(true);
+              return before == null ? null : Reflection.invoke(before, method, values);
+            });
+    Reflection.write(owner, field, listener);
+    return () -> {
+      if (DriverObject.isSame(listener, Reflection.read(owner, field))) {
+        Reflection.write(owner, field, before);
+      }
+    };
+  }
+}

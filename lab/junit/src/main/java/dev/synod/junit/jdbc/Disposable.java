@@ -1,0 +1,101 @@
+package dev.synod.junit.jdbc;
+
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/** Decides whether a test may work in a database itself, and overwrite its data. */
+final class Disposable {
+
+  static final String PROPERTY = "synod.jdbc.disposable";
+
+  private static final Pattern MIGRATION_HISTORY =
+      Pattern.compile("(?i)(.*\\.)?[\"`]?(flyway_schema_history|databasechangelog(lock)?)[\"`]?");
+
+  private Disposable() {}
+
+  /** Whether the user has listed the database, which is then not cloned. */
+  static boolean isDeclared(Login login) {
+    String name = login.database.name();
+    return Arrays.stream(System.getProperty(PROPERTY, "").split(","))
+        .map(String::strip)
+        .anyMatch(login.product == Product.H2 ? name::equalsIgnoreCase : name::equals);
+  }
+
+  /** Whether the database ends with this JVM, or is on a host that the user has listed. */
+  static boolean isImplied(Login login, DataSource source) {
+    return login.url.startsWith("jdbc:h2:mem:")
+        || Hosts.isRemote(login.url)
+        || Login.layers(source).stream()
+            .flatMap(
+                layer -> Stream.of("url", "jdbcUrl").map(url -> Reflection.property(layer, url)))
+            .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
+  }
+
+  static boolean isMigrationHistory(String table) {
+    return MIGRATION_HISTORY.matcher(table).matches();
+  }
+
+  private static List<String> tables(Control control) throws SQLException {
+    return Product.of(control.connection()).tables(control).stream()
+        .filter(table -> !isMigrationHistory(table))
+        .toList();
+  }
+
+  /** Returns why the database does not count as empty, unless it does. */
+  static Optional<String> findData(Control control) throws SQLException {
+    boolean postgres = Product.of(control.connection()) == Product.POSTGRESQL;
+    for (String table : tables(control)) {
+      try {
+        if (!control.rows("select 1 from " + table + " limit 1").isEmpty()) {
+          return Optional.of("the table " + table + " has rows");
+        }
+        if (postgres
+            && control.value("select row_security_active(?::text)::int", table).equals("1")) {
+          return Optional.of("row-level security may hide rows of the table " + table);
+        }
+      } catch (SQLException denied) {
+        return Optional.of("the table " + table + " cannot be read");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Removes what a set-up has put into a database that was empty. Returns whether it had to. */
+  static boolean empty(Control control) throws SQLException {
+    if (findData(control).isEmpty()) {
+      return false;
+    }
+    Product product = Product.of(control.connection());
+    if (product == Product.POSTGRESQL) {
+      control.execute("truncate " + String.join(", ", tables(control)));
+    } else {
+      String checks =
+          product == Product.H2 ? "SET REFERENTIAL_INTEGRITY " : "set foreign_key_checks = ";
+      control.execute(checks + "false");
+      try {
+        for (String table : tables(control)) {
+          control.execute("truncate table " + table);
+        }
+      } finally {
+        control.execute(checks + "true");
+      }
+    }
+    if (!control.connection().getAutoCommit()) {
+      control.connection().commit();
+    }
+    return true;
+  }
+
+  static UncontrolledException refusal(Login login, String reason) {
+    return new UncontrolledException(
+        ("A simulated test runs on a clone of its database, but %s cannot be cloned: %s. The"
+                + " database has not been changed. If its data may be lost, including what other"
+                + " clients write, set -D%s=%1$s to run the test in the database itself.")
+            .formatted(login.database.name(), reason, PROPERTY));
+  }
+}

@@ -1,0 +1,226 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.core.api.Internal;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The databases that a test uses in place of the real ones. Each is cloned when it is first needed,
+ * and dropped when the sandbox closes. This class is thread-safe.
+ */
+@Internal
+public final class Sandbox implements AutoCloseable {
+
+  /**
+   * What stands for one database.
+   *
+   * @param copy null if the database is disposable, and stands for itself
+   */
+  private record StandIn(@Nullable Clone copy, List<String> caveats) {}
+
+  /**
+   * Where the connections of a DataSource lead.
+   *
+   * @param login describes the original
+   */
+  record Route(Login login, DataSource source, boolean cloned, List<String> caveats) {}
+
+  private final @Nullable Sandbox parent;
+  private final boolean coversSetUp;
+  private final ReentrantLock lock;
+  private final Map<Product.Identity, StandIn> databases = new HashMap<>();
+  private final IdentityHashMap<DataSource, Route> routes = new IdentityHashMap<>();
+  private final Deque<Session.Action> cleanUp = new ArrayDeque<>();
+
+  /** For each MySQL server, the clone of each database. */
+  private final Map<String, Map<String, String>> renames = new HashMap<>();
+
+  private boolean closed;
+
+  private Sandbox(@Nullable Sandbox parent, boolean coversSetUp) {
+    this.parent = parent;
+    this.coversSetUp = coversSetUp;
+    this.lock = parent == null ? new ReentrantLock() : parent.lock;
+  }
+
+  /**
+   * Opens a sandbox for a test class or method, including its set-up.
+   *
+   * @param parent the sandbox of the enclosing class, whose changes this one starts with
+   */
+  public static Sandbox within(@Nullable Sandbox parent) {
+    return new Sandbox(parent, true);
+  }
+
+  static Sandbox forRuns() {
+    return new Sandbox(null, false);
+  }
+
+  /**
+   * Clones the database of a DataSource now.
+   *
+   * @throws IllegalStateException if it can be neither cloned nor overwritten
+   */
+  public void add(SimulatedDataSource source) {
+    redirect(source.target());
+  }
+
+  DataSource redirect(DataSource target) {
+    try {
+      return route(target).source();
+    } catch (SQLException | UncontrolledException failure) {
+      throw new IllegalStateException(failure.getMessage(), failure);
+    }
+  }
+
+  Route route(DataSource target) throws SQLException {
+    lock.lock();
+    try {
+      if (closed) {
+        throw new SQLException("The simulated test has ended, and its database has been dropped.");
+      }
+      Route known = routes.get(target);
+      return known != null
+          ? known
+          : route(target, Source.inspect(target, sample -> new Login(target, sample)));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Route route(DataSource target, Login login) throws SQLException {
+    StandIn standIn = databases.get(login.database);
+    if (standIn == null) {
+      Hosts.requireDisposable(login.url, System.getProperty(Hosts.PROPERTY, ""));
+      standIn =
+          Disposable.isDeclared(login) ? new StandIn(null, List.of()) : replace(target, login);
+      databases.put(login.database, standIn);
+    }
+    Clone clone = standIn.copy();
+    List<String> caveats = new ArrayList<>(standIn.caveats());
+    if (Source.hidesPool(target)) {
+      caveats.add("the size and timeout of the connection pool, which is not a HikariCP pool");
+    }
+    if (clone != null && !Hikari.is(target) && Login.layers(target).size() > 1) {
+      caveats.add("the code of the DataSource's wrapper, which connections to the clone bypass");
+    }
+    DataSource source = clone == null ? target : connect(target, login, clone);
+    Route route = new Route(login, source, clone != null, caveats);
+    routes.put(target, route);
+    return route;
+  }
+
+  private DataSource connect(DataSource target, Login login, Clone clone) {
+    CloneDataSource connections = new CloneDataSource(clone, login);
+    cleanUp.push(connections::close);
+    if (!Hikari.is(target)) {
+      return connections;
+    }
+    DataSource pool = Hikari.redirect(target, connections);
+    cleanUp.push(() -> Reflection.call(pool, "close"));
+    return pool;
+  }
+
+  private StandIn replace(DataSource target, Login login) throws SQLException {
+    for (Sandbox outer = parent; outer != null; outer = outer.parent) {
+      StandIn inherited = outer.databases.get(login.database);
+      if (inherited != null) {
+        Clone above = inherited.copy();
+        if (above == null) {
+          return inPlace(target, inherited.caveats());
+        }
+        try {
+          return copy(login, outer.route(target).source(), above.name(), inherited.caveats());
+        } catch (SQLException failure) {
+          throw Disposable.refusal(login, reason(failure));
+        }
+      }
+    }
+    try {
+      return copy(login, target, login.database.name(), List.of());
+    } catch (SQLException failure) {
+      Optional<String> data = Source.inspect(target, Disposable::findData);
+      if (data.isPresent() && !Disposable.isImplied(login, target)) {
+        throw Disposable.refusal(login, reason(failure) + ". It may contain data: " + data.get());
+      }
+      String caveat =
+          "whether other clients wrote to the database "
+              + login.database.name()
+              + ", which was reset in place because it cannot be cloned: "
+              + reason(failure);
+      return inPlace(target, List.of(caveat));
+    }
+  }
+
+  private static String reason(SQLException failure) {
+    return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+  }
+
+  private StandIn inPlace(DataSource target, List<String> caveats) throws SQLException {
+    if (coversSetUp && Source.inspect(target, Disposable::findData).isEmpty()) {
+      cleanUp.push(() -> Source.inspect(target, Disposable::empty));
+    }
+    return new StandIn(null, caveats);
+  }
+
+  private StandIn copy(Login login, DataSource source, String name, List<String> inherited)
+      throws SQLException {
+    Clone clone =
+        switch (login.product) {
+          case POSTGRESQL -> new PostgresClone(login);
+          case H2 -> new H2Clone(login);
+          case MYSQL ->
+              new MysqlClone(
+                  login,
+                  renames.computeIfAbsent(
+                      login.database.server(), key -> new ConcurrentHashMap<>()));
+        };
+    try {
+      List<String> caveats = new ArrayList<>(inherited);
+      caveats.addAll(clone.create(source, name));
+      cleanUp.push(() -> drop(clone));
+      return new StandIn(clone, caveats);
+    } catch (SQLException | RuntimeException failure) {
+      drop(clone);
+      throw failure;
+    }
+  }
+
+  /** Someone may be looking at the clone, which says nothing about the test. */
+  private static void drop(Clone clone) {
+    try {
+      clone.drop();
+    } catch (SQLException failure) {
+      System.getLogger(Sandbox.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "Could not drop the database {0}. A later simulated test will try again: {1}",
+              clone.name(),
+              reason(failure));
+    }
+  }
+
+  /** Closes the connections to the clones, and drops them. */
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      closed = true;
+      Databases.doAll(List.copyOf(cleanUp));
+    } finally {
+      cleanUp.clear();
+      lock.unlock();
+    }
+  }
+}

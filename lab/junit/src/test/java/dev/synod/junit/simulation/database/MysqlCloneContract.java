@@ -1,0 +1,162 @@
+package dev.synod.junit.simulation.database;
+
+import static dev.synod.junit.simulation.database.Jdbc.column;
+import static dev.synod.junit.simulation.database.Jdbc.script;
+import static dev.synod.junit.simulation.database.Jdbc.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+/** What MySQL and MariaDB add, where a statement can name any database. */
+abstract class MysqlCloneContract extends ServerCloneContract {
+
+  /** Returns the URL of the database {@code contract}. */
+  abstract String url();
+
+  private boolean isMariadb() {
+    return url().startsWith("jdbc:mariadb");
+  }
+
+  @Override
+  String create(String name) {
+    return url().replace("contract", name);
+  }
+
+  @Override
+  String createWithUser(String name, boolean mayClone) {
+    String user = name + "@'127.0.0.1'";
+    DataSource root =
+        database(
+            name,
+            "create user " + user + " identified by '" + PASSWORD + "'",
+            "grant all on " + name + ".* to " + user,
+            "grant process on *.* to " + user,
+            "grant select on performance_schema.* to " + user);
+    if (mayClone) {
+      script(root, "grant all on `synod\\_clone\\_%`.* to " + user);
+    }
+    return create(name).replaceFirst("\\?.*", "");
+  }
+
+  @Override
+  String databasesQuery() {
+    return "show databases";
+  }
+
+  @Override
+  String[] invalidRow() {
+    return isMariadb()
+        ? new String[] {"set check_constraint_checks = 0", "alter table item add check (n > 1)"}
+        : new String[] {
+          "create table parent (n int primary key)",
+          "set foreign_key_checks = 0",
+          "alter table item add foreign key (n) references parent (n)"
+        };
+  }
+
+  private static List<String> describe(DataSource source) throws SQLException {
+    List<String> found = new ArrayList<>();
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      for (String table : List.of("kinds", "child", "parts", "plain")) {
+        ResultSet row = statement.executeQuery("show create table " + table);
+        row.next();
+        // MySQL repeats the character set of a column whose collation was spelled out.
+        found.add(row.getString(2).replace(" CHARACTER SET utf8mb4", ""));
+        found.addAll(column(connection, "select count(*) from " + table));
+      }
+      found.addAll(
+          column(connection, "select concat(label, @@collation_database) from a order by id"));
+      found.addAll(
+          column(
+              connection,
+              "select concat_ws('|', flag, bits + 0, f + 0e0, d, n, y, day, at, span, old, wide,"
+                  + " hex(raw), doc, e + 0, s, hex(place), hidden) from kinds"));
+    }
+    return found;
+  }
+
+  @Test
+  void theCloneEqualsItsSourceAndItsProgramsStayWithinIt() throws Exception {
+    DataSource source = database("faithful", Jdbc.statements("mysql.sql"));
+    List<String> before = describe(source);
+    try (Sandbox outer = Sandbox.within(null);
+        Sandbox inner = Sandbox.within(outer)) {
+      DataSource first = SimulatedDataSource.of(source, () -> outer);
+      assertThat(describe(first)).isEqualTo(before);
+      simulate(
+          SimulatedDataSource.of(source, () -> inner),
+          database -> {
+            script(database, "call faithful.wipe()", "insert into parts values (5)");
+            assertThat(column(database, "select n from plain")).containsExactly("1", "5");
+            assertThat(column(database, "select id from child")).isEmpty();
+            assertThat(update(database, "delete from a")).isEqualTo(2);
+          });
+      assertThat(describe(first)).isEqualTo(before);
+    }
+    assertThat(describe(source)).isEqualTo(before);
+  }
+
+  @Test
+  void theNameOfTheDatabaseLeadsToTheClone() throws SQLException {
+    DataSource source = database("store", ITEM, ROW, "create table store as select 1 as item");
+    try (Sandbox sandbox = Sandbox.within(null);
+        Connection clone = SimulatedDataSource.of(source, () -> sandbox).getConnection()) {
+      clone.setCatalog("store");
+      update(clone, "use store");
+      for (String increment :
+          List.of(
+              "update item set n = n + 1",
+              "update ignore `store` . /* */ item set store.item.n = n + 1",
+              "/*!50000 update store.item set n = n + 1 */",
+              "update store, store.item set n = n + store.item where store.item = 1",
+              "update store join store s on store.item in (0, store.item), store.item set n = n"
+                  + " + 1")) {
+        assertThat(update(clone, increment)).isOne();
+      }
+      assertThat(column(clone, "select concat('store.', n) from store.item"))
+          .containsExactly("store.6");
+      assertThatThrownBy(() -> update(clone, "prepare wipe from 'delete from store.item'"))
+          .hasMessageContaining("dynamic SQL");
+      update(clone, "drop table if exists store, store.item");
+    }
+    assertThat(column(source, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void anotherDatabaseCanOnlyBeRead() throws SQLException {
+    DataSource neighbor = database("neighbor", ITEM, ROW);
+    DataSource source =
+        database("reader", ITEM, ROW, "create view far as select n from neighbor.item");
+    try (Sandbox sandbox = Sandbox.within(null);
+        Connection clone = SimulatedDataSource.of(source, () -> sandbox).getConnection()) {
+      assertThat(update(clone, "insert into item select n from neighbor.item")).isOne();
+      for (String write :
+          List.of(
+              "use neighbor",
+              "delete b from item a join neighbor.item b",
+              "truncate neighbor.item")) {
+        assertThatThrownBy(() -> update(clone, write)).hasMessageContaining("database neighbor");
+      }
+      assertThatThrownBy(() -> clone.setCatalog("neighbor"))
+          .hasMessageContaining("database neighbor");
+      assertThatThrownBy(() -> update(clone, "delete from far"))
+          .hasMessageContaining("not updatable");
+    }
+    script(
+        source, "create trigger leak after delete on item for each row delete from neighbor.item");
+    assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
+        .hasMessageContainingAll("trigger leak", "database neighbor");
+    assertThat(column(neighbor, ROWS)).containsExactly("1");
+  }
+}

@@ -94,6 +94,7 @@ class NoEnvironmentTest {
     "azure-postgresql, tables.sh production",
     "azure-postgresql, restore.sh production",
     "azure-postgresql, restore.sh production 2027-01-31T12:00:00Z",
+    "azure-postgresql, restore.sh production 2027-01-31T12:00:00Z --yes",
     "cosmos-db-strong, restore.sh production 2027-01-31T12:00:00Z",
     "rds-postgresql, restore.sh production 2027-01-31T12:00:00Z"
   })
@@ -112,6 +113,8 @@ class NoEnvironmentTest {
     "rds-postgresql, create.sh \"\", other, must be the environment",
     "rds-postgresql, back-up.sh Production, other, must be the environment",
     "rds-postgresql-single, create.sh, other, must be the environment",
+    "azure-postgresql, create.sh -var size=1, other, must be the environment",
+    "managed-redis, create.sh \"\" team, other, must be the environment",
     "memorystore, create.sh, shop-memorystore-staging, already has an environment",
     "cosmos-db-strong, create.sh db team, db, already exists"
   })
@@ -126,14 +129,27 @@ class NoEnvironmentTest {
     assertThat(calls()).isEmpty();
   }
 
-  @Test
-  void aSecondDatabaseAlongsideTheModuleNeedsConsent() {
-    workstation.write("db/staging.settings", "");
+  /** An empty variable or a mistyped environment results in these commands. */
+  @ParameterizedTest
+  @CsvSource({
+    "rds-postgresql, create.sh, staging.settings, create-db-instance",
+    "rds-postgresql, tables.sh, provider.tf, psql",
+    "rds-postgresql, restore.sh \"\", provider.tf, restore-db-instance",
+    "spanner-regional, restore.sh 2027-01-31, provider.tf, databases restore",
+    "dynamodb, back-up.sh, staging.settings, create-backup",
+    "azure-postgresql, tables.sh pre-production, provider.tf, psql"
+  })
+  void resourcesAlongsideTheModuleNeedConsent(
+      String service, String command, String file, String call) {
+    workstation.write("db/" + file, "");
 
-    assertThat(run("rds-postgresql", "create.sh").output()).contains("ALLOW_SECOND_DATABASE=true");
+    Result result = run(service, command);
+
     assertThat(calls()).isEmpty();
-    workstation.run("ALLOW_SECOND_DATABASE=true sh db/create.sh").successful();
-    assertThat(calls()).contains("create-db-instance");
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.output()).contains("WITHOUT_ENVIRONMENT=true");
+    workstation.run("WITHOUT_ENVIRONMENT=true sh db/" + command).successful();
+    assertThat(calls()).contains(call);
   }
 
   @Test

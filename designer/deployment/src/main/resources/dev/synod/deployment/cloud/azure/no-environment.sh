@@ -1,8 +1,11 @@
 # A short name can be an environment or a server. It must not lead to another customer's server.
 names_server() {
   case $1 in
-    '' | -* | *[!a-z0-9.-]*) return 1 ;;
-    [0-9]* | *[.-]* | ?????????????*) return 0 ;;
+    *[!a-z0-9.-]*) return 1 ;;
+    *.postgres.database.azure.com) return 0 ;;
+    [0-9]* | *[.-]* | ?????????????*)
+      ! module_was_used || require_consent
+      return 0 ;;
   esac
   [ ! -f "$directory/$1.tfvars" ] && [ ! -f "$directory/$1.settings" ] || return 1
   ! contains "$1" $(az postgres flexible-server list --query '[].name' --output tsv) || return 0

@@ -23,7 +23,7 @@ provider "{{provider}}" {
 END
 {{#no-environment}}
 [ -f "$environment.settings" ] ||
-  echo "create.sh: a new environment starts empty. It does not adopt resources that were created without an environment." >&2
+  echo "create.sh: a new environment starts empty. It does not adopt resources that were created without an environment. From now on, set WITHOUT_ENVIRONMENT=true to run scripts on those, including scheduled backups." >&2
 {{/no-environment}}
 unset TF_WORKSPACE
 "$tofu" init -input=false || fail "init failed. It needs access to the provider registry and the state backend."

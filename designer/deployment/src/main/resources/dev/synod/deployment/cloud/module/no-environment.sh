@@ -17,6 +17,12 @@ module_was_used() {
   [ -f "$1" ] || [ -f "$directory/provider.tf" ]
 }
 
+# Once an environment exists, a missing one is more likely an empty variable than a choice.
+require_consent() {
+  [ "${WITHOUT_ENVIRONMENT:-}" = true ] ||
+    fail "this deployment already has an environment. Pass it as the first argument. To create or use a separate database outside the module, set WITHOUT_ENVIRONMENT=true."
+}
+
 # contains PATTERN WORD...
 contains() {
   pattern=$1
@@ -30,10 +36,11 @@ contains() {
 {{#azure}}
 # Without an environment, the arguments begin with the name of the resource and its group.
 omits_environment() {
+  case ${1:-} in '' | -*) return 1 ;; esac
+  case ${2:-} in -* | *:*) return 1 ;; esac
   case $action:$#:${2:-} in
     run_tables:1:) names_server "$1" ;;
-    run_restore:3:*) return 0 ;;
-    run_tables:* | *: | *:-* | run_restore:2:[0-9][0-9][0-9][0-9]-[0-9]* | run_restore:2:*:*) return 1 ;;
+    run_tables:* | *: | run_restore:2:[0-9][0-9][0-9][0-9]-[0-9]*) return 1 ;;
   esac
 }
 {{/azure}}
@@ -41,16 +48,14 @@ omits_environment() {
 # A misspelled environment must not select other resources, so only options and times count.
 omits_environment() {
   case $action:$#:${1:-} in
-    *:0: | run_create:*:--* | run_restore:1: | run_restore:1:[0-9]*) return 0 ;;
+    *:0: | run_create:*:--* | run_restore:1: | run_restore:1:[0-9]*) ! module_was_used || require_consent ;;
+    *) return 1 ;;
   esac
-  return 1
 }
 
 # require_first PATTERN NAME...: a forgotten environment must not create a second database.
 require_first() {
-  if [ "${ALLOW_SECOND_DATABASE:-}" != true ] && { contains "$@" || module_was_used; }; then
-    fail "this deployment already has an environment. Pass it as the first argument. To create a second, empty database, set ALLOW_SECOND_DATABASE=true."
-  fi
+  ! contains "$@" || require_consent
 }
 
 # require_new COMMAND...: the command lists the names of the existing resources.

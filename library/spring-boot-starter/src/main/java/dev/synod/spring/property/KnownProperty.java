@@ -17,6 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -85,10 +88,25 @@ record KnownProperty(List<String> elements) {
         : elements.getLast().equals(ANY) && shares(name, elements.size());
   }
 
-  /** In an environment variable, an underscore stands for either a dot or a hyphen. */
-  boolean matchesVariable(ConfigurationPropertyName name) {
-    String pattern = uniform(String.join("", elements)).replace(ANY, ".*");
-    return name.toString().replaceAll("[^a-z0-9]", "").matches(pattern);
+  /**
+   * In an environment variable, an underscore stands for either a dot or a hyphen. Spring therefore
+   * finds a map key of several words only if another source has a section with that key.
+   */
+  boolean matchesVariable(
+      ConfigurationPropertyName name, Predicate<ConfigurationPropertyName> hasSection) {
+    String pattern = String.join("[.]", elements).replace("-", "[.-]?").replace(ANY, "(.+)");
+    Matcher match =
+        Pattern.compile(pattern).matcher(name.toString().replace('[', '.').replace("]", ""));
+    if (!match.matches()) {
+      return false;
+    }
+    if (match.groupCount() == 0
+        || elements.getLast().equals(ANY)
+        || !match.group(1).contains(".")) {
+      return true;
+    }
+    String key = match.group(1).replaceAll("[^a-z0-9]", "");
+    return hasSection.test(name.chop(elements.indexOf(ANY)).append(key));
   }
 
   /** Whether a name is in the same section, such as {@code synod.lock}. */

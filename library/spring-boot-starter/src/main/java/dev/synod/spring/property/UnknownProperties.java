@@ -49,7 +49,9 @@ final class UnknownProperties {
     boolean variable = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
     // The command and the JUnit extension also read environment variables and system properties.
     boolean shared = variable || !new UnboundElementsSourceFilter().apply(source);
-    if (known.stream().anyMatch(each -> variable ? each.matchesVariable(name) : each.matches(name))
+    if (known.stream()
+            .anyMatch(each ->
+                variable ? each.matchesVariable(name, this::hasSection) : each.matches(name))
         || (shared && known.stream().noneMatch(each -> each.sharesSection(name)))) {
       return;
     }
@@ -67,6 +69,13 @@ final class UnknownProperties {
           name,
           hint);
     }
+  }
+
+  private boolean hasSection(ConfigurationPropertyName section) {
+    return StreamSupport.stream(sources.spliterator(), false)
+        .anyMatch(source ->
+            source instanceof IterableConfigurationPropertySource names
+                && names.stream().anyMatch(section::isAncestorOf));
   }
 
   /** A name that extends a known one, such as its plural, is a plausible newer property. */

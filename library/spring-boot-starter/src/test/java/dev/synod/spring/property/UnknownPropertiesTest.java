@@ -3,6 +3,7 @@ package dev.synod.spring.property;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
+import dev.synod.spring.call.CallProperties;
 import dev.synod.spring.saga.SagaProperties;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 @ExtendWith(OutputCaptureExtension.class)
@@ -33,6 +35,10 @@ class UnknownPropertiesTest {
             "synod.kafka.linger",
             "synod.tasks.queues.mail.weight",
             "synod.calls.stock.max-retry-attempts",
+            "synod.calls.prices.breaker.window",
+            "synod.store.file.sync",
+            "synod.lock.purpose.orders",
+            "synod.tasks.concurrency.max",
             "synod.cache.size",
             "synod.saga.least");
 
@@ -90,15 +96,42 @@ class UnknownPropertiesTest {
 
     Applications.bare()
         .withSystemProperties("synod.saga.leas=5")
-        .withInitializer(context ->
-            context
-                .getEnvironment()
-                .getPropertySources()
-                .addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", variables)))
+        .withInitializer(context -> addVariables(context, variables))
         .run(application -> assertThat(application).hasNotFailed());
 
     assertThat(log)
         .contains("Ignoring synod.store.ulr,", "Ignoring synod.saga.leas,")
         .doesNotContain("synod.store.clean", "synod.java");
+  }
+
+  @Test
+  void aVariableInAMapIsReportedUnlessItIsBound(CapturedOutput log) {
+    Map<String, Object> variables =
+        Map.of(
+            "SYNOD_CALLS_STOCK_MAX_ATTEMPTS", "5",
+            "SYNOD_CALLS_PRICE_LIST_MAX_ATTEMPTS", "6",
+            "SYNOD_CALLS_TAX_OFFICE_MAX_ATTEMPTS", "7",
+            "SYNOD_TASKS_QUEUES_MAIL_SHUTDOWN_TIMEOUT", "1m",
+            "SYNOD_KAFKA_PROPERTIES_LINGER_MS", "5");
+
+    Applications.bare()
+        .withPropertyValues("synod.calls.price-list.deadline=9s")
+        .withInitializer(context -> addVariables(context, variables))
+        .run(application ->
+            assertThat(application.getBean(CallProperties.class).calls().values())
+                .map(CallProperties.Service::maxAttempts)
+                .containsExactlyInAnyOrder(5, 6));
+
+    assertThat(log)
+        .contains("Ignoring synod.calls.tax.office.", "Ignoring synod.tasks.queues.mail.shutdown.")
+        .doesNotContain("synod.calls.stock", "synod.calls.price", "Ignoring synod.kafka");
+  }
+
+  private static void addVariables(
+      ConfigurableApplicationContext context, Map<String, Object> variables) {
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", variables));
   }
 }

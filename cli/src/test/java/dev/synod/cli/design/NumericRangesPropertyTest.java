@@ -76,7 +76,7 @@ class NumericRangesPropertyTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("synod.ranges.seeds", Cases.of(10, 400)));
+    return IntStream.range(0, Integer.getInteger("synod.ranges.seeds", Cases.of(3, 400)));
   }
 
   @ParameterizedTest

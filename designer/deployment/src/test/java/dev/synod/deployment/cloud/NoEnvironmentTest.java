@@ -153,6 +153,22 @@ class NoEnvironmentTest {
   }
 
   @Test
+  void aTableIsBackedUpEvenIfItsDescriptionIsThrottled() {
+    assertThat(run("dynamodb", "back-up.sh").successful()).contains("skipping");
+    int others = calls().split("create-backup", -1).length;
+    workstation.write("calls", "");
+    workstation.program(
+        "aws",
+        """
+        case $* in *describe-table*) echo ThrottlingException >&2; exit 254 ;; esac
+        echo "$*" >>"$HOME/calls"
+        """);
+
+    assertThat(run("dynamodb", "back-up.sh").successful()).doesNotContain("skipping");
+    assertThat(calls().split("create-backup", -1)).hasSize(others + 1);
+  }
+
+  @Test
   void aShortNameIsAnAzureServerOnlyIfTheSubscriptionHasIt() {
     assertThat(run("azure-postgresql", "tables.sh orders").status()).isEqualTo(2);
     assertThat(calls()).doesNotContain("psql");

@@ -92,11 +92,14 @@ run_create() {
 # An application that sends its own requests has no table of idempotency records.
 select_table() {
   [ "$1" = $region ] || return 0
-  if [ "$2" != "$records" ] || (exists "$1" "$2"); then
-    tables="$tables $2"
-  else
-    echo "${0##*/}: skipping $2, which was not found." >&2
-  fi
+  error=
+  [ "$2" != "$records" ] ||
+    error=$(aws dynamodb describe-table --region "$1" --table-name "$2" --query Table.TableStatus 2>&1) || true
+  case $error in
+    *ResourceNotFoundException*) echo "${0##*/}: skipping $2, which does not exist." >&2 ;;
+    *AccessDeniedException*) echo "${0##*/}: warning: skipping $2, which the IAM policy does not cover." >&2 ;;
+    *) tables="$tables $2" ;;
+  esac
 }
 
 # sh back-up.sh

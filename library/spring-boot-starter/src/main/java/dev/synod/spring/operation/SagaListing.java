@@ -4,11 +4,15 @@ import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.saga.SagaOperator.Summary;
 import dev.synod.patterns.saga.SagaWait;
+import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.spring.operation.Overview.OpenSaga;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The unfinished sagas, read in one scan. Waiting sagas have their own limit, because they are
@@ -16,9 +20,23 @@ import java.util.Optional;
  *
  * @param active the sagas that are not waiting
  * @param isComplete whether {@code active} and {@code unreadable} are complete
+ * @param names the waiting sagas that were read, by name
+ * @param isScanned whether all sagas were read
  */
 record SagaListing(
-    List<OpenSaga> active, List<String> unreadable, boolean isComplete, WaitingSagas waiting) {
+    List<OpenSaga> active,
+    List<String> unreadable,
+    boolean isComplete,
+    WaitingSagas waiting,
+    Map<String, Count> names,
+    boolean isScanned) {
+
+  /** The number of sagas with one name, and the key of the first. */
+  record Count(long sagas, String first) {
+    Count plus(Count other) {
+      return new Count(sagas + other.sagas, first);
+    }
+  }
 
   /**
    * The limits of a listing.
@@ -33,6 +51,7 @@ record SagaListing(
     List<OpenSaga> active = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
     List<WaitingSagas.Saga> waiting = new ArrayList<>();
+    Map<String, Count> names = new TreeMap<>();
     int most = limits.active();
     boolean allWaiting = true;
     Optional<String> after = Optional.of("");
@@ -51,6 +70,9 @@ record SagaListing(
           allWaiting = false;
         }
       }
+      for (String key : page.waits().keySet()) {
+        names.merge(key.split("/", 3)[1], new Count(1, key), Count::plus);
+      }
       unreadable.addAll(summary.page().unreadable());
       after = summary.page().next();
     }
@@ -58,7 +80,24 @@ record SagaListing(
         active.stream().limit(most).toList(),
         unreadable.stream().limit(most).toList(),
         after.isEmpty() && active.size() <= most && unreadable.size() <= most,
-        new WaitingSagas(waiting, after.isEmpty() && allWaiting));
+        new WaitingSagas(waiting, after.isEmpty() && allWaiting),
+        names,
+        after.isEmpty());
+  }
+
+  /** Recovery counts only the names that its instance defines, so it overlooks a renamed saga. */
+  List<StrandedSagas> undefined(Predicate<String> isDefined) {
+    String reason =
+        "this application defines no saga with this name; they continue only if another one does";
+    List<StrandedSagas> groups = new ArrayList<>();
+    names.forEach((name, count) -> {
+      if (!isDefined.test(name)) {
+        groups.add(
+            new StrandedSagas(
+                name, "", true, reason, count.sagas(), !isScanned, List.of(count.first())));
+      }
+    });
+    return groups;
   }
 
   private static OpenSaga open(Case saga, Summary summary) {

@@ -4,8 +4,11 @@ import dev.synod.patterns.idempotency.IdempotencyOptions;
 import dev.synod.patterns.idempotency.Reconciliation;
 import dev.synod.patterns.idempotency.RequestDescription;
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOptions;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.KeyScan;
@@ -91,8 +94,17 @@ final class StoreReader {
             unfinished.active(),
             Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
             allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
+    List<StrandedSagas> stranded = new ArrayList<>(sagas.stranded());
+    stranded.addAll(unfinished.undefined(this::isDefined));
     return new Status(
-        overview, unfinished.waiting(), tasks().read(), sagas.stranded(), TaskProblems.of(queues));
+        overview, unfinished.waiting(), tasks().read(), stranded, TaskProblems.of(queues));
+  }
+
+  /** A producer has no handler, and sagas with a handler need not be a bean. */
+  private boolean isDefined(String saga) {
+    return queues.get().filter(all -> all.handled().contains(SagaNames.PREFIX + saga)).isPresent()
+        || queues.beans().getBeanProvider(Sagas.class).stream()
+            .anyMatch(each -> each.name().equals(saga));
   }
 
   private static OpenRequest request(

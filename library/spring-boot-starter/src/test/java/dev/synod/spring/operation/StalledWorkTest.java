@@ -99,6 +99,19 @@ class StalledWorkTest {
   }
 
   @Test
+  @SuppressWarnings("unchecked") // The only saga bean is for mails.
+  void thePageCountsTheWaitingSagasOfANameThatIsNoLongerDefined() {
+    deploying(FIRST).run(application -> application.getBean(Sagas.class).run("1", new Mail("ann")));
+    deploying(Saga.of("letter", Mail.class).sleep("rest", Duration.ofDays(1)))
+        .run(application -> {
+          application.getBean(Sagas.class).run("1", new Mail("bob"));
+          JsonNode stranded = overview(application).get("stranded");
+          assertThat(stranded.findValuesAsString("saga")).containsExactly("mail");
+          assertThat(stranded.at("/0/count").asInt()).isEqualTo(1);
+        });
+  }
+
+  @Test
   void stuckHandlersAndUnreadablePayloadsAreCountedWithAFewExamples() {
     shop.run(application -> {
       CompletableFuture<String> reply = new CompletableFuture<>();

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordTrees {
 
+  private static final int MARK = 'k';
+
   private RecordTrees() {}
 
   private interface Writer {
@@ -34,6 +36,23 @@ final class RecordTrees {
       return RecordCodec.read(in, 0);
     } catch (IOException broken) {
       throw new IllegalArgumentException("the stored data is corrupt: " + broken, broken);
+    }
+  }
+
+  /** Appends a mark to a stored value. All releases ignore the bytes that follow a value. */
+  static Bytes marked(Bytes value) {
+    return bytes(out -> {
+      out.write(value.toArray());
+      out.writeByte(MARK);
+    });
+  }
+
+  static boolean isMarked(Bytes stored) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(stored.toArray()))) {
+      RecordCodec.read(in, 0);
+      return in.read() == MARK;
+    } catch (IOException broken) {
+      return false; // Decoding reports the damage.
     }
   }
 

@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the changes that the application made to its view of a record to the stored record, so
  * that the parts outside its view survive.
  *
- * <p>Records have no identity. A nested record counts as the same if it has the same path of
- * component names and map keys, or the same view. If these rules disagree, or leave open which
- * record a hidden value belongs to, the update fails. A guess could move the discount of one order
- * line to another.
+ * <p>Records have no identity. A nested record counts as the same if it has the same view, or the
+ * same path of component names and map keys and only one of several values has changed. If these
+ * rules disagree, or leave open which record a hidden value belongs to, the update fails. A guess
+ * could move the discount of one order line to another.
  */
 final class RecordUpdate {
 
@@ -37,7 +38,10 @@ final class RecordUpdate {
   /** The types of the result's records that are new or changed. */
   private final Set<Type> written = new LinkedHashSet<>();
 
+  private final Type root;
+
   private RecordUpdate(StoredValue stored) {
+    root = stored.type();
     stored
         .records()
         .forEach(each ->
@@ -79,6 +83,9 @@ final class RecordUpdate {
     if (!equal.isEmpty() && stored.hidden().isEmpty()) {
       return added(result);
     }
+    if (!stored.type().equals(root) && !isEdit(view, result)) {
+      stored.hiddenInComponents().ifPresent(RecordUpdate::reject);
+    }
     Object merged =
         stored.with(part ->
             stored.has(part)
@@ -90,6 +97,15 @@ final class RecordUpdate {
     edited.add(stored);
     written.add(stored.type());
     return merged;
+  }
+
+  /** Anything else may be another record, such as an address that has another postcode. */
+  private static boolean isEdit(StoredValue view, StoredValue result) {
+    List<StoredValue> before = view.parts().toList();
+    List<StoredValue> after = result.parts().toList();
+    long same =
+        IntStream.range(0, before.size()).filter(i -> before.get(i).equals(after.get(i))).count();
+    return same > 0 && same == before.size() - 1;
   }
 
   private Object mergeElements(StoredValue stored, StoredValue result) {
@@ -173,10 +189,10 @@ final class RecordUpdate {
   }
 
   private static void rejectIfHiding(StoredValue stored) {
-    stored
-        .hidden()
-        .ifPresent(what -> {
-          throw new VersionMismatchException("this change to the data could lose " + what);
-        });
+    stored.hidden().ifPresent(RecordUpdate::reject);
+  }
+
+  private static void reject(String what) {
+    throw new VersionMismatchException("this change to the data could lose " + what);
   }
 }

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * Declares components that were intentionally removed from a record. Without this annotation, a
  * saga keeps their stored values, because a newer version could have added them. It is required if
  * a new component takes the place of a removed one, which looks like a rename, and where a saga
- * cannot keep a value: in the payload of a signal, and in a list element that a step changes.
+ * cannot keep a value: in the payload of a signal, and in a nested record that a step replaces.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -114,8 +114,13 @@ record StoredValue(Type type, @Nullable Object tree) {
 
   /** Describes something in this value that its type cannot hold, without quoting any data. */
   Optional<String> hidden() {
-    Optional<String> own = isRecord() ? components().hidden() : duplicates();
+    Optional<String> own = isRecord() ? hiddenInComponents() : duplicates();
     return own.or(this::hiddenInParts);
+  }
+
+  /** Like {@link #hidden}, for a record without the records that it contains. */
+  Optional<String> hiddenInComponents() {
+    return components().hidden();
   }
 
   Optional<String> hiddenInParts() {

@@ -2,10 +2,13 @@ package dev.synod.patterns.saga;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.VersionMismatchException;
+import dev.synod.patterns.idempotency.VersionedData;
+import java.util.Optional;
 
 /**
- * Warns once if a custom codec appears to ignore a part of a saga's data. This does not stop the
- * saga, because a correct codec can also encode one value in different ways.
+ * Warns once if a codec appears to ignore a part of a saga's data. This does not stop the saga,
+ * because a correct codec can also encode one value in different ways, and an unknown component of
+ * a nested record usually stays valid.
  */
 final class LossyCodecWarning {
 
@@ -17,13 +20,26 @@ final class LossyCodecWarning {
   }
 
   void check(Saga<?> saga, Progress progress) {
-    if (!warned && new SagaData<>(saga.codec(), progress).stored().shrinks()) {
-      warned = true;
-      host.report(
-          "saga '%s' may lose fields that another version has written".formatted(saga.name()),
-          new VersionMismatchException(
-              "codec '%s' writes less than it has read; increase its version()"
-                  .formatted(saga.codec().id())));
+    if (!warned) {
+      risk(new SagaData<>(saga.codec(), progress).stored())
+          .ifPresent(risk -> {
+            warned = true;
+            host.report(
+                "saga '%s' has fields that only another version knows".formatted(saga.name()),
+                new VersionMismatchException(risk));
+          });
     }
+  }
+
+  private static Optional<String> risk(VersionedData<?> data) {
+    if (data.shrinks()) {
+      return Optional.of(
+          "codec '%s' writes less than it has read, and may lose them; increase its version()"
+              .formatted(data.codec().id()));
+    }
+    return data.hiddenInNestedValues()
+        .map(what ->
+            "a step that changes a nested record %s %s"
+                .formatted(data.isFromEarlierRelease() ? "may discard" : "does not update", what));
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.idempotency.VersionedData;
 import dev.synod.patterns.saga.Saga.Kind;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
@@ -283,7 +284,7 @@ record Progress(
 
   /** Discards the stored data. To change it, use {@link SagaData}. */
   <T> Progress with(ResultCodec<T> codec, T result) {
-    return holding(codec.version(), codec.encode(result));
+    return holding(codec.version(), VersionedData.encode(codec, result));
   }
 
   Progress holding(int format, Bytes encoded) {

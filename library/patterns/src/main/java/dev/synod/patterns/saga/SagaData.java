@@ -28,7 +28,7 @@ record SagaData<T>(ResultCodec<T> codec, Progress progress) {
 
   /** Like {@link #replacedBy(Object)}, but decodes nothing if {@code before} is all the data. */
   Progress changed(T before, T result) {
-    return codec.encode(before).equals(progress.data())
+    return VersionedData.encode(codec, before).equals(progress.data())
         ? progress.with(codec, result)
         : replacedBy(result);
   }

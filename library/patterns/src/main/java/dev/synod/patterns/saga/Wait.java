@@ -58,7 +58,8 @@ record Wait<T>(
                 .formatted(name, payload.getClass().getName(), type.getName()));
       }
       SagaMessage.Signal message =
-          new SagaMessage.Signal(id, name, "", codec.version(), codec.encode(type.cast(payload)));
+          new SagaMessage.Signal(
+              id, name, "", codec.version(), VersionedData.encode(codec, type.cast(payload)));
       payload(message); // A worker must be able to read it.
       return message;
     }
@@ -68,10 +69,15 @@ record Wait<T>(
     }
 
     /** Why the signal needs another version; empty if this one can read all of its payload. */
-    private Optional<String> obstacle(SagaMessage.Signal message, boolean foreign) {
+    private Optional<String> obstacle(
+        SagaMessage.Signal message, boolean foreign, VersionedData<T> data) {
       try {
-        return new VersionedData<>(codec, message.payload(), message.version())
+        VersionedData<P> payload = new VersionedData<>(codec, message.payload(), message.version());
+        // An operator fills in the form that was stored with the saga.
+        VersionedData<?> origin = message.operator().isEmpty() ? payload : data;
+        return payload
             .hidden()
+            .filter(what -> !origin.isFromEarlierRelease())
             .map(what -> "signal '%s' has %s".formatted(name, what));
       } catch (IllegalArgumentException unreadable) {
         // An application can read what it has sent. An operator's payload may be simply invalid.
@@ -86,12 +92,12 @@ record Wait<T>(
      *
      * @param offered the form that an operator would have filled in
      */
-    T merged(T data, SagaMessage.Signal message, Optional<RecordForm> offered) {
-      obstacle(message, offered.filter(other -> !other.equals(form())).isPresent())
+    T merged(VersionedData<T> data, SagaMessage.Signal message, Optional<RecordForm> offered) {
+      obstacle(message, offered.filter(other -> !other.equals(form())).isPresent(), data)
           .ifPresent(reason -> {
             throw new HandOverException(reason);
           });
-      return merge.apply(data, payload(message));
+      return merge.apply(data.codec().decode(data.stored(), data.version()), payload(message));
     }
 
     RecordForm form() {

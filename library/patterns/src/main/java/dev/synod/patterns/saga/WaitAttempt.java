@@ -137,7 +137,8 @@ record WaitAttempt<T>(
 
   private Progress received(Signal signal) {
     Optional<RecordForm> form = progress.waits().current().flatMap(Waiting::form);
-    Progress merged = holding(step.until().signal().orElseThrow().merged(data(), signal, form));
+    var data = new SagaData<>(saga.codec(), progress).stored();
+    Progress merged = holding(step.until().signal().orElseThrow().merged(data, signal, form));
     if (!signal.operator().isEmpty()) {
       merged = merged.after("signal %s: %s".formatted(step.name(), signal.operator()));
     }

@@ -38,7 +38,7 @@ class VersionedDataTest {
       N written, Class<O> other, UnaryOperator<O> change) {
     ResultCodec<N> writer = ResultCodec.of((Class<N>) written.getClass());
     ResultCodec<O> reader = ResultCodec.of(other);
-    Bytes stored = writer.encode(written);
+    Bytes stored = VersionedData.encode(writer, written);
     O result = change.apply(reader.decode(stored, 1));
     Bytes updated = new VersionedData<>(reader, stored, 1).replacedBy(result);
     assertThat(reader.decode(updated, 1)).isEqualTo(result);
@@ -52,9 +52,7 @@ class VersionedDataTest {
   }
 
   @Test
-  void aNestedRecordKeepsItsUnknownComponentsWhenItIsChangedOrMoved() {
-    assertThat(after(new NewPair(A, B), OldPair.class, p -> new OldPair(new Old(3), p.right())))
-        .isEqualTo(new NewPair(new New(3, 10), B));
+  void aNestedRecordKeepsItsUnknownComponentsWhenItIsMoved() {
     assertThat(after(new NewPair(A, null), OldPair.class, p -> new OldPair(null, p.left())))
         .isEqualTo(new NewPair(null, A));
   }
@@ -68,11 +66,44 @@ class VersionedDataTest {
 
   @Test
   void theValuesOfAMapAreMatchedByKey() {
-    record OldMap(Map<String, Old> lines) {}
-    record NewMap(Map<String, New> lines) {}
-    OldMap changed = new OldMap(Map.of("a", new Old(3), "b", new Old(2), "c", new Old(4)));
-    assertThat(after(new NewMap(Map.of("a", A, "b", B)), OldMap.class, map -> changed).lines())
-        .isEqualTo(Map.of("a", new New(3, 10), "b", B, "c", new New(4, 0)));
+    record OldLine(int id, int count) {}
+    record NewLine(int id, int count, int discount) {}
+    record OldMap(Map<String, OldLine> lines) {}
+    record NewMap(Map<String, NewLine> lines) {}
+    NewMap stored = new NewMap(Map.of("a", new NewLine(1, 1, 10)));
+    OldMap changed = new OldMap(Map.of("a", new OldLine(1, 3), "b", new OldLine(2, 1)));
+    assertThat(after(stored, OldMap.class, map -> changed).lines())
+        .isEqualTo(Map.of("a", new NewLine(1, 3, 10), "b", new NewLine(2, 1, 0)));
+  }
+
+  @Test
+  void anotherAddressDoesNotInheritThePostcode() {
+    record Brief(String street, String city, boolean checked) {}
+    record Full(String street, String city, boolean checked, String postcode) {}
+    record OldOrder(Brief to) {}
+    record NewOrder(Full to) {}
+    NewOrder stored = new NewOrder(new Full("High St", "Bath", false, "BA1"));
+    assertThat(after(stored, OldOrder.class, o -> new OldOrder(new Brief("High St", "Bath", true))))
+        .isEqualTo(new NewOrder(new Full("High St", "Bath", true, "BA1")));
+    assertRejected(stored, OldOrder.class, o -> new OldOrder(new Brief("Mill Rd", "York", false)));
+    assertRejected(new NewPair(A, B), OldPair.class, p -> new OldPair(new Old(3), p.right()));
+  }
+
+  @Test
+  void dataOfAnEarlierReleaseLosesAComponentOnlyWhereItCannotBeKeptAndIsProtectedAfterward() {
+    ResultCodec<NewLists> wide = ResultCodec.of(NewLists.class);
+    ResultCodec<OldLists> narrow = ResultCodec.of(OldLists.class);
+    NewLists full = new NewLists(List.of(A), List.of());
+    OldLists moved = new OldLists(List.of(), List.of(new Old(1)));
+    OldLists replaced = new OldLists(List.of(), List.of(new Old(3)));
+
+    Bytes first = new VersionedData<>(narrow, wide.encode(full), 1).replacedBy(moved);
+    assertThat(wide.decode(first, 1).done()).containsExactly(A);
+    Bytes second = new VersionedData<>(narrow, first, 1).replacedBy(replaced);
+    assertThat(wide.decode(second, 1).done()).containsExactly(new New(3, 0));
+    Bytes third = new VersionedData<>(wide, second, 1).replacedBy(full);
+    assertThatThrownBy(() -> new VersionedData<>(narrow, third, 1).replacedBy(replaced))
+        .isInstanceOf(VersionMismatchException.class);
   }
 
   @Test

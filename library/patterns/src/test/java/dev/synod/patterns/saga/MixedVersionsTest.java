@@ -121,6 +121,50 @@ class MixedVersionsTest {
     });
   }
 
+  /** Returns the plain encoding of a record, which is what releases up to 43871858 store. */
+  private static <R extends Record> Bytes released(Class<R> type, R value) {
+    return ResultCodec.of(type).encode(value);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void removedComponentsInTheDataOfAnEarlierReleaseNeedNoAnnotation(Place at) {
+    orders.threads.run(() -> {
+      Saga<NewCart> before = saga(NewCart.class, at, cart -> cart);
+      Saga<OldCart> now = saga(OldCart.class, at, cart -> new OldCart(2, List.of(new OldLine(2))));
+      Bytes start = Progress.begin(before, CART).holding(1, released(NewCart.class, CART)).encode();
+      SagaQueue queue = new SagaQueue(orders.process().queues, "order");
+      queue.committed(tasks -> SagaQueue.start(tasks, new SagaMessage.Start("17", start)));
+      if (at == Place.SIGNAL) {
+        serve(now);
+      }
+      if (at == Place.SIGNAL || at == Place.EARLY_SIGNAL) {
+        Bytes payment = released(TippedPayment.class, new TippedPayment(20, 3));
+        var signal = new SagaMessage.Signal("17", "paid", "", 1, payment);
+        queue.committed(tasks -> SagaQueue.signal(tasks, signal));
+      }
+      serve(now);
+      assertThat(producer(before).find("17"))
+          .contains(new Completed<>(new NewCart(2, List.of(new NewLine(2, null)), 500)));
+    });
+  }
+
+  @Test
+  void anUnknownComponentOfANestedRecordCausesOneWarning() {
+    List<String> calls = new ArrayList<>();
+    LossyCodecWarning warning =
+        new LossyCodecWarning(
+            Orders.intercepted(Host.class, orders.host, (method, call) -> calls.add(method)));
+    Saga<NewCart> newer = saga(NewCart.class, Place.STEP, cart -> cart);
+    Saga<OldCart> older = saga(OldCart.class, Place.STEP, cart -> cart);
+    Progress stored = Progress.begin(newer, CART);
+    warning.check(newer, stored);
+    assertThat(calls).isEmpty();
+    warning.check(older, stored);
+    warning.check(older, stored);
+    assertThat(calls).containsExactly("report");
+  }
+
   @Test
   void oldInstancesDoNotRepeatAStepThatWasHandedOverButCanCompensateIt() {
     orders.threads.run(() -> {

@@ -3,6 +3,7 @@ package dev.synod.kafka;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -63,6 +65,8 @@ public final class Broker {
       controller.quorum.fetch.timeout.ms=2000
       """;
 
+  private static final AtomicLong NEXT_PORT = new AtomicLong(16 * ProcessHandle.current().pid());
+
   private static Broker shared;
 
   private final Path folder;
@@ -72,17 +76,30 @@ public final class Broker {
 
   private Broker(String settings, OptionalInt existingController) throws IOException {
     folder = Files.createTempDirectory("synod-kafka");
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket clients = new ServerSocket(0, 1, loopback);
-        ServerSocket controller = new ServerSocket(0, 1, loopback)) {
-      port = clients.getLocalPort();
-      controllerPort = existingController.orElse(controller.getLocalPort());
-      Files.writeString(
-          folder.resolve("server.properties"),
-          settings.formatted(port, controllerPort, folder.resolve("data")));
-    }
+    port = freePort();
+    controllerPort = existingController.isPresent() ? existingController.getAsInt() : freePort();
+    Files.writeString(
+        folder.resolve("server.properties"),
+        settings.formatted(port, controllerPort, folder.resolve("data")));
     start();
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete));
+  }
+
+  /**
+   * Returns a port below the ephemeral range. A broker leaves its port unbound for many seconds
+   * while it starts or restarts, and exits if the system has given it to another socket.
+   */
+  private static int freePort() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      int port = 12_000 + (int) (NEXT_PORT.getAndIncrement() % 8_000);
+      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        return socket.getLocalPort();
+      } catch (BindException taken) {
+        if (attempt == 100) {
+          throw taken;
+        }
+      }
+    }
   }
 
   /** Returns the broker, which starts at the first call and ends with this process. */
@@ -99,7 +116,7 @@ public final class Broker {
   static List<Broker> pair() throws Exception {
     String settings = SETTINGS + PATIENT;
     Broker first = new Broker(FIRST + settings, OptionalInt.empty());
-    // The second broker could otherwise select a port that the first has not bound yet.
+    // The second broker needs the controller to start.
     try (Admin admin = first.admin()) {
       admin.describeCluster().nodes().get();
     }

@@ -81,8 +81,18 @@ class PartialOutageTest {
     healthy.jvm().kill();
   }
 
+  private static void awaitBothBrokers() throws Exception {
+    Await.until(
+        "both brokers run",
+        () -> {
+          Process second = failing.jvm().process();
+          assertThat(second.isAlive()).as("broker 2 is alive: %s", second).isTrue();
+          return admin.describeCluster().nodes().get().size() == 2;
+        });
+  }
+
   private void open(int concurrency, NewTopic... topics) throws Exception {
-    Await.until("both brokers run", () -> admin.describeCluster().nodes().get().size() == 2);
+    awaitBothBrokers();
     admin.createTopics(List.of(topics)).all().get();
     Map<String, Object> config =
         Map.of(
@@ -143,6 +153,22 @@ class PartialOutageTest {
 
   private void assertAllArriveInOrder(String... topics) throws Exception {
     Await.until("all records are acknowledged", () -> acknowledged.size() == sent);
+    // A broker that has just resumed may still serve its outdated copy of a partition.
+    Map<String, List<String>> received = new HashMap<>();
+    Await.until(
+        "all acknowledged records can be read",
+        () -> {
+          received.putAll(firstCopies(topics));
+          return count(received) >= count(sentByKey);
+        });
+    assertThat(received).isEqualTo(sentByKey);
+  }
+
+  private static int count(Map<String, List<String>> idsByKey) {
+    return idsByKey.values().stream().mapToInt(List::size).sum();
+  }
+
+  private static Map<String, List<String>> firstCopies(String... topics) {
     Map<String, List<String>> received = new HashMap<>();
     for (String topic : topics) {
       for (var record : healthy.read(topic)) {
@@ -154,7 +180,7 @@ class PartialOutageTest {
       }
     }
     received.replaceAll((key, ids) -> ids.stream().distinct().toList());
-    assertThat(received).isEqualTo(sentByKey);
+    return received;
   }
 
   @Test
@@ -184,6 +210,7 @@ class PartialOutageTest {
       failing.start();
     }
 
+    awaitBothBrokers();
     admin.createTopics(List.of(topic("missing", 1))).all().get();
     assertAllArriveInOrder("offline", "replicated", "missing");
   }

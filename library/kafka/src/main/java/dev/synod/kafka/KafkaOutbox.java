@@ -249,6 +249,13 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
               context,
               settings.maxRecordBytes());
       if (relays) {
+        List<String> overriding = settings.overriding(config);
+        if (!overriding.isEmpty()) {
+          LOG.log(
+              System.Logger.Level.INFO,
+              "The relay makes its own retries, and uses {0} in place of the configured values",
+              overriding);
+        }
         String name = queue;
         TaskOptions effective = queues.runtime().settings().options(name, Optional.of(options));
         Relay relay = new Relay(queues, settings, effective);

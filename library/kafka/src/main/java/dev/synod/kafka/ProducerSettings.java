@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * The validated configuration of the relay's producer.
  *
- * @param overdueAfter how long a send can take before its route counts as stalled
+ * @param overdueAfter how long a send can take before it counts as late
  * @param maxRecordBytes the size above which the producer refuses a record
  */
 record ProducerSettings(
@@ -102,6 +103,18 @@ record ProducerSettings(
         Duration.ofMillis(delivery),
         Duration.ofMillis(linger + OVERDUE_MILLIS),
         Math.min(parsed.getInt(MAX_REQUEST_SIZE_CONFIG), parsed.getLong(BUFFER_MEMORY_CONFIG)));
+  }
+
+  /** Returns the relay's values for the given settings that it has replaced. */
+  List<String> overriding(Map<String, Object> given) {
+    return Stream.of(
+            RETRIES_CONFIG,
+            RETRY_BACKOFF_MS_CONFIG,
+            RETRY_BACKOFF_MAX_MS_CONFIG,
+            METADATA_MAX_AGE_CONFIG)
+        .filter(given::containsKey)
+        .map(name -> name + "=" + config.get(name))
+        .toList();
   }
 
   /** Returns the configuration with only one bootstrap server, counting around the list. */

@@ -19,6 +19,8 @@ final class Producers {
   private static final long STALE_NANOS = Duration.ofSeconds(4).toNanos();
   private static final int QUICK_REPLACEMENTS = 6;
 
+  final Patience patience = new Patience();
+
   private final ProducerSettings settings;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ReentrantLock lock = new ReentrantLock();
@@ -84,7 +86,7 @@ final class Producers {
     if (lifetime - age >= STABLE_NANOS) {
       replacements = 0;
     }
-    if (Math.min(age, lifetime) < MIN_LIFETIME_NANOS) {
+    if (Math.min(age, lifetime) < Math.max(MIN_LIFETIME_NANOS, patience.nanos(System.nanoTime()))) {
       return false;
     }
     long first = producer.responses() == 0 ? MIN_LIFETIME_NANOS : STALE_NANOS;

@@ -24,7 +24,7 @@ final class Routes {
     NORMAL,
     /** The route is stalled. It gets one record at a time, each with its own producer. */
     PROBE,
-    /** The route responds again, but has not yet done so promptly. */
+    /** The route responds, but its last response was late. */
     SLOW
   }
 
@@ -85,14 +85,13 @@ final class Routes {
   void leave(Route route, Lane lane, Response response, long now) {
     locked(() -> {
       occupy(route, lane, -1, now);
-      Suspect suspect = suspects.get(route);
       if (response == Response.NONE) {
         suspects.values().removeIf(old -> !old.probing && now - old.probeAt >= FORGET_NANOS);
         suspects.computeIfAbsent(route, first -> new Suspect(now)).stalled = true;
       } else if (response == Response.PROMPT && lane != Lane.NORMAL) {
         suspects.remove(route);
-      } else if (response == Response.LATE && suspect != null) {
-        suspect.stalled = false;
+      } else if (response == Response.LATE) {
+        suspects.computeIfAbsent(route, first -> new Suspect(now)).stalled = false;
       }
       return true;
     });

@@ -224,6 +224,7 @@ final class Sender {
         RelayProducer producer = lane == Lane.PROBE ? producers.forProbe(route) : shared;
         try {
           deliver(producer, record);
+          producers.patience.acknowledged(waitedNanos, System.nanoTime());
           response = responded();
           return true;
         } catch (ExecutionException | RuntimeException thrown) {
@@ -244,10 +245,14 @@ final class Sender {
     }
 
     private Response responded() {
-      return isOverdue() ? Response.LATE : Response.PROMPT;
+      return isLate() ? Response.LATE : Response.PROMPT;
     }
 
     private boolean isOverdue() {
+      return isLate() && waitedNanos >= producers.patience.nanos(System.nanoTime());
+    }
+
+    private boolean isLate() {
       return waitedNanos >= settings.overdueAfter().toNanos();
     }
 

@@ -86,6 +86,13 @@ class KafkaOutboxTest {
   }
 
   @Test
+  void theSettingsThatTheRelayReplacesAreNamed() {
+    config.putAll(Map.of("retries", 10, "linger.ms", 20));
+
+    assertThat(ProducerSettings.of(config).overriding(config)).containsExactly("retries=2");
+  }
+
+  @Test
   void aRecordThatIsTooLargeForTheQueueIsAnErrorForTheCaller() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> outbox().send("1", new ProducerRecord<>("t", "x".repeat(1_000_001))))

@@ -38,6 +38,13 @@ class RoutesTest {
   }
 
   @Test
+  void aLateResponseMakesAHealthyRouteSlow() {
+    routes.leave(route(1), routes.enter(route(1), 0).orElseThrow(), Response.LATE, 0);
+
+    assertThat(routes.enter(route(1), 0)).contains(Lane.SLOW);
+  }
+
+  @Test
   void aSlowRouteGetsHalfOfTheThreadsUntilItRespondsPromptly() {
     Route slow = stalled(1);
     routes.leave(slow, routes.enter(slow, 0).orElseThrow(), Response.LATE, 0);

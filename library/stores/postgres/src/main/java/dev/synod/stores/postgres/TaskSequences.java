@@ -73,9 +73,9 @@ final class TaskSequences {
           .log(
               System.Logger.Level.WARNING,
               ("The triggers synod_task_advance_seq and synod_task_advance_token on %s are missing"
-                   + " or disabled, so fencing tokens can fall after a failover, a restore or"
-                   + " logical replication. As the table's owner, run"
-                   + " db/synod/tasks/postgresql/R__synod_tasks_sequences.sql.")
+                      + " or disabled, so fencing tokens can fall after a failover, a restore or"
+                      + " logical replication. As the table's owner, run"
+                      + " db/synod/tasks/postgresql/afterMigrate__synod_tasks_sequences.sql.")
                   .formatted(state.table()));
     }
     checkedServer = state.server();

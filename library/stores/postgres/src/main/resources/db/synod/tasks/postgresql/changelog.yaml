@@ -13,5 +13,5 @@ databaseChangeLog:
       runOnChange: true
       changes:
         - sqlFile:
-            path: db/synod/tasks/postgresql/R__synod_tasks_sequences.sql
+            path: db/synod/tasks/postgresql/afterMigrate__synod_tasks_sequences.sql
             splitStatements: false

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,8 +22,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -29,8 +33,32 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Migrations, privileges and named schemas of the task table. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PostgresTaskMigrationTest {
+  private static final String CURRENT = "classpath:db/synod/tasks/postgresql";
   private static final Path MIGRATION =
       Path.of("src/main/resources/db/synod/tasks/postgresql/R__synod_tasks.sql");
+
+  private static final String CALLBACK =
+      """
+      -- Generated from task-sequences.sql by PostgresTaskMigrationTest. Do not edit.
+      --
+      -- For Flyway, this is a callback, because a migration in its history would fail the validation
+      -- of an earlier release. It runs after every migrate, and locks the table only if the triggers
+      -- are missing. The store works without them, so an obstacle does not fail the upgrade.
+      do $install$
+      begin
+      set local lock_timeout = '2s';
+      perform pg_advisory_xact_lock(1398361679, 'synod_task'::regclass::oid::integer);
+      if (select count(*) = 2 from pg_trigger where tgrelid = 'synod_task'::regclass
+          and starts_with(tgname, 'synod_task_advance_') and tgenabled in ('O', 'A')) then
+        return;
+      end if;
+
+      %s
+      exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
+          or undefined_table then
+        raise warning 'The triggers on synod_task were not created: %%', sqlerrm;
+      end $install$;
+      """;
 
   /** Both are released. An older instance would undo a change of the functions when it starts. */
   @Test
@@ -47,11 +75,8 @@ class PostgresTaskMigrationTest {
   /** After a change of the script, run this test with {@code -Dsynod.write=true}. */
   @Test
   void theMigrationOfTheTriggersIsGeneratedFromTheirScript() throws IOException {
-    Path migration = MIGRATION.resolveSibling("R__synod_tasks_sequences.sql");
-    String text =
-        "-- Generated from task-sequences.sql by PostgresTaskMigrationTest. Do not edit.\n"
-            + "set local lock_timeout = '2s';\n\n"
-            + PostgresSchema.withPlainLiterals(PostgresTaskSchema.triggers());
+    Path migration = MIGRATION.resolveSibling("afterMigrate__synod_tasks_sequences.sql");
+    String text = CALLBACK.formatted(PostgresTaskSchema.triggers());
     if (Boolean.getBoolean("synod.write")) {
       Files.writeString(migration, text);
     }
@@ -141,5 +166,54 @@ class PostgresTaskMigrationTest {
     PostgresTaskSchema.create(database);
 
     exercise(database, Schema.DEFAULT);
+  }
+
+  private static void flyway(DataSource database, String location) {
+    Flyway.configure().dataSource(database).locations(location).load().migrate();
+  }
+
+  private static long triggers(DataSource database) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      return Sql.numbers(connection, "select count(*) from pg_trigger").getFirst();
+    }
+  }
+
+  private static String releasedIn(Path directory) throws IOException {
+    Files.copy(MIGRATION, directory.resolve(MIGRATION.getFileName()));
+    return "filesystem:" + directory;
+  }
+
+  @Test
+  void flywayOfTheEarlierReleaseAcceptsAnUpgradedDatabase(@TempDir Path directory)
+      throws Exception {
+    DataSource database = newDatabase("tasks_rollback");
+    flyway(database, CURRENT);
+
+    flyway(database, releasedIn(directory));
+
+    assertThat(triggers(database)).isEqualTo(2);
+  }
+
+  @Test
+  void anUpgradeThatCannotAddTheTriggersLeavesThemToALaterStart(@TempDir Path directory)
+      throws Exception {
+    PGSimpleDataSource database = newDatabase("tasks_upgrade");
+    flyway(database, releasedIn(directory));
+    PostgresEngine.execute(
+        database,
+        "create role tasks_upgrade login; grant select, insert, update, delete on all tables in"
+            + " schema public to tasks_upgrade");
+    database.setUser("tasks_upgrade");
+    flyway(database, CURRENT);
+    database.setUser("postgres");
+    try (Connection open = TaskDatabase.begin(database)) {
+      Sql.update(open, "delete from synod_task");
+      flyway(database, CURRENT);
+    }
+    assertThat(triggers(database)).isZero();
+
+    flyway(database, CURRENT);
+
+    assertThat(triggers(database)).isEqualTo(2);
   }
 }

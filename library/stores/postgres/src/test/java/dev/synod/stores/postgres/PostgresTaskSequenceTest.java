@@ -201,7 +201,8 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
             "create role sequence_guest login; grant all on schema public to sequence_guest;"
                 + " grant all on synod_task to sequence_guest");
     database.setUser("sequence_guest");
-    assertThat(logOfOpening(database)).contains("fencing tokens", "R__synod_tasks_sequences.sql");
+    assertThat(logOfOpening(database))
+        .contains("fencing tokens", "afterMigrate__synod_tasks_sequences.sql");
     TaskDatabase.exercise(database, Schema.DEFAULT);
 
     database.setUser("postgres");

@@ -1,5 +1,16 @@
 -- Generated from task-sequences.sql by PostgresTaskMigrationTest. Do not edit.
+--
+-- For Flyway, this is a callback, because a migration in its history would fail the validation
+-- of an earlier release. It runs after every migrate, and locks the table only if the triggers
+-- are missing. The store works without them, so an obstacle does not fail the upgrade.
+do $install$
+begin
 set local lock_timeout = '2s';
+perform pg_advisory_xact_lock(1398361679, 'synod_task'::regclass::oid::integer);
+if (select count(*) = 2 from pg_trigger where tgrelid = 'synod_task'::regclass
+    and starts_with(tgname, 'synod_task_advance_') and tgenabled in ('O', 'A')) then
+  return;
+end if;
 
 -- Keeps the sequences of synod_task at the server's clock, in microseconds. A lagging standby, a
 -- backup and a logical replica all have sequences that are behind the numbers already issued, but
@@ -9,22 +20,22 @@ set local lock_timeout = '2s';
 -- own when they start.
 
 -- The triggers of a role without these privileges would make every write fail.
-do '
+do $$
 begin
   if not (select bool_and(has_sequence_privilege(
-      pg_get_serial_sequence(pg_typeof(null::synod_task)::text, name), ''update''))
-    from unnest(array[''seq'', ''token'']) name) then
-    raise insufficient_privilege using message = ''must be owner of the task table'';
+      pg_get_serial_sequence(pg_typeof(null::synod_task)::text, name), 'update'))
+    from unnest(array['seq', 'token']) name) then
+    raise insufficient_privilege using message = 'must be owner of the task table';
   end if;
-end ';
+end $$;
 
 -- The arguments are a column, and the microseconds by which its sequence may trail the clock. That
 -- margin exceeds the numbers that running statements can take between nextval and setval.
 create or replace function synod_task_advance() returns trigger
-language plpgsql volatile security definer set search_path = pg_catalog, pg_temp as '
+language plpgsql volatile security definer set search_path = pg_catalog, pg_temp as $$
 declare
   numbers regclass := pg_get_serial_sequence(tg_relid::regclass::text, tg_argv[0]);
-  clock bigint := date_part(''epoch'', clock_timestamp()) * 1000000;
+  clock bigint := date_part('epoch', clock_timestamp()) * 1000000;
   lowest bigint := clock - tg_argv[1]::bigint;
 begin
   if nextval(numbers) < lowest then
@@ -35,15 +46,20 @@ begin
         perform setval(numbers, clock);
       end if;
       -- Rolling back the block releases the lock at once, and does not undo setval.
-      raise sqlstate ''SYNRB'';
-    exception when sqlstate ''SYNRB'' then
+      raise sqlstate 'SYNRB';
+    exception when sqlstate 'SYNRB' then
       null;
     end;
   end if;
   return null;
-end ';
+end $$;
 
 create or replace trigger "synod_task_advance_seq" before insert on synod_task
   for each statement execute function synod_task_advance('seq', 100000);
 create or replace trigger "synod_task_advance_token" before update of token on synod_task
   for each statement execute function synod_task_advance('token', 2000);
+
+exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
+    or undefined_table then
+  raise warning 'The triggers on synod_task were not created: %', sqlerrm;
+end $install$;

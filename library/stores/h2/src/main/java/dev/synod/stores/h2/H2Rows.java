@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class H2Rows {
 
+  private static final int NOT_ENOUGH_RIGHTS = 90096;
+  private static final int READ_ONLY = 90097;
+
   /** The database's clock at the start of the transaction. */
   static final String NOW = "cast(extract(epoch from current_timestamp(6)) * 1000000 as bigint)";
 
@@ -211,15 +214,26 @@ final class H2Rows {
 
   /**
    * Makes the commit of the transaction write all earlier commits to the file, by inserting and
-   * deleting a row. {@code CHECKPOINT} would need an administrator.
+   * deleting a row. {@code CHECKPOINT} would need an administrator. A user who cannot write runs no
+   * pattern, and reads without this guarantee.
    */
   static void writeAtCommit(Connection connection) throws SQLException {
     String key = "stringtoutf8('synod-wait/' || session_id())";
-    Sql.update(
-        connection,
-        "merge into synod_entry (%s) key (entry_key) values (%s, X'', 1, 0, 0, true, 0, 0)"
-            .formatted(COLUMNS, key));
-    Sql.update(connection, "delete from synod_entry where entry_key = " + key);
+    try {
+      Sql.update(
+          connection,
+          "merge into synod_entry (%s) key (entry_key) values (%s, X'', 1, 0, 0, true, 0, 0)"
+              .formatted(COLUMNS, key));
+      Sql.update(connection, "delete from synod_entry where entry_key = " + key);
+    } catch (SQLException failure) {
+      if (!cannotWrite(failure)) {
+        throw failure;
+      }
+    }
+  }
+
+  static boolean cannotWrite(SQLException failure) {
+    return failure.getErrorCode() == NOT_ENOUGH_RIGHTS || failure.getErrorCode() == READ_ONLY;
   }
 
   private record Forgettable(String key, long revision, long leaseEndMicros) {}

@@ -36,8 +36,6 @@ import javax.sql.DataSource;
  */
 public final class H2Tasks implements TaskStore {
   private static final String DUPLICATE_KEY = "23505";
-  private static final int NOT_ENOUGH_RIGHTS = 90096;
-  private static final int READ_ONLY = 90097;
 
   /** For the caller's transaction, in which {@code current_timestamp} stands still. */
   private static final TaskTable JOINED =
@@ -231,10 +229,10 @@ public final class H2Tasks implements TaskStore {
       Sql.update(connection, MARK, mark);
       return Sql.update(connection, UNMARK, mark) > 0;
     } catch (SQLException failure) {
-      return switch (failure.getErrorCode()) {
-        case NOT_ENOUGH_RIGHTS, READ_ONLY -> false;
-        default -> throw failure;
-      };
+      if (H2Rows.cannotWrite(failure)) {
+        return false;
+      }
+      throw failure;
     }
   }
 

@@ -3,6 +3,7 @@ package dev.synod.stores.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskLease;
@@ -18,6 +19,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.jdbc.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -192,5 +195,24 @@ class H2MigrationTest {
   private static void step(DataSource application) throws Exception {
     assertThat(StepGuard.once(application::getConnection, new StepKey("s", "1", "a"), c -> {}))
         .isTrue();
+  }
+
+  @Test
+  void aUserWhoCannotWriteCanStillRead(@TempDir Path directory) throws SQLException {
+    String url = "jdbc:h2:" + directory.resolve("shop");
+    JdbcDataSource owner = new JdbcDataSource();
+    owner.setURL(url + ";WRITE_DELAY=0");
+    JdbcDataSource reader = new JdbcDataSource();
+    reader.setURL(url);
+    reader.setUser("reader");
+    try (Connection open = owner.getConnection()) {
+      H2Store.createSchema(owner, Schema.DEFAULT);
+      Sql.update(open, "create user reader password ''; grant select on schema public to reader");
+      H2Store.over(owner, Durability.PROCESS_CRASH).apply(StoreUnderTest.claim("key", 1));
+
+      CoordinationStore store = H2Store.over(reader, Durability.PROCESS_CRASH);
+
+      assertThat(store.read("key")).isPresent();
+    }
   }
 }

@@ -47,7 +47,8 @@ record MariadbDialect(
 
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int DEADLOCK = 1213;
-  private static final int READ_ONLY_TRANSACTION = 1792;
+  static final int READ_ONLY_TRANSACTION = 1792;
+  static final int READ_ONLY_SERVER = 1290;
 
   /** The error code for too many connections. Its SQL state is the same as for missing rights. */
   private static final int TOO_MANY_USER_CONNECTIONS = 1203;
@@ -185,7 +186,13 @@ record MariadbDialect(
     try {
       flush(connection, joined);
     } catch (SQLException failure) {
-      if (!joined || failure.getErrorCode() != READ_ONLY_TRANSACTION) {
+      if (failure.getErrorCode() == READ_ONLY_SERVER) {
+        // Setting read_only waits for the commits that are in progress.
+        return;
+      }
+      // MySQL's driver rejects a write on a read-only connection without an error code.
+      if (!joined
+          || !(failure.getErrorCode() == READ_ONLY_TRANSACTION || connection.isReadOnly())) {
         throw failure;
       }
       // Only the statement has failed, so the caller's transaction continues.

@@ -1,5 +1,7 @@
 package dev.synod.stores.mariadb;
 
+import static dev.synod.stores.mariadb.MariadbDialect.READ_ONLY_SERVER;
+import static dev.synod.stores.mariadb.MariadbDialect.READ_ONLY_TRANSACTION;
 import static dev.synod.stores.mariadb.MariadbTasks.TABLE;
 
 import dev.synod.patterns.queue.NewTask;
@@ -17,8 +19,6 @@ import java.util.Optional;
  * @param current the prefix of statements that must act on rows that are newer than the snapshot
  */
 record TasksById(String current) {
-  private static final int READ_ONLY_TRANSACTION = 1792;
-  private static final int READ_ONLY_SERVER = 1290;
   private static final int ACCESS_DENIED = 1142;
 
   private static final String BY_ID = "from synod_task_payload where queue = ? and task_id = ?";

@@ -24,6 +24,7 @@ import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.DiskStall;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -187,6 +188,37 @@ class MariadbStalledDiskTest {
 
         assertThat(flushes()).isEqualTo(before + 1);
         connection.commit();
+      }
+    }
+
+    /** MySQL's driver rejects the write itself, without the server's error code. */
+    @Test
+    void aReadOnlyConnectionOfMysqlsDriverFlushesOnAnotherConnection() throws SQLException {
+      otherClient().apply(claim("key", 1));
+      long before = flushes();
+      String url =
+          "jdbc:mysql://127.0.0.1:" + server.port() + "/stall?user=root&useLocalSessionState=true";
+      try (Connection connection = DriverManager.getConnection(url)) {
+        connection.setReadOnly(true);
+        connection.setAutoCommit(false);
+
+        assertThat(store.joiningAtHigherIsolation(connection).read("key")).isPresent();
+
+        assertThat(flushes()).isEqualTo(before + 1);
+      }
+    }
+
+    @Test
+    void readsContinueWhileTheServerIsReadOnly() throws SQLException {
+      applied(claim("key", 1));
+      server.execute("create user shop", "grant all on stall.* to shop");
+      String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/stall?user=shop";
+      MariadbStore shop = MariadbStore.over(new MariaDbDataSource(url));
+      server.execute("set global read_only = on");
+      try {
+        assertThat(shop.read("key")).isPresent();
+      } finally {
+        server.execute("set global read_only = off");
       }
     }
 

@@ -45,7 +45,8 @@
  * <tr><td>synod.task.running, synod.task.dead</td><td>gauge</td><td>name</td><td>Leased tasks and
  *     dead letters, of all processes</td></tr>
  * <tr><td>synod.task.problems</td><td>gauge</td><td>name, kind</td><td>Tasks that make no progress
- *     in this process: {@code stuck}, {@code slow}, {@code unreadable}, {@code crashed}</td></tr>
+ *     in this process: {@code stuck}, {@code slow}, {@code blocking}, {@code unreadable},
+ *     {@code crashed}</td></tr>
  * <tr><td>synod.commit</td><td>timer</td><td>outcome</td><td>Duration of two-phase commit
  *     transactions: {@code committed}, {@code rolled-back}, {@code undecided},
  *     {@code heuristic}</td></tr>

@@ -99,7 +99,7 @@ class TaskMetricsTest {
       host.sleep(SECOND);
 
       var problems = meters.get("synod.task.problems");
-      assertThat(problems.gauges()).filteredOn(gauge -> gauge.value() == 0).hasSize(7);
+      assertThat(problems.gauges()).filteredOn(gauge -> gauge.value() == 0).hasSize(9);
       assertThat(problems.tags("name", "mail", "kind", "unreadable").gauge().value()).isEqualTo(1);
     });
   }

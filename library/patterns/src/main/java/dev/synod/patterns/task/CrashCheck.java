@@ -26,6 +26,10 @@ import java.util.concurrent.TimeoutException;
 final class CrashCheck {
   private static final Duration MAX_SCALE = Duration.ofSeconds(30);
   private static final Duration ISOLATED_FOR = Duration.ofMinutes(1);
+
+  /** An older suspect stops waiting for a stable process, because all may be short-lived. */
+  private static final Duration OVERDUE = Duration.ofMinutes(10);
+
   private static final int MAX_REMEMBERED = 10_000;
 
   private final Delivery<?> delivery;
@@ -156,18 +160,23 @@ final class CrashCheck {
   private Optional<Settlement> isolate(HeldTask held, AttemptHistory history) {
     long now = host.nanoTime();
     String reason = reason(history);
-    // The time doubles, so that a task that takes long to crash is eventually isolated until then.
-    long until = now + (ISOLATED_FOR.toNanos() << Math.min(history.consecutive() - 2, 16));
+    // The times double, so that a task that crashes is eventually isolated in a stable process
+    // for as long as it takes to crash.
+    long factor = 1L << Math.min(history.consecutive() - 2, 16);
+    long until = now + ISOLATED_FOR.toNanos() * factor;
+    boolean stable = now - stableAt >= 0;
+    boolean overdue = held.task().age().compareTo(OVERDUE.multipliedBy(factor)) > 0;
     Isolation.Suspect suspect =
         new Isolation.Suspect(held, until, () -> delivery.annotate(held, history.note(reason)));
     Optional<List<Isolation.Suspect>> others =
-        now - stableAt < 0 ? Optional.empty() : isolation.enter(suspect, now);
+        stable || overdue ? isolation.enter(suspect, now) : Optional.empty();
     if (others.isEmpty()) {
       return later(held, pause(1));
     }
     others.get().forEach(other -> other.share().run());
     delivery.problems().forget(held.task().lease().id());
-    return !others.get().isEmpty() || delivery.annotate(held, history.inIsolation().note(reason))
+    boolean crashCounts = stable && others.get().isEmpty();
+    return !crashCounts || delivery.annotate(held, history.inIsolation().note(reason))
         ? Optional.empty()
         : later(held, pause(1));
   }
@@ -198,8 +207,8 @@ final class CrashCheck {
   private static String reason(AttemptHistory history) {
     return unfinished(history)
         + (history.isSuspect()
-            ? ". This has happened repeatedly, so the task runs in isolation, on a worker that has"
-                + " been up for longer than a lease"
+            ? ". This has happened repeatedly, so the task runs in isolation, preferably on a"
+                + " worker that has been up for longer than a lease"
             : "");
   }
 

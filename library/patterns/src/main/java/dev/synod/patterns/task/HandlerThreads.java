@@ -55,9 +55,9 @@ final class HandlerThreads {
   }
 
   void start(Runnable attempt, long now) {
-    if (delivery.execution().virtualThreads()) {
+    if (needsVirtualThreads()) {
       host.startDetached(name, attempt);
-    } else if ((exceedsRate(now) || hangsOnSockets()) && carriers.tryAcquire(delivery.queue())) {
+    } else if (exceedsRate(now) && carriers.tryAcquire(delivery.queue())) {
       startVirtual(attempt);
     } else {
       host.startWatch(name, attempt);
@@ -76,8 +76,9 @@ final class HandlerThreads {
   }
 
   /** An interrupt ends a wait for a {@code java.net.Socket} only in a virtual thread. */
-  private boolean hangsOnSockets() {
-    return delivery.problems().stuck().stream().anyMatch(HeldTask::isStuckOnSocket);
+  private boolean needsVirtualThreads() {
+    return delivery.execution().virtualThreads()
+        || delivery.problems().stuck().stream().anyMatch(HeldTask::isStuckOnSocket);
   }
 
   private void startVirtual(Runnable attempt) {

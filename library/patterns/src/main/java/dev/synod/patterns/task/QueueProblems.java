@@ -20,6 +20,7 @@ final class QueueProblems {
 
   private final Host host;
   private final String queue;
+  private final int slots;
   private final Mutex mutex = new Mutex();
   private final Map<HeldTask, Seen> running = new LinkedHashMap<>();
   private final SequencedMap<String, Waiting> waiting = new LinkedHashMap<>();
@@ -32,9 +33,10 @@ final class QueueProblems {
 
   private record Waiting(Seen seen, long until) {}
 
-  QueueProblems(Host host, String queue) {
+  QueueProblems(Host host, String queue, int slots) {
     this.host = host;
     this.queue = queue;
+    this.slots = slots;
   }
 
   /** Records a problem that lasts until the handler returns. */
@@ -60,6 +62,11 @@ final class QueueProblems {
   /** Returns the attempts whose handlers have ignored an interrupt and are still running. */
   List<HeldTask> stuck() {
     return stuck;
+  }
+
+  /** Returns whether slow handlers hold all slots. */
+  boolean isBlocked() {
+    return mutex.locked(() -> running.size() - stuck.size() >= slots);
   }
 
   /** Records the problem of a task that returns to the queue, and returns whether it is new. */
@@ -111,11 +118,13 @@ final class QueueProblems {
           waiting.values().forEach(task -> found.add(task.seen()));
           return found;
         });
-    return all.stream().map(seen -> problem(seen, now)).toList();
+    boolean blocked = isBlocked();
+    return all.stream().map(seen -> problem(seen, blocked, now)).toList();
   }
 
-  private TaskProblem problem(Seen seen, long now) {
+  private TaskProblem problem(Seen seen, boolean blocked, long now) {
+    Kind kind = blocked && seen.kind() == Kind.SLOW ? Kind.BLOCKING : seen.kind();
     Duration duration = Duration.ofNanos(Math.max(0, now - seen.since()));
-    return new TaskProblem(seen.kind(), queue, seen.id(), duration, seen.reason());
+    return new TaskProblem(kind, queue, seen.id(), duration, seen.reason());
   }
 }

@@ -18,6 +18,8 @@ public record TaskProblem(Kind kind, String queue, String id, Duration duration,
     STUCK,
     /** A handler has been running for more than a minute. This can be normal. */
     SLOW,
+    /** Slow handlers hold all slots of the queue in this process, and this is one of them. */
+    BLOCKING,
     /** This process cannot decode the payload, and has left the task to a worker that can. */
     UNREADABLE,
     /** Two or more consecutive attempts did not finish, so the task may be crashing its process. */

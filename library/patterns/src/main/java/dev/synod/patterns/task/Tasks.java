@@ -307,7 +307,7 @@ public final class Tasks<T> {
   private Tasks<T> handle(Optional<TaskOptions> declared, Delivery.Handler<T> handler) {
     TaskRuntime runtime = queues.runtime();
     TaskOptions options = runtime.settings().options(name, declared);
-    QueueProblems problems = new QueueProblems(runtime.host(), name);
+    QueueProblems problems = new QueueProblems(runtime.host(), name, options.concurrency());
     queues.register(new Delivery<>(runtime, name, codec, options, execution, handler, problems));
     return this;
   }

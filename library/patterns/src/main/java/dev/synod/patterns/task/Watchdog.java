@@ -85,7 +85,13 @@ final class Watchdog {
     String message =
         "The handler of %s is %s. It keeps one of %d slots until its timeout of %s"
             .formatted(delivery.name(held), what, options.concurrency(), options.timeout());
-    problems.remind(Kind.SLOW, message, stack.asTimeout(what));
+    if (problems.isBlocked()) {
+      String blocked =
+          ". Slow handlers hold all slots, so this process starts no other task of the queue";
+      problems.remind(Kind.BLOCKING, message + blocked, stack.asTimeout(what));
+    } else {
+      problems.remind(Kind.SLOW, message, stack.asTimeout(what));
+    }
   }
 
   private void markStuck(HeldTask held) {

@@ -92,7 +92,8 @@ class CrashingTaskTest {
       TaskOperator operator = new TaskOperator(world.store, world.host);
       operator.retry(operator.find("mail", "poison0").orElseThrow(), "ann");
       supervise(600);
-      assertThat(crashes).isEqualTo(10);
+      // The task is now old enough to run once in a new process, where a crash does not count.
+      assertThat(crashes).isEqualTo(5 + 6);
     });
   }
 
@@ -183,6 +184,35 @@ class CrashingTaskTest {
       mails.withCrashLimit(1).handle(world::record);
       world.pass(120);
       assertThat(world.task("poison0").state()).isEqualTo(TaskState.DEAD);
+    });
+  }
+
+  @Test
+  void workersThatNeverLiveForALeaseStillRunASuspect() {
+    world.host.run(() -> {
+      addTasks("mail", "sound", 1, 0);
+      for (int crash = 0; crash < 2; crash++) {
+        claim();
+        world.pass(2);
+      }
+      for (int minute = 0; minute < 15; minute++) {
+        supervise(10);
+        world.pass(50);
+      }
+      assertThat(world.task("sound0").state()).isEqualTo(TaskState.COMPLETED);
+    });
+  }
+
+  @Test
+  void oldTasksThatCrashStillBecomeDeadLetters() {
+    world.host.run(() -> {
+      addTasks("mail", "poison", 3, 1);
+      addTasks("report", "sound", 3, 20);
+      world.pass(Duration.ofHours(20).toSeconds());
+      supervise(2_000);
+      assertThat(crashes).isLessThan(3 * 10);
+      assertThat(count("report", TaskState.COMPLETED)).isEqualTo(3);
+      assertThat(count("mail", TaskState.DEAD)).isEqualTo(3);
     });
   }
 }

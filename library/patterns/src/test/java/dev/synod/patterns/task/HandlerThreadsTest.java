@@ -107,10 +107,23 @@ class HandlerThreadsTest {
   @Test
   void afterAHandlerHasHungOnASocketTheTimeoutEndsTheNextRead() throws Exception {
     BlockingQueue<String> ended = new LinkedBlockingQueue<>();
+    CountDownLatch busy = new CountDownLatch(1);
+    CountDownLatch over = new CountDownLatch(1);
     InetAddress loopback = InetAddress.getLoopbackAddress();
     TaskOptions options = TaskOptions.DEFAULT.withConcurrency(1).withTimeout(Duration.ofSeconds(1));
     try (TaskQueues queues = TaskQueues.over(store, Observer.none());
         ServerSocket silent = new ServerSocket(0, 9, loopback)) {
+      // Another queue has the turn to use virtual threads.
+      filled(queues, "busy", 1_000)
+          .handle(
+              TaskOptions.DEFAULT.withConcurrency(16),
+              (mail, task) -> {
+                if (Thread.currentThread().isVirtual() || task.id().equals("task 999")) {
+                  busy.countDown();
+                  over.await();
+                }
+              });
+      busy.await();
       filled(queues, "mail", 2)
           .handle(
               options,
@@ -121,7 +134,9 @@ class HandlerThreadsTest {
                   ended.add(task.id());
                 }
               });
-      ended.take();
+      String interrupted = ended.poll(60, TimeUnit.SECONDS);
+      over.countDown();
+      assertThat(interrupted).isNotNull();
       assertThat(queues.problems().getFirst().reason()).contains("HandlerThreadsTest.java");
     }
   }

@@ -93,4 +93,23 @@ class StuckHandlerTest {
       assertThat(world.task("hung").dueIn()).isEqualTo(TaskOptions.DEFAULT.lease());
     });
   }
+
+  @Test
+  void slowHandlersAreBlockingWhileTheyHoldAllSlots() {
+    world.host.run(() -> {
+      TaskQueues queues = world.process();
+      Tasks<Mail> mails =
+          world.mails(queues).handle(TaskOptions.DEFAULT.withConcurrency(2), hanging(300));
+      add(mails, "hung 1");
+      world.pass(100);
+      add(mails, "hung 2", "other");
+      world.pass(62);
+      assertThat(queues.problems())
+          .extracting(TaskProblem::kind)
+          .containsExactly(Kind.BLOCKING, Kind.BLOCKING);
+      assertThat(world.reporting.reports.getLast()).contains("'hung 2'", "no other task");
+      world.pass(150);
+      assertThat(queues.problems()).extracting(TaskProblem::kind).containsExactly(Kind.SLOW);
+    });
+  }
 }

@@ -122,7 +122,7 @@ function strandedSagas(groups) {
         name({ key: each.keys[0] })])));
 }
 
-const PROBLEMS = { STUCK: 'Stuck handler', SLOW: 'Slow handler', UNREADABLE: 'Unreadable payload', CRASHED: 'Crashed attempts' };
+const PROBLEMS = { STUCK: 'Stuck handler', SLOW: 'Slow handler', BLOCKING: 'Slow handlers in all slots', UNREADABLE: 'Unreadable payload', CRASHED: 'Crashed attempts' };
 
 function taskProblems(title, groups) {
   return section(title, 'These are the tasks of the instance that serves this page. Other instances may have more.',

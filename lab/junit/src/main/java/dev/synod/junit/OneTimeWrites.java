@@ -35,7 +35,8 @@ final class OneTimeWrites {
               + "`. A library or a static field probably remembers this write, although the"
               + " database is reset after each run, so the result would be wrong. Clear that state"
               + " at the start of the test method, or cause the write before the simulation, for"
-              + " example in @BeforeEach.",
+              + " example in @BeforeEach. Without @Simulated, that changes the original database"
+              + " permanently.",
           failure);
     }
   }

@@ -85,7 +85,7 @@ final class MysqlClone implements Clone {
     prepare(from, mariadb);
     from.checkSize(Product.MYSQL.tables(from));
     dropAbandoned(from);
-    createDatabase(from);
+    createDatabase(from, mariadb);
     renames.put(login.database.name().toLowerCase(Locale.ROOT), name);
     renames.put(original.toLowerCase(Locale.ROOT), name);
     names = new MysqlNames(from, renames);
@@ -130,7 +130,7 @@ final class MysqlClone implements Clone {
     }
   }
 
-  private void createDatabase(Control from) throws SQLException {
+  private void createDatabase(Control from, boolean mariadb) throws SQLException {
     from.rows("select get_lock(?, 0)", name);
     try {
       from.execute(
@@ -142,9 +142,24 @@ final class MysqlClone implements Clone {
     } catch (SQLException failure) {
       throw failure.getErrorCode() == DATABASE_ACCESS_DENIED
           ? new SQLException(
-              "the user " + login.user + " needs GRANT ALL ON `synod\\_clone\\_%`.*", failure)
+              "the user %s may not create databases (an administrator can allow it with: %s;)"
+                  .formatted(login.user, grants(from, mariadb)),
+              failure)
           : failure;
     }
+  }
+
+  /** Includes what the engine needs to see lock waits, so that the next attempt succeeds. */
+  private static String grants(Control control, boolean mariadb) throws SQLException {
+    String account = control.value("select current_user()");
+    int at = account.lastIndexOf('@');
+    String to =
+        " TO "
+            + MysqlData.quote(account.substring(0, at))
+            + "@"
+            + MysqlData.quote(account.substring(at + 1));
+    String grants = "GRANT ALL ON `synod\\_clone\\_%`.*" + to + "; GRANT PROCESS ON *.*" + to;
+    return mariadb ? grants : grants + "; GRANT SELECT ON performance_schema.*" + to;
   }
 
   private void copy(Control from, Control to) throws SQLException {

@@ -110,7 +110,10 @@ final class PostgresClone implements Clone {
     from.execute(SESSION + "; set lock_timeout = '30s'; set application_name = " + name);
     if (from.rows("select from pg_roles where rolname = current_user and (rolcreatedb or rolsuper)")
         .isEmpty()) {
-      throw new SQLException("the user " + login.user + " lacks the CREATEDB privilege");
+      throw new SQLException(
+          "the user %s may not create databases (an administrator can allow it with: %s;)"
+              .formatted(
+                  login.user, from.value("select format('ALTER ROLE %I CREATEDB', current_user)")));
     }
     from.checkSize(Product.POSTGRESQL.tables(from));
     dropAbandoned(from);

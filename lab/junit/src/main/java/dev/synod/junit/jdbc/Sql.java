@@ -73,8 +73,11 @@ record Sql(
     String verb = tokens.at(start);
     String reason = "";
     if (DEFINITIONS.contains(verb) && !leavesSchema(tokens, start)) {
-      reason = "changes the schema, which is not reset between seeds. Run it before the simulation";
-
+      reason =
+          "changes the schema, which is not reset between seeds. With @Simulated, run it in"
+              + " @BeforeEach or @Sql. With run.jdbc, a statement before the simulation changes the"
+              + " original database permanently, so only create missing objects there, and delete"
+              + " rows within the run, with DELETE or TRUNCATE";
     } else if (verb.equals("xa") || (verb.equals("prepare") && isPrepare(tokens.at(start + 1)))) {
       reason = "is part of a two-phase commit, which is not simulated on a real database";
     }

@@ -350,7 +350,7 @@ abstract class DatabaseContract {
 
   @Test
   void rejectsWhatItCannotControl() {
-    assertRejected("changes the schema", database -> script(database, "drop table entry"));
+    assertRejected("database permanently", database -> script(database, "drop table entry"));
     assertRejected("bypasses the simulation", database -> database.unwrap(HikariDataSource.class));
   }
 

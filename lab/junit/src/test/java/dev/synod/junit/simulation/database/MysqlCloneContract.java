@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** What MySQL and MariaDB add, where a statement can name any database. */
 abstract class MysqlCloneContract extends ServerCloneContract {
@@ -84,6 +85,29 @@ abstract class MysqlCloneContract extends ServerCloneContract {
                   + " hex(raw), doc, e + 0, s, hex(place), hidden) from kinds"));
     }
     return found;
+  }
+
+  @Test
+  void aRefusedUserIsToldEverythingThatMustBeGranted() throws SQLException {
+    String user = "`my@app`@`127.0.0.1`";
+    DataSource root =
+        database(
+            "granted",
+            ITEM,
+            ROW,
+            "create user " + user + " identified by '" + PASSWORD + "'",
+            "grant all on granted.* to " + user);
+    DataSource source =
+        new DriverManagerDataSource(
+            create("granted").replaceFirst("\\?.*", ""), "my@app", PASSWORD);
+    String remedy =
+        "GRANT ALL ON `synod\\_clone\\_%%`.* TO %s; GRANT PROCESS ON *.* TO %1$s".formatted(user)
+            + (isMariadb() ? "" : "; GRANT SELECT ON performance_schema.* TO " + user);
+    assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
+        .hasMessageContaining(remedy);
+    script(root, remedy.split(";"));
+    simulate(source, CloneContract::deleteTheRow);
+    assertThat(column(source, ROWS)).containsExactly("1");
   }
 
   @Test

@@ -70,6 +70,22 @@ class PostgresCloneTest extends ServerCloneContract {
   }
 
   @Test
+  void aRefusedUserIsToldEverythingThatMustBeGranted() throws SQLException {
+    String url = create("granted");
+    DataSource root = new DriverManagerDataSource(url);
+    script(root, "create user \"My-App\"", "alter database granted owner to \"My-App\"");
+    DataSource source =
+        new DriverManagerDataSource(url.replaceFirst("\\?.*", ""), "My-App", PASSWORD);
+    script(source, ITEM, ROW);
+    String remedy = "ALTER ROLE \"My-App\" CREATEDB";
+    assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
+        .hasMessageContaining(remedy);
+    script(root, remedy);
+    simulate(source, CloneContract::deleteTheRow);
+    assertThat(column(source, ROWS)).containsExactly("1");
+  }
+
+  @Test
   void theCloneOfADatabaseInUseEqualsIt() throws Exception {
     DataSource source = database("faithful", Jdbc.statements("postgres.sql"));
     try (Connection other = source.getConnection();

@@ -134,6 +134,10 @@ final class CrashCheck {
 
   private Optional<Settlement> afterCrash(HeldTask held, AttemptHistory history) {
     TaskLease lease = held.task().lease();
+    // An application allows a single attempt because its handler must not be repeated.
+    if (delivery.options().attempts() == 1) {
+      return Optional.of(delivery.dead(lease, unfinished(history)));
+    }
     if (history.crashes() >= delivery.execution().crashLimit()) {
       delivery.problems().forget(lease.id());
       String reason =

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param concurrency the maximum number of tasks that run at once in this process, 1 to 10,000;
  *     handlers that have ignored an interrupt do not count
  * @param attempts the number of failed attempts after which a task becomes a dead letter, at least
- *     1; crashes have {@linkplain Tasks#withCrashLimit their own limit}
+ *     1; unless it is 1, crashes have {@linkplain Tasks#withCrashLimit their own limit}
  * @param backoff the backoff between attempts
  * @param afterDeadLetter what a dead letter does to the later tasks of its key
  * @param timeout the time after which an attempt is interrupted, from 1 ms to 30 days

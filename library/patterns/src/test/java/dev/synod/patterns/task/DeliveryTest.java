@@ -153,6 +153,19 @@ class DeliveryTest {
   }
 
   @Test
+  void aTaskWithASingleAttemptDoesNotRunAgainAfterACrash() {
+    world.host.run(() -> {
+      Tasks<Mail> mails = world.mails();
+      add(mails, "a");
+      world.store.poll(new Poll("mail", List.of(), List.of(), Duration.ofSeconds(1), 1, 0));
+      mails.handle(TaskOptions.DEFAULT.withAttempts(1), world::record);
+      world.pass(60);
+      assertThat(world.handled).isEmpty();
+      assertThat(world.task("a").state()).isEqualTo(TaskState.DEAD);
+    });
+  }
+
+  @Test
   void crashesUseUpAttemptsIfTheStoreCannotWriteNotes() {
     world.host.run(() -> {
       Tasks<Mail> mails =

@@ -35,6 +35,7 @@ final class Databases implements AutoCloseable {
   private final Set<String> heldBack = new ConcurrentSkipListSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Deque<Session.Action> watches = new ArrayDeque<>();
+  private final List<Session.Action> afterRun = new ArrayList<>();
   private final Sandbox own = Sandbox.forRuns();
 
   /** That of the Spring test, if there is one, so that the runs see its set-up. */
@@ -104,8 +105,8 @@ final class Databases implements AutoCloseable {
           new Member(target, source, known == null ? open(route, source, opened) : known);
       members.put(target, member);
       IN_USE.put(target, this);
-      if (route.cloned() && known == null && route.login().product == Product.H2) {
-        watches.push(DirectUse.watchDatabase(target));
+      if (route.cloned() && known == null) {
+        watchOriginal(target, route.login());
       }
       if (route.cloned() && wrapper.sandbox() == null) {
         watches.push(DirectUse.watchPool(target));
@@ -122,6 +123,23 @@ final class Databases implements AutoCloseable {
     } finally {
       opener.stop();
     }
+  }
+
+  private void watchOriginal(DataSource target, Login login) throws SQLException {
+    if (login.product == Product.H2) {
+      watches.push(DirectUse.watchDatabase(target));
+    }
+    if (!scope.settings().instrumented()) {
+      watches.push(DirectUse.watchDriverManager(login));
+    }
+    afterRun.add(() -> sandbox.changesToOriginal(target, login).ifPresent(this::warn));
+  }
+
+  /** The report of a failure has no caveats, and this one may explain the failure. */
+  private void warn(String caveat) {
+    scope.caveat(caveat);
+    System.getLogger(Databases.class.getName())
+        .log(System.Logger.Level.WARNING, "Found {0}.", caveat);
   }
 
   private Database open(Sandbox.Route route, Source source, Source.Opened opened)
@@ -179,6 +197,8 @@ final class Databases implements AutoCloseable {
         work.add(() -> remove(member));
       }
     }
+    work.addAll(afterRun);
+    afterRun.clear();
     runs.clear();
     used.clear();
     for (String thread : heldBack) {

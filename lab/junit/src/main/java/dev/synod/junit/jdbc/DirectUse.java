@@ -1,22 +1,63 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.run.RunThreads;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.lang.reflect.Proxy;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
  * Stops simulated threads that use the DataSource that was passed to {@code run.jdbc} instead of
  * its result. They would write to the original database, and check invariants on data that no
- * request has touched. This works without the agent for a running HikariCP pool and embedded H2.
+ * request has touched. This works without the agent for a running HikariCP pool, embedded H2 and
+ * {@code DriverManager}.
  */
 final class DirectUse {
 
+  private static final List<Pattern> WATCHED_URLS = new CopyOnWriteArrayList<>();
+
+  /** DriverManager has no listeners, but it logs each URL before it connects. */
+  private static final PrintWriter DRIVER_LOG =
+      new PrintWriter(Writer.nullWriter()) {
+        @Override
+        public void println(String line) {
+          if (WATCHED_URLS.stream()
+              .anyMatch(url -> url.matcher(String.valueOf(line)).lookingAt())) {
+            reject("the original database");
+          }
+        }
+      };
+
   private DirectUse() {}
 
-  /** Whether one of the two watches applies to a DataSource. */
+  /** Starts to watch new connections to a server's database, and returns what ends that. */
+  static Session.Action watchDriverManager(Login login) {
+    String name = Pattern.quote(login.database.name());
+    Pattern url =
+        Pattern.compile("(?i)DriverManager.getConnection.*//[^?;]*[/:]" + name + "[?;\"]");
+    WATCHED_URLS.add(url);
+    updateDriverLog();
+    return () -> {
+      WATCHED_URLS.remove(url);
+      updateDriverLog();
+    };
+  }
+
+  private static synchronized void updateDriverLog() {
+    PrintWriter current = DriverManager.getLogWriter();
+    if (current == null || current.equals(DRIVER_LOG)) {
+      DriverManager.setLogWriter(WATCHED_URLS.isEmpty() ? null : DRIVER_LOG);
+    }
+  }
+
+  /** Whether a watch is certain to see each use of a DataSource. */
   static boolean isVisible(DataSource original, Login login) {
     return login.url.matches("jdbc:h2:(?!tcp:|ssl:).*") || Hikari.running(original) != null;
   }

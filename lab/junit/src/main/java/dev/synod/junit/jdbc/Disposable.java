@@ -3,6 +3,8 @@ package dev.synod.junit.jdbc;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +17,24 @@ final class Disposable {
 
   private static final Pattern MIGRATION_HISTORY =
       Pattern.compile("(?i)(.*\\.)?[\"`]?(flyway_schema_history|databasechangelog(lock)?)[\"`]?");
+
+  /** A session with the same user and program may belong to the application's own pool. */
+  private static final Map<Product, String> OTHER_CLIENTS =
+      Map.of(
+          Product.POSTGRESQL,
+          """
+          select concat_ws(', ', usename, nullif(application_name, '')) from pg_stat_activity
+          where datname = current_database() and usename is not null
+            and application_name !~ '^synod_clone_'
+            and (usename <> session_user or application_name <> current_setting('application_name'))
+          """,
+          Product.MYSQL,
+          """
+          select user from information_schema.processlist
+          where db = database() and user <> substring_index(user(), '@', 1)
+          """,
+          Product.H2,
+          "SELECT USER_NAME FROM INFORMATION_SCHEMA.SESSIONS WHERE USER_NAME <> CURRENT_USER");
 
   private Disposable() {}
 
@@ -44,6 +64,18 @@ final class Disposable {
     return Product.of(control.connection()).tables(control).stream()
         .filter(table -> !isMigrationHistory(table))
         .toList();
+  }
+
+  /** Returns why a reset of the database could lose data, if it could. */
+  static Optional<String> findRisk(Control control) throws SQLException {
+    Optional<String> data = findData(control);
+    if (data.isPresent()) {
+      return Optional.of("It may contain data: " + data.get());
+    }
+    String query = Objects.requireNonNull(OTHER_CLIENTS.get(Product.of(control.connection())));
+    return control.column(query).stream()
+        .findFirst()
+        .map("Another client is connected (%s)"::formatted);
   }
 
   /** Returns why the database does not count as empty, unless it does. */

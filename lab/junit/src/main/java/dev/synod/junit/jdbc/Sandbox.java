@@ -46,6 +46,10 @@ public final class Sandbox implements AutoCloseable {
   /** For each MySQL server, the clone of each database. */
   private final Map<String, Map<String, String>> renames = new HashMap<>();
 
+  /** What the originals contained when they were cloned. */
+  private final Map<Product.Identity, Contents> originals = new ConcurrentHashMap<>();
+
+  private final Thread testThread = Thread.currentThread();
   private boolean closed;
 
   private Sandbox(@Nullable Sandbox parent, boolean coversSetUp) {
@@ -74,6 +78,19 @@ public final class Sandbox implements AutoCloseable {
    */
   public void add(SimulatedDataSource source) {
     redirect(source.target());
+  }
+
+  boolean isTestThread() {
+    return Thread.currentThread().equals(testThread);
+  }
+
+  /** Returns a caveat if a DataSource's own database has changed since it was cloned. */
+  Optional<String> changesToOriginal(DataSource target, Login login) throws SQLException {
+    Contents before = originals.get(login.database);
+    if (before != null) {
+      return before.changes(target);
+    }
+    return parent == null ? Optional.empty() : parent.changesToOriginal(target, login);
   }
 
   DataSource redirect(DataSource target) {
@@ -147,12 +164,13 @@ public final class Sandbox implements AutoCloseable {
         }
       }
     }
+    StandIn clone;
     try {
-      return copy(login, target, login.database.name(), List.of());
+      clone = copy(login, target, login.database.name(), List.of());
     } catch (SQLException failure) {
-      Optional<String> data = Source.inspect(target, Disposable::findData);
-      if (data.isPresent() && !Disposable.isImplied(login, target)) {
-        throw Disposable.refusal(login, reason(failure) + ". It may contain data: " + data.get());
+      Optional<String> risk = Source.inspect(target, Disposable::findRisk);
+      if (risk.isPresent() && !Disposable.isImplied(login, target)) {
+        throw Disposable.refusal(login, reason(failure) + ". " + risk.get());
       }
       String caveat =
           "whether other clients wrote to the database "
@@ -161,6 +179,10 @@ public final class Sandbox implements AutoCloseable {
               + reason(failure);
       return inPlace(target, List.of(caveat));
     }
+    if (coversSetUp) {
+      originals.put(login.database, Contents.of(target));
+    }
+    return clone;
   }
 
   private static String reason(SQLException failure) {

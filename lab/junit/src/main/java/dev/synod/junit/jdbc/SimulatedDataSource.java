@@ -107,17 +107,19 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
       return target.getConnection();
     }
     Databases.awaitFree(target);
-    return guarded(destination().getConnection());
+    DataSource destination = destination();
+    return guarded(destination.getConnection(), destination);
   }
 
   @Override
   public Connection getConnection(String user, String password) throws SQLException {
     rejectInSimulation("DataSource.getConnection(user, password) is not simulated.");
     Databases.awaitFree(target);
-    return guarded(destination().getConnection(user, password));
+    DataSource destination = destination();
+    return guarded(destination.getConnection(user, password), destination);
   }
 
-  private static Connection guarded(Connection real) {
+  private Connection guarded(Connection real, DataSource origin) {
     return Reflection.proxy(
         Connection.class,
         (proxy, method, values) -> {
@@ -128,9 +130,20 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
             rejectInSimulation(
                 "A simulated thread uses a connection that was opened outside the simulation."
                     + " Get it from the DataSource within the run.");
+            requireCurrent(origin);
           }
           return Reflection.invoke(real, method, values);
         });
+  }
+
+  /** Background threads are exempt, because a test may begin in the middle of their work. */
+  private void requireCurrent(DataSource origin) throws SQLException {
+    Sandbox current = sandbox.get();
+    if (current != null && current.isTestThread() && !DriverObject.isSame(origin, destination())) {
+      throw new SQLException(
+          "This connection was opened before the test method began, so it does not lead to the"
+              + " test's clone of the database. Get a new one from the DataSource.");
+    }
   }
 
   private static void rejectInSimulation(String problem) {

@@ -33,6 +33,13 @@ final class Application {
   private final List<InstanceContext> instances = new ArrayList<>();
   private volatile @Nullable RunThreads run;
   private volatile @Nullable Sandbox sandbox;
+
+  /** Remains after it has closed, until an ordinary test needs the real databases. */
+  private volatile @Nullable Sandbox latest;
+
+  /** Set in the threads that a test has started within a sandbox. They may outlive it. */
+  private final InheritableThreadLocal<Boolean> ofTest = new InheritableThreadLocal<>();
+
   private volatile @Nullable Thread closer;
   private volatile boolean inSimulatedTest;
 
@@ -121,12 +128,19 @@ final class Application {
 
   /** Sends the connections of all instances to a sandbox or, without one, to the real databases. */
   void use(@Nullable Sandbox current) {
+    use(current, null);
+  }
+
+  /** The same, except that the threads of a test that has ended cannot reach the real databases. */
+  void use(@Nullable Sandbox current, @Nullable Sandbox previous) {
+    latest = current == null ? previous : current;
     sandbox = current;
+    ofTest.set(current != null);
     ApplicationContext parent = instances.getFirst().context().getParent();
     if (parent instanceof ConfigurableApplicationContext outer
         && outer.isActive()
         && outer.containsBean(BEAN)) {
-      of(outer).use(current);
+      of(outer).use(current, previous);
     }
   }
 
@@ -138,7 +152,12 @@ final class Application {
     if (sandbox == null) {
       Sandboxes.applyToNewContext();
     }
-    return sandbox;
+    Sandbox current = sandbox;
+    return current == null && Boolean.TRUE.equals(ofTest.get()) ? latest : current;
+  }
+
+  boolean isClosed() {
+    return closer != null;
   }
 
   /** Clears the cached rows and the ranges of IDs that came from a clone. */

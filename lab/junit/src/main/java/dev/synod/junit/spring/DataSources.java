@@ -83,6 +83,20 @@ final class DataSources {
     return result;
   }
 
+  /**
+   * Leads a Flyway or Liquibase bean to the sandbox. It often has a data source that is not a bean,
+   * and a set-up may call it to drop all tables.
+   */
+  void controlMigrations(Object bean) {
+    boolean flyway = Reflection.is(bean.getClass(), "org.flywaydb.core.Flyway");
+    if (flyway || Reflection.is(bean.getClass(), "liquibase.integration.spring.SpringLiquibase")) {
+      Object settings = flyway ? Reflection.get(bean, "getConfiguration") : bean;
+      if (Reflection.call(settings, "getDataSource") instanceof DataSource own && !controls(own)) {
+        Reflection.call(settings, "setDataSource", SimulatedDataSource.of(own, sandbox));
+      }
+    }
+  }
+
   /** Whether a data source was prepared here, or has since been put around such a one. */
   boolean controls(Object source) {
     return leadsToControlled(source) || unwrapsToSimulated(source);

@@ -92,6 +92,7 @@ final class InstanceContext
     if (RunThreads.current() != null || Mocks.isMock(bean)) {
       return bean;
     }
+    dataSources.controlMigrations(bean);
     return switch (bean) {
       case DataSource source -> dataSources.control(name, source);
       case TaskScheduler scheduler -> jobs.control(scheduler);

@@ -3,7 +3,9 @@ package dev.synod.junit.spring;
 import dev.synod.junit.jdbc.Sandbox;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.springframework.beans.factory.annotation.Autowired;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -19,6 +23,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListener;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -42,19 +47,25 @@ final class Sandboxes implements TestExecutionListener, Ordered {
   private @Nullable Sandbox ofClass;
   private @Nullable Sandbox ofMethod;
 
-  /** Adds the listener to a test whose {@code @TestExecutionListeners} replace the defaults. */
-  static void install(ExtensionContext context) {
+  /** Returns a class's listener, and adds it if {@code @TestExecutionListeners} has left it out. */
+  static Sandboxes install(ExtensionContext context) {
     Method getter =
         Objects.requireNonNull(
             ReflectionUtils.findMethod(
                 SpringExtension.class, "getTestContextManager", ExtensionContext.class));
     ReflectionUtils.makeAccessible(getter);
-    if (ReflectionUtils.invokeMethod(getter, null, context) instanceof TestContextManager tests
-        && tests.getTestExecutionListeners().stream().noneMatch(Sandboxes.class::isInstance)) {
-      Sandboxes listener = new Sandboxes();
-      tests.getTestExecutionListeners().addFirst(listener);
-      listener.beforeTestClass(tests.getTestContext());
+    TestContextManager tests =
+        (TestContextManager)
+            Objects.requireNonNull(ReflectionUtils.invokeMethod(getter, null, context));
+    for (TestExecutionListener listener : tests.getTestExecutionListeners()) {
+      if (listener instanceof Sandboxes installed) {
+        return installed;
+      }
     }
+    Sandboxes listener = new Sandboxes();
+    tests.getTestExecutionListeners().addFirst(listener);
+    listener.beforeTestClass(tests.getTestContext());
+    return listener;
   }
 
   /**
@@ -63,7 +74,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
    */
   static void applyToNewContext() {
     Sandboxes running = RUNNING.get();
-    if (running != null && running.application == null) {
+    if (running != null && (running.application == null || running.application.isClosed())) {
       running.apply();
     }
   }
@@ -77,9 +88,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
       }
       for (Field field : Reflection.fields(outer)) {
         Map<String, ?> own =
-            field.isAnnotationPresent(Autowired.class)
-                ? beans.getBeansOfType(field.getType(), false, true)
-                : Map.of();
+            isInjected(field) ? beans.getBeansOfType(field.getType(), false, true) : Map.of();
         if (!own.isEmpty() && !own.containsValue(ReflectionUtils.getField(field, outer))) {
           throw new IllegalStateException(
               ("%s.%s is a bean of another application context, so the set-up would change the real"
@@ -90,6 +99,22 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     }
   }
 
+  private static boolean isInjected(Field field) {
+    return Arrays.stream(field.getAnnotations())
+            .anyMatch(
+                each -> each.annotationType().getSimpleName().matches("Autowired|Inject|Resource"))
+        || Arrays.stream(field.getDeclaringClass().getDeclaredConstructors())
+            .anyMatch(each -> List.of(each.getParameterTypes()).contains(field.getType()));
+  }
+
+  /** Whether no ordinary test can depend on the set-up of a class whose methods are annotated. */
+  private static boolean hasOnlySimulatedTests(Class<?> type) {
+    return ReflectionSupport.findNestedClasses(type, ClassUtils::isInnerClass).isEmpty()
+        && Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
+            .filter(method -> AnnotationSupport.isAnnotated(method, Testable.class))
+            .allMatch(SimulatedExtension::isSimulated);
+  }
+
   private static boolean hasSetUp(Class<?> type) {
     return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
         .anyMatch(method ->
@@ -97,7 +122,8 @@ final class Sandboxes implements TestExecutionListener, Ordered {
                 || method.isAnnotationPresent(AfterEach.class));
   }
 
-  private void apply() {
+  /** Leads all threads to the sandbox of the class, if its context has started. */
+  void apply() {
     if (test != null && test.hasApplicationContext()) {
       application = Application.of(test.getApplicationContext());
       application.use(ofClass);
@@ -111,13 +137,17 @@ final class Sandboxes implements TestExecutionListener, Ordered {
 
   @Override
   public void beforeTestClass(TestContext context) {
-    if (Settings.coverClass(context.getTestClass())) {
-      test = context;
+    Class<?> type = context.getTestClass();
+    if (Settings.anywhereIn(type).isEmpty()) {
+      return;
+    }
+    test = context;
+    if (Settings.coverClass(type) || hasOnlySimulatedTests(type)) {
       enclosing = RUNNING.get();
       ofClass = Sandbox.within(enclosing == null ? null : enclosing.ofClass);
       RUNNING.set(this);
-      apply();
     }
+    apply();
   }
 
   @Override
@@ -140,7 +170,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     }
     Sandbox sandbox = ofMethod == null ? ofClass : ofMethod;
     application = Application.of(context.getApplicationContext());
-    application.use(sandbox);
+    applications().forEach(each -> each.use(sandbox));
     if (simulated && sandbox != null) {
       application.instances().getFirst().dataSources().wrappers().forEach(sandbox::add);
     }
@@ -162,16 +192,30 @@ final class Sandboxes implements TestExecutionListener, Ordered {
       leave(ofClass, null);
       if (enclosing != null) {
         enclosing.apply();
+        for (Application outer : enclosing.applications()) {
+          outer.use(enclosing.ofClass);
+        }
       }
     }
   }
 
   private void leave(@Nullable Sandbox ended, @Nullable Sandbox next) {
     try (ended) {
-      if (ended != null && application != null) {
-        application.use(next);
-        application.forgetData();
+      if (ended != null) {
+        applications().forEach(each -> each.use(next, ended));
+        applications().forEach(Application::forgetData);
       }
     }
+  }
+
+  /** Includes those of enclosing classes, whose set-up may use the beans of their own contexts. */
+  private List<Application> applications() {
+    List<Application> all = new ArrayList<>();
+    for (Sandboxes each = this; each != null; each = each.enclosing) {
+      if (each.application != null && !all.contains(each.application)) {
+        all.add(each.application);
+      }
+    }
+    return all;
   }
 }

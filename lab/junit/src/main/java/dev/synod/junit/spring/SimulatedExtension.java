@@ -30,6 +30,27 @@ final class SimulatedExtension
     Sandboxes.install(context);
   }
 
+  /** The context may have started only now, for the method's parameters. */
+  @Override
+  public void interceptBeforeAllMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    Sandboxes.install(context).apply();
+    invocation.proceed();
+  }
+
+  @Override
+  public void interceptAfterAllMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    Sandboxes.install(context).apply();
+    invocation.proceed();
+  }
+
   /** Further instances start before the set-up, so that their startup code cannot undo it. */
   @Override
   public void postProcessTestInstance(Object test, ExtensionContext context) {

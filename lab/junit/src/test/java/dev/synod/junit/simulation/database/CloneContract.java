@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.testing.Cases;
 import dev.synod.testing.Scaled;
@@ -85,6 +87,35 @@ abstract class CloneContract {
           .hasMessageContaining("Get each connection from the result of run.jdbc");
       assertThat(column(pool, ROWS)).containsExactly("1");
       assertThat(pool.getMinimumIdle()).isOne();
+    }
+  }
+
+  @Test
+  void anAssertionCannotReadTheOriginalThroughAnUnpooledDataSource() {
+    DataSource source = database("asserted", ITEM, ROW);
+    assertThatThrownBy(() ->
+            simulate(
+                source,
+                database -> {
+                  deleteTheRow(database);
+                  assertThat(column(source, ROWS)).isNotEmpty();
+                }))
+        .hasMessageContaining("Get each connection from the result of run.jdbc");
+  }
+
+  @Test
+  void theSummaryNamesATableOfTheOriginalThatChangedDuringTheSetUp() {
+    DataSource source = database("changed", ITEM, ROW, "create table untouched (n int)");
+    try (Sandbox sandbox = Sandbox.within(null)) {
+      SimulatedDataSource bean = SimulatedDataSource.of(source, () -> sandbox);
+      sandbox.add(bean);
+      script(source, "update item set n = 2");
+      assertThat(simulate(bean, CloneContract::deleteTheRow))
+          .singleElement()
+          .asString()
+          .contains("original database")
+          .containsIgnoringCase("item")
+          .doesNotContainIgnoringCase("untouched");
     }
   }
 

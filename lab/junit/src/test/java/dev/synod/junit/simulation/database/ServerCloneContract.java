@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -50,6 +51,19 @@ abstract class ServerCloneContract extends CloneContract {
     assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
         .hasMessageContainingAll("item", "has rows", "-Dsynod.jdbc.disposable=small");
     assertThat(column(source, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void anEmptyDatabaseIsNotOverwrittenWhileAnotherUserIsConnected() throws SQLException {
+    String url = createWithUser("visited", false);
+    DataSource source = new DriverManagerDataSource(url, "visited", PASSWORD);
+    script(source, ITEM);
+    String administrator = create("visitor").replace("visitor", "visited");
+    try (Connection other = DriverManager.getConnection(administrator)) {
+      assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+          .hasMessageContainingAll("is connected", "-Dsynod.jdbc.disposable=visited");
+      assertThat(column(other, ROWS)).isEmpty();
+    }
   }
 
   @Test

@@ -74,7 +74,7 @@ final class MysqlNames {
   /** Returns the statement to send, or rejects one that could change another database. */
   String confine(String sql) {
     return rename(
-        sql,
+        renameInCatalogQuery(sql),
         other -> {
           throw new UncontrolledException(
               ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
@@ -83,6 +83,43 @@ final class MysqlNames {
                   .formatted(sql.strip(), other));
         },
         other -> {});
+  }
+
+  /**
+   * Migration tools look up tables with {@code table_schema = ?}. The server replaces the name,
+   * because it may be a parameter.
+   */
+  private String renameInCatalogQuery(String sql) {
+    if (!sql.toLowerCase(Locale.ROOT).contains("information_schema")) {
+      return sql;
+    }
+    Tokens tokens = new Tokens(sql, Tokens.Syntax.MYSQL_NAMES);
+    for (int index = 2; index < tokens.size(); index++) {
+      if (name(tokens, index - 2).matches("\\w+_schema|schema_name") && tokens.is(index - 1, "=")) {
+        String text = tokens.at(index);
+        if (text.equals("?")) {
+          tokens.replace(index, renamedParameter());
+        } else if (tokens.isString(index) && text.length() > 1) {
+          String clone = renames.get(text.substring(1, text.length() - 1));
+          if (clone != null) {
+            tokens.replace(index, "'" + clone + "'");
+          }
+        }
+      }
+    }
+    return tokens.rewritten();
+  }
+
+  private String renamedParameter() {
+    String expression = "?";
+    for (Map.Entry<String, String> each : renames.entrySet()) {
+      if (each.getKey().matches("(?U)[\\w -]+") && !each.getKey().equals(each.getValue())) {
+        expression =
+            "regexp_replace(%s, '(?i)^%s$', '%s')"
+                .formatted(expression, each.getKey(), each.getValue());
+      }
+    }
+    return expression;
   }
 
   /** Replaces the names of databases, and reports the others that the text writes to or reads. */
@@ -211,7 +248,7 @@ final class MysqlNames {
             return proxy;
           }
           if (values != null && values[0] instanceof String text) {
-            values[0] = argument(name, text);
+            values[0] = type == DatabaseMetaData.class ? renamed(text) : argument(name, text);
           }
           Object result = Reflection.invoke(real, method, values);
           Class<?> returned = method.getReturnType();
@@ -221,10 +258,14 @@ final class MysqlNames {
         });
   }
 
+  private String renamed(String database) {
+    return renames.getOrDefault(database.toLowerCase(Locale.ROOT), database);
+  }
+
   private String argument(String method, String text) {
     if (method.equals("setCatalog") || method.equals("setSchema")) {
       confine("use " + MysqlData.quote(text));
-      return renames.getOrDefault(text.toLowerCase(Locale.ROOT), text);
+      return renamed(text);
     }
     boolean sql =
         method.startsWith("execute") || method.startsWith("prepare") || method.equals("addBatch");

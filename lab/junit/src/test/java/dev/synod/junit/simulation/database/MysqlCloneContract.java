@@ -17,6 +17,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What MySQL and MariaDB add, where a statement can name any database. */
 abstract class MysqlCloneContract extends ServerCloneContract {
@@ -155,6 +156,22 @@ abstract class MysqlCloneContract extends ServerCloneContract {
       update(clone, "drop table if exists store, store.item");
     }
     assertThat(column(source, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void theCatalogDescribesTheCloneUnderTheNameOfTheDatabase() throws SQLException {
+    DataSource source = database("Listed", ITEM);
+    String tables = "select table_name from information_schema.tables where table_schema = ";
+    try (Sandbox sandbox = Sandbox.within(null)) {
+      DataSource clone = SimulatedDataSource.of(source, () -> sandbox);
+      script(clone, "rename table item to Listed");
+      assertThat(column(clone, tables + "'Listed' and table_name = 'Listed'")).hasSize(1);
+      assertThat(new JdbcTemplate(clone).queryForObject(tables + "?", String.class, "Listed"))
+          .isEqualToIgnoringCase("Listed");
+      assertThat(column(clone, tables + "'mysql'")).contains("user");
+      assertThat(clone.getConnection().getMetaData().getTables("Listed", null, "item", null).next())
+          .isFalse();
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -21,6 +22,7 @@ import javax.sql.DataSource;
  */
 final class DirectUse {
 
+  private static final ReentrantLock LOCK = new ReentrantLock();
   private static final List<Pattern> WATCHED_URLS = new CopyOnWriteArrayList<>();
 
   /** DriverManager has no listeners, but it logs each URL before it connects. */
@@ -50,10 +52,15 @@ final class DirectUse {
     };
   }
 
-  private static synchronized void updateDriverLog() {
-    PrintWriter current = DriverManager.getLogWriter();
-    if (current == null || current.equals(DRIVER_LOG)) {
-      DriverManager.setLogWriter(WATCHED_URLS.isEmpty() ? null : DRIVER_LOG);
+  private static void updateDriverLog() {
+    LOCK.lock();
+    try {
+      PrintWriter current = DriverManager.getLogWriter();
+      if (current == null || current.equals(DRIVER_LOG)) {
+        DriverManager.setLogWriter(WATCHED_URLS.isEmpty() ? null : DRIVER_LOG);
+      }
+    } finally {
+      LOCK.unlock();
     }
   }
 

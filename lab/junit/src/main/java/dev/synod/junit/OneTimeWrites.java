@@ -36,7 +36,7 @@ final class OneTimeWrites {
               + " database is reset after each run, so the result would be wrong. Clear that state"
               + " at the start of the test method, or cause the write before the simulation, for"
               + " example in @BeforeEach. Without @Simulated, that changes the original database"
-              + " permanently.",
+              + " permanently, so use run.jdbc(dataSource, setUp).",
           failure);
     }
   }

@@ -40,6 +40,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedRun {
 
+  /** Prepares the schema and the data with which each run starts. */
+  @FunctionalInterface
+  public interface DatabaseSetUp {
+
+    /** Prepares the clone, through a DataSource that is not simulated and must not be kept. */
+    void prepare(DataSource database) throws Exception;
+  }
+
   static {
     RunHost.install();
   }
@@ -258,6 +266,18 @@ public final class SimulatedRun {
     SimulatedDataSource simulated = SimulatedDataSource.of(dataSource);
     simulated.join();
     return simulated;
+  }
+
+  /**
+   * Like {@link #jdbc(DataSource)}, but first runs a set-up, such as a migration, on the clone. The
+   * set-up runs once for all seeds, in real time and without faults, and may change the schema.
+   *
+   * @throws IllegalStateException if the set-up fails, or if the database is already in use
+   */
+  public DataSource jdbc(DataSource dataSource, DatabaseSetUp setUp) {
+    threads.enter();
+    SimulatedDataSource.of(dataSource).setUp(threads, setUp::prepare);
+    return jdbc(dataSource);
   }
 
   /**

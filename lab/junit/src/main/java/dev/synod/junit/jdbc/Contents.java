@@ -61,7 +61,7 @@ record Contents(Map<String, String> tables) {
         : Optional.of(
             ("permanent changes to the original database during the test, including %s, which the"
                     + " clone lacks. They come from another client, or from code that connects"
-                    + " without a DataSource bean")
+                    + " without a DataSource bean or the one given to the set-up")
                 .formatted(String.join(", ", changed)));
   }
 }

@@ -105,7 +105,7 @@ record Control(Connection connection) {
       throw new UncontrolledException(
           "The schema changed during the simulation, and is not reset between seeds: "
               + String.join(", ", changed)
-              + ". Create the schema before the simulation.");
+              + ". Create the schema before the simulation, or in run.jdbc(dataSource, setUp).");
     }
   }
 }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class Databases implements AutoCloseable {
   private final Map<Product.Identity, Database> databases = new LinkedHashMap<>();
   private final IdentityHashMap<DataSource, Member> members = new IdentityHashMap<>();
   private final Map<Database, DatabaseRun> runs = new LinkedHashMap<>();
+  private final Set<Product.Identity> prepared = new HashSet<>();
   private final List<Source> used = new ArrayList<>();
   private final Set<String> heldBack = new ConcurrentSkipListSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -66,6 +68,28 @@ final class Databases implements AutoCloseable {
         Thread.currentThread().interrupt();
         throw new SQLException("interrupted while a simulation used the database", interrupted);
       }
+    }
+  }
+
+  /** Runs the set-up of a database once. Must be called outside the simulation. */
+  void setUp(SimulatedDataSource wrapper, SimulatedDataSource.SetUp setUp) throws SQLException {
+    sandbox = Objects.requireNonNullElse(wrapper.sandbox(), sandbox);
+    sandbox.coverSetUp();
+    Sandbox.Route route = sandbox.route(wrapper.target());
+    Product.Identity identity = route.login().database;
+    Database known = databases.get(identity);
+    if (known == null) {
+      try {
+        setUp.prepare(route.source());
+      } catch (Exception | AssertionError failure) {
+        throw new UncontrolledException("The set-up of the database failed", failure);
+      }
+      prepared.add(identity);
+    } else if (runs.containsKey(known) || !prepared.contains(identity)) {
+      throw new UncontrolledException(
+          "The database "
+              + identity.name()
+              + " is already in use. Pass its set-up only to the first run.jdbc of each run.");
     }
   }
 

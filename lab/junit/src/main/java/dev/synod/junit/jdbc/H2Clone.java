@@ -87,6 +87,8 @@ final class H2Clone implements Clone {
         chosen.put(row.get(0), row.get(1));
       }
     }
+    // H2 does not report this setting. It has no effect unless an alias has a built-in's name.
+    chosen.put("BUILTIN_ALIAS_OVERRIDE", "TRUE");
     // H2's own shutdown hook would close the database during the last reset.
     chosen.put("DB_CLOSE_ON_EXIT", "FALSE");
     return chosen.entrySet().stream().map(entry -> ";" + entry).collect(Collectors.joining());

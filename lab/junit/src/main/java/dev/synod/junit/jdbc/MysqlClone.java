@@ -42,6 +42,12 @@ final class MysqlClone implements Clone {
       where routine_schema = database() order by 1, 2
       """;
 
+  private static final String HIDDEN_ROUTINES =
+      """
+      select 1 from information_schema.routines
+      where routine_schema = database() and routine_definition is null
+      """;
+
   private static final String TRIGGERS =
       """
       select trigger_name from information_schema.triggers where trigger_schema = database()
@@ -81,7 +87,7 @@ final class MysqlClone implements Clone {
   public List<String> create(DataSource source, String original) throws SQLException {
     Control from = new Control(login.connect(original));
     owner = from;
-    boolean mariadb = from.value("select version()").contains("MariaDB");
+    boolean mariadb = isMariadb(from);
     prepare(from, mariadb);
     from.checkSize(Product.MYSQL.tables(from));
     dropAbandoned(from);
@@ -151,15 +157,30 @@ final class MysqlClone implements Clone {
 
   /** Includes what the engine needs to see lock waits, so that the next attempt succeeds. */
   private static String grants(Control control, boolean mariadb) throws SQLException {
+    String to = " TO " + account(control);
+    String grants = "GRANT ALL ON `synod\\_clone\\_%`.*" + to + "; GRANT PROCESS ON *.*" + to;
+    if (!mariadb) {
+      grants += "; GRANT SELECT ON performance_schema.*" + to;
+    }
+    return control.rows(HIDDEN_ROUTINES).isEmpty() ? grants : grants + "; " + routineGrant(control);
+  }
+
+  /** All privileges on a database do not reveal the routines that another user has defined. */
+  private static String routineGrant(Control control) throws SQLException {
+    String privilege = isMariadb(control) ? "SELECT ON mysql.proc" : "SHOW_ROUTINE ON *.*";
+    return "GRANT " + privilege + " TO " + account(control);
+  }
+
+  private static String account(Control control) throws SQLException {
     String account = control.value("select current_user()");
     int at = account.lastIndexOf('@');
-    String to =
-        " TO "
-            + MysqlData.quote(account.substring(0, at))
-            + "@"
-            + MysqlData.quote(account.substring(at + 1));
-    String grants = "GRANT ALL ON `synod\\_clone\\_%`.*" + to + "; GRANT PROCESS ON *.*" + to;
-    return mariadb ? grants : grants + "; GRANT SELECT ON performance_schema.*" + to;
+    return MysqlData.quote(account.substring(0, at))
+        + "@"
+        + MysqlData.quote(account.substring(at + 1));
+  }
+
+  private static boolean isMariadb(Control control) throws SQLException {
+    return control.value("select version()").contains("MariaDB");
   }
 
   private void copy(Control from, Control to) throws SQLException {
@@ -206,7 +227,9 @@ final class MysqlClone implements Clone {
     List<String> row = show(from, kind, program);
     String what = "the " + kind + " " + program;
     if (row.get(2).isEmpty()) {
-      throw new SQLException("the user " + login.user + " may not read " + what);
+      throw new SQLException(
+          "the user %s may not read %s (an administrator can allow it with: %s;)"
+              .formatted(login.user, what, routineGrant(from)));
     }
     if (MysqlNames.isDynamic(new Tokens(row.get(2), Tokens.Syntax.MYSQL_NAMES))) {
       caveats.add("whether the dynamic SQL of " + what + " stays within the clone");

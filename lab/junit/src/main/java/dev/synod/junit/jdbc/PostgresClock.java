@@ -176,6 +176,8 @@ final class PostgresClock {
     for (int index = 0; index < KEYWORDS.size(); index++) {
       script.append(keywordFunction(KEYWORDS.get(index), types.get(index)));
     }
+    // Default privileges may withhold new functions from the application's other roles.
+    script.append("grant execute on all functions in schema synod_simulation to public");
     PostgresData.inTransaction(
         control,
         () -> {

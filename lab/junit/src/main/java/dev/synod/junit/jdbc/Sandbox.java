@@ -37,7 +37,7 @@ public final class Sandbox implements AutoCloseable {
   record Route(Login login, DataSource source, boolean cloned, List<String> caveats) {}
 
   private final @Nullable Sandbox parent;
-  private final boolean coversSetUp;
+  private volatile boolean coversSetUp;
   private final ReentrantLock lock;
   private final Map<Product.Identity, StandIn> databases = new HashMap<>();
   private final IdentityHashMap<DataSource, Route> routes = new IdentityHashMap<>();
@@ -78,6 +78,11 @@ public final class Sandbox implements AutoCloseable {
    */
   public void add(SimulatedDataSource source) {
     redirect(source.target());
+  }
+
+  /** Announces that a set-up will use the databases that are added from now on. */
+  void coverSetUp() {
+    coversSetUp = true;
   }
 
   boolean isTestThread() {

@@ -19,6 +19,14 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class SimulatedDataSource implements DataSource, AutoCloseable {
 
+  /** Work on a database before its starting data is recorded. */
+  @FunctionalInterface
+  public interface SetUp {
+
+    /** Does the work on real connections. */
+    void prepare(DataSource database) throws Exception;
+  }
+
   private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
 
   private final DataSource target;
@@ -73,6 +81,16 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
       throw new IllegalStateException("only a simulated thread can add a database to its run");
     }
     pools(threads);
+  }
+
+  /** Runs a set-up on the clone, unless an earlier run of the test has done so. */
+  public void setUp(RunThreads threads, SetUp setUp) {
+    DatabaseRun.control(
+        threads,
+        () -> {
+          Databases.of(threads).setUp(this, setUp);
+          return true;
+        });
   }
 
   private Pools pools(RunThreads threads) {

@@ -75,9 +75,8 @@ record Sql(
     if (DEFINITIONS.contains(verb) && !leavesSchema(tokens, start)) {
       reason =
           "changes the schema, which is not reset between seeds. With @Simulated, run it in"
-              + " @BeforeEach or @Sql. With run.jdbc, a statement before the simulation changes the"
-              + " original database permanently, so only create missing objects there, and delete"
-              + " rows within the run, with DELETE or TRUNCATE";
+              + " @BeforeEach or @Sql. Otherwise, run it in the set-up of run.jdbc(dataSource,"
+              + " setUp). Before the simulation, it would change the original database permanently";
     } else if (verb.equals("xa") || (verb.equals("prepare") && isPrepare(tokens.at(start + 1)))) {
       reason = "is part of a two-phase commit, which is not simulated on a real database";
     }

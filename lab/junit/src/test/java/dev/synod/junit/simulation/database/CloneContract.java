@@ -124,4 +124,18 @@ abstract class CloneContract {
   void aKillAtAnyMomentLosesNoRows() throws Exception {
     KilledSimulation.losesNoRows(create("victim"), Cases.of(1, 50));
   }
+
+  @Test
+  void aSetUpMigratesOnlyTheCloneAndOnlyOnce() throws SQLException {
+    DataSource source = database("migrated", ITEM, ROW);
+    String[] migration = {"alter table item add m int", "update item set n = 2, m = 3"};
+    Simulation.seeds(2)
+        .withFaults()
+        .explore(run -> {
+          DataSource database = run.jdbc(source, clone -> script(clone, migration));
+          assertThat(column(database, "select n + m from item")).containsExactly("5");
+          deleteTheRow(database);
+        });
+    assertThat(column(source, ROWS)).containsExactly("1");
+  }
 }

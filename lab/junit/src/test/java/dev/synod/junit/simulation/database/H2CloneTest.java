@@ -3,9 +3,11 @@ package dev.synod.junit.simulation.database;
 import static dev.synod.junit.simulation.database.Jdbc.column;
 import static dev.synod.junit.simulation.database.Jdbc.number;
 import static dev.synod.junit.simulation.database.Jdbc.script;
+import static dev.synod.junit.simulation.database.Jdbc.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import java.nio.file.Path;
@@ -91,5 +93,31 @@ class H2CloneTest extends CloneContract {
     String link = "create linked table item ('', '" + create("far") + "', 'sa', 'secret', 'ITEM')";
     assertThatThrownBy(() -> simulate(database("near", link), CloneContract::deleteTheRow))
         .hasMessageContaining("linked table ITEM");
+  }
+
+  @Test
+  void anAliasStillOverridesABuiltInFunction() {
+    DataSource source = new DriverManagerDataSource(create("alias") + ";BUILTIN_ALIAS_OVERRIDE=1");
+    script(source, ITEM, ROW, "create alias sign for 'java.lang.Math.abs(int)'");
+    simulate(source, database -> assertThat(number(database, "select sign(-7)")).isEqualTo(7));
+  }
+
+  @Test
+  void aSetUpThatFailsOrComesTooLateIsAnError() {
+    DataSource source = database("unprepared", ITEM, ROW);
+    Simulation.Test failing = run -> run.jdbc(source, clone -> update(clone, "drop table missing"));
+    assertThatThrownBy(() -> Simulation.seeds(1).run(failing))
+        .hasMessageContainingAll("set-up of the database failed", "MISSING");
+    Simulation.Test late = run -> run.jdbc(run.jdbc(source), CloneContract::deleteTheRow);
+    assertThatThrownBy(() -> Simulation.seeds(1).run(late)).hasMessageContaining("already in use");
+  }
+
+  @Test
+  void theSummaryReportsASetUpThatWritesToTheOriginal() {
+    DataSource source = database("mistaken", ITEM, ROW);
+    Simulation.Test test = run -> deleteTheRow(run.jdbc(source, clone -> script(source, ROW)));
+    assertThat(Simulation.seeds(1).withFaults().explore(test).caveats())
+        .asString()
+        .contains("ITEM");
   }
 }

@@ -97,6 +97,7 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             ITEM,
             ROW,
             "create user " + user + " identified by '" + PASSWORD + "'",
+            "create procedure of_root() select 1",
             "grant all on granted.* to " + user);
     DataSource source =
         new DriverManagerDataSource(
@@ -104,9 +105,14 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String remedy =
         "GRANT ALL ON `synod\\_clone\\_%%`.* TO %s; GRANT PROCESS ON *.* TO %1$s".formatted(user)
             + (isMariadb() ? "" : "; GRANT SELECT ON performance_schema.* TO " + user);
+    String routines =
+        (isMariadb() ? "GRANT SELECT ON mysql.proc TO " : "GRANT SHOW_ROUTINE ON *.* TO ") + user;
     assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
-        .hasMessageContaining(remedy);
+        .hasMessageContainingAll(remedy, routines);
     script(root, remedy.split(";"));
+    assertThatThrownBy(() -> simulate(source, CloneContract::deleteTheRow))
+        .hasMessageContainingAll("procedure of_root", routines);
+    script(root, routines);
     simulate(source, CloneContract::deleteTheRow);
     assertThat(column(source, ROWS)).containsExactly("1");
   }

@@ -134,4 +134,22 @@ class PostgresCloneTest extends ServerCloneContract {
       assertThat(column(other, "select n from far")).containsExactly("1");
     }
   }
+
+  @Test
+  void anyRoleReadsTheClockAlthoughNewFunctionsArePrivate() {
+    DataSource source =
+        database(
+            "hardened",
+            "create role visitor",
+            "alter default privileges revoke execute on functions from public");
+    simulate(
+        source,
+        database -> {
+          try (Connection connection = database.getConnection()) {
+            update(connection, "set role visitor");
+            assertThat(number(connection, "select extract(year from now() + '2 days')"))
+                .isEqualTo(2030);
+          }
+        });
+  }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import java.sql.Connection;
@@ -133,6 +134,28 @@ class PostgresCloneTest extends ServerCloneContract {
       simulate(source, use);
       assertThat(column(other, "select n from far")).containsExactly("1");
     }
+  }
+
+  @Test
+  void theSummaryNamesWhatASetUpChangedInTheOriginalThroughTheServer() {
+    DataSource source =
+        database("reached", "create role tenant", "grant create on database reached to tenant");
+    assertThat(caveatsOfSetUp(source, ITEM)).doesNotContain("permanent");
+    assertThat(caveatsOfSetUp(source, "alter database reached set app.key = 'secret'"))
+        .contains("permanent changes to the original database's setting app.key.")
+        .doesNotContain("secret");
+    assertThat(caveatsOfSetUp(source, "drop owned by tenant"))
+        .contains("original database's privileges for tenant.");
+    assertThat(caveatsOfSetUp(source, "alter database reached owner to tenant"))
+        .contains("original database's owner");
+  }
+
+  private static String caveatsOfSetUp(DataSource source, String statement) {
+    return Simulation.seeds(1)
+        .withFaults()
+        .explore(run -> number(run.jdbc(source, clone -> script(clone, statement)), "select 1"))
+        .caveats()
+        .toString();
   }
 
   @Test

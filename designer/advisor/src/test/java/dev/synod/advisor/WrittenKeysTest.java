@@ -30,11 +30,11 @@ class WrittenKeysTest {
 
     assertThat(design.assumptions())
         .filteredOn(Assumption::isNotice)
-        .singleElement()
         .extracting(Assumption::statement)
-        .asString()
-        .contains("fails over manually")
-        .doesNotContain("nodeFailures");
+        .satisfiesExactly(
+            failover -> assertThat(failover).contains("fails over manually"),
+            recovery -> assertThat(recovery).contains("known to lose committed writes"))
+        .noneMatch(statement -> statement.contains("nodeFailures"));
     assertThat(design.classes().getFirst().rejected())
         .isNotEmpty()
         .allSatisfy(rejected ->

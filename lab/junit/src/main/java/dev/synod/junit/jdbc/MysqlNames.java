@@ -1,9 +1,9 @@
 package dev.synod.junit.jdbc;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps MySQL statements inside their database. Any connection can reach any database of its server
@@ -230,45 +229,18 @@ final class MysqlNames {
 
   /** Returns a connection whose statements and changes of database are confined. */
   Connection guard(Connection real) {
-    return guard(Connection.class, real, null);
-  }
-
-  private <T> T guard(Class<T> type, Object real, @Nullable Object connection) {
-    return Reflection.proxy(
-        type,
-        (proxy, method, values) -> {
-          String name = method.getName();
-          if (name.equals("equals")) {
-            return DriverObject.isSame(proxy, values[0]);
-          }
-          if (name.equals("getConnection")) {
-            return connection;
-          }
-          if (name.equals("unwrap") && ((Class<?>) values[0]).isInstance(proxy)) {
-            return proxy;
-          }
-          if (values != null && values[0] instanceof String text) {
-            values[0] = type == DatabaseMetaData.class ? renamed(text) : argument(name, text);
-          }
-          Object result = Reflection.invoke(real, method, values);
-          Class<?> returned = method.getReturnType();
-          boolean leadsBack =
-              Statement.class.isAssignableFrom(returned) || returned == DatabaseMetaData.class;
-          return leadsBack && result != null ? guard(returned, result, proxy) : result;
-        });
+    return new ConnectionFilter(this::confine, this::argument).apply(real);
   }
 
   private String renamed(String database) {
     return renames.getOrDefault(database.toLowerCase(Locale.ROOT), database);
   }
 
-  private String argument(String method, String text) {
-    if (method.equals("setCatalog") || method.equals("setSchema")) {
+  private String argument(Method method, String text) {
+    if (method.getName().equals("setCatalog") || method.getName().equals("setSchema")) {
       confine("use " + MysqlData.quote(text));
       return renamed(text);
     }
-    boolean sql =
-        method.startsWith("execute") || method.startsWith("prepare") || method.equals("addBatch");
-    return sql ? confine(text) : text;
+    return method.getDeclaringClass() == DatabaseMetaData.class ? renamed(text) : text;
   }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,7 @@ final class PostgresClone implements Clone {
     for (String statement : from.column(PROPERTIES, name)) {
       PostgresData.inTransaction(from, () -> from.execute(statement));
     }
-    try (Connection connection = connect(login)) {
+    try (Connection connection = login.connect(name)) {
       Control to = new Control(connection);
       to.execute(SESSION);
       if (empty) {
@@ -207,7 +208,24 @@ final class PostgresClone implements Clone {
 
   @Override
   public Connection connect(Login client) throws SQLException {
-    return client.connect(name);
+    return new ConnectionFilter(PostgresClone::rejectDrop, (method, text) -> text)
+        .apply(client.connect(name));
+  }
+
+  /** The server protects only a session's own database, which is no longer the original. */
+  private static String rejectDrop(String sql) {
+    if (sql.toLowerCase(Locale.ROOT).contains("database")) {
+      Tokens tokens = new Tokens(sql, Tokens.Syntax.STANDARD);
+      for (int index = 0; index < tokens.size(); index++) {
+        boolean first = index == 0 || tokens.is(index - 1, ";");
+        if (first && tokens.is(index, "drop") && tokens.is(index + 1, "database")) {
+          throw new UncontrolledException(
+              "DROP DATABASE would drop a real database, because the test runs on a clone. Drop the"
+                  + " schemas or tables instead.");
+        }
+      }
+    }
+    return sql;
   }
 
   @Override

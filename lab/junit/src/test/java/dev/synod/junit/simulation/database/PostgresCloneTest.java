@@ -150,6 +150,22 @@ class PostgresCloneTest extends ServerCloneContract {
         .contains("original database's owner");
   }
 
+  @Test
+  void aSetUpCannotDropTheOriginal() throws SQLException {
+    DataSource source = database("doomed", "create table kept as select 1 as id");
+
+    assertThatThrownBy(
+            () -> caveatsOfSetUp(source, "DROP /* all */ DATABASE IF EXISTS doomed WITH (FORCE)"))
+        .hasStackTraceContaining("would drop a real database");
+    assertThat(
+            caveatsOfSetUp(
+                source,
+                "comment on table kept is 'drop database doomed'; alter table kept add database"
+                    + " int; alter table kept drop database"))
+        .doesNotContain("permanent");
+    assertThat(number(source, "select count(*) from kept")).isEqualTo(1);
+  }
+
   private static String caveatsOfSetUp(DataSource source, String statement) {
     return Simulation.seeds(1)
         .withFaults()

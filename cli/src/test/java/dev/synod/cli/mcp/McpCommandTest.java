@@ -374,7 +374,7 @@ class McpCommandTest {
         McpSyncClient client =
             client(HttpClientStreamableHttpTransport.builder(listening.address()).build())) {
       List<Resource> resources = client.listResources().resources();
-      assertThat(resources).hasSize(49);
+      assertThat(resources).hasSize(50);
       for (Resource resource : resources) {
         assertThat(resource.description()).isNotEmpty();
         var read = client.readResource(ReadResourceRequest.builder(resource.uri()).build());

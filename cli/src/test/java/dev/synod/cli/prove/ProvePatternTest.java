@@ -141,7 +141,7 @@ class ProvePatternTest {
         "lock --seed 1 --seeds 2|--seeds cannot be used with --seed",
         "lock --seeds 0|--seeds: found 0, expected at least 1",
         "lock --mutant no-such|--mutant: unknown mutant \"no-such\"; expected one of"
-            + " claim-not-forced",
+            + " answers-before-the-flush, claim-not-forced",
         "calls --store async|--store cannot be used with calls",
         "outbox --store async|--store cannot be used with outbox",
         "raft --store async|--store cannot be used with raft",

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops simulated threads that use the DataSource that was passed to {@code run.jdbc} instead of
@@ -72,29 +72,33 @@ final class DirectUse {
   /** Starts to watch an embedded H2 database, and returns what ends that. */
   static Session.Action watchDatabase(DataSource original) throws SQLException {
     return Source.inspect(original, H2Engine::embeddedDatabase)
-        .map(
-            database -> intercept(database, "eventListener", "setProgress", values -> reject("H2")))
+        .map(database -> intercept(database, "eventListener", "setProgress", () -> reject("H2")))
         .orElse(() -> {});
   }
 
-  /** Starts to watch a pool, and returns what ends that. */
-  static Session.Action watchPool(DataSource original) throws SQLException {
+  /**
+   * Starts to watch a pool, and returns what ends that. A thread first looks among the connections
+   * that it has used recently. Any later step may wait for the server, which would be reported as a
+   * wait in real time instead.
+   */
+  static Session.Action watchPool(DataSource original) {
     Object pool = Hikari.running(original);
     if (pool == null) {
       return () -> {};
     }
-    if ((int) Reflection.get(pool, "getTotalConnections") == 0) {
-      // A wait for a drained pool would be reported as the use of a real thread instead.
-      SimulatedDataSource.bypass(original).close();
-    }
-    return intercept(
-        pool,
-        "metricsTracker",
-        "recordBorrowStats",
-        values -> {
-          Objects.requireNonNull(RunThreads.current())
-              .outside(() -> Reflection.call(pool, "recycle", values[0]));
-          reject("the connection pool");
+    Object bag = Objects.requireNonNull(Reflection.read(pool, "connectionBag"));
+    String field =
+        Reflection.property(bag, "threadList") != null ? "threadList" : "threadLocalList";
+    ThreadLocal<?> recent = (ThreadLocal<?>) Objects.requireNonNull(Reflection.read(bag, field));
+    return replace(
+        bag,
+        field,
+        new ThreadLocal<Object>() {
+          @Override
+          public @Nullable Object get() {
+            reject("the connection pool");
+            return recent.get();
+          }
         });
   }
 
@@ -114,7 +118,7 @@ final class DirectUse {
 
   /** Wraps the listener in a field, to learn when a simulated thread causes an event. */
   private static Session.Action intercept(
-      Object owner, String field, String event, Consumer<Object[]> action) {
+      Object owner, String field, String event, Runnable action) {
     Object before = Reflection.read(owner, field);
     Class<?> type = Reflection.field(owner, field).getType();
     Object listener =
@@ -123,14 +127,19 @@ final class DirectUse {
             new Class<?>[] {type},
             (proxy, method, values) -> {
               if (method.getName().equals(event) && RunThreads.current() != null) {
-                action.accept(values);
+                action.run();
               }
               method.setAccessible(true);
               return before == null ? null : Reflection.invoke(before, method, values);
             });
-    Reflection.write(owner, field, listener);
+    return replace(owner, field, listener);
+  }
+
+  private static Session.Action replace(Object owner, String field, Object value) {
+    Object before = Reflection.read(owner, field);
+    Reflection.write(owner, field, value);
     return () -> {
-      if (DriverObject.isSame(listener, Reflection.read(owner, field))) {
+      if (DriverObject.isSame(value, Reflection.read(owner, field))) {
         Reflection.write(owner, field, before);
       }
     };

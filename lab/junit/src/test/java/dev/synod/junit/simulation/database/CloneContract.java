@@ -19,6 +19,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** On each engine, a simulation leaves the database as it found it. */
 abstract class CloneContract {
@@ -83,6 +84,8 @@ abstract class CloneContract {
   void aRunCannotReachTheOriginalThroughItsPool() throws SQLException {
     try (HikariDataSource pool = Servers.pool(create("bypassed"), 1)) {
       script(pool, ITEM, ROW);
+      // As after half a second of idling, the pool asks the server before it lends a connection.
+      ReflectionTestUtils.setField(pool.getHikariPoolMXBean(), "aliveBypassWindowMs", -1L);
       assertThatThrownBy(() -> simulate(pool, database -> deleteTheRow(pool)))
           .hasMessageContaining("Get each connection from the result of run.jdbc");
       assertThat(column(pool, ROWS)).containsExactly("1");

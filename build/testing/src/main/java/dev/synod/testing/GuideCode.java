@@ -34,7 +34,7 @@ public record GuideCode(String guide, int line, String code, String printed) {
   /**
    * The blocks of guides, in order.
    *
-   * @param guides their paths relative to the project, such as {@code docs/guides/clocks.md}
+   * @param guides their paths relative to the project, such as {@code docs/libraries/clocks.md}
    * @throws IllegalStateException if there is no such file
    */
   public static List<GuideCode> of(String... guides) throws IOException {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 class ConsistencyGuideTest {
 
-  private static final Path GUIDE = Path.of("../docs/guides/consistency-models.md");
+  private static final Path GUIDE = Path.of("../docs/protocols/consistency-models.md");
   private static final Path PICTURES = Path.of("../docs/images/models");
   private static final Path HISTORIES = Path.of("../examples/histories/models");
 

@@ -8,15 +8,10 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Handoff;
 import dev.synod.design.requirements.RequirementsReader;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncResourceSpecification;
-import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
-import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
-import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import io.modelcontextprotocol.spec.McpSchema.TextContent;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,25 +50,6 @@ class AgentTest {
       assertThat(new Guides(new CommandName("synod")).resources())
           .extracting(guide -> guide.resource().name())
           .containsAll(skills.map(skill -> skill.getFileName().toString()).toList());
-    }
-  }
-
-  @Test
-  void everyPageExceptThoseAboutTheAssistantIsServedWithAllSections() throws Exception {
-    AsyncToolSpecification tool = new Guides(new CommandName("./synod")).tool();
-    try (Stream<Path> pages = Files.list(Path.of("../docs/guides"))) {
-      for (Path page : pages.toList()) {
-        String topic = page.getFileName().toString().replace(".md", "");
-        if (!topic.matches("assistant.*|example-review")) {
-          CallToolResult result =
-              tool.callHandler()
-                  .apply(null, new CallToolRequest("guide", Map.of("topic", topic), Map.of()))
-                  .block();
-          assertThat(((TextContent) result.content().getFirst()).text())
-              .contains(
-                  Files.readAllLines(page).stream().filter(line -> line.startsWith("#")).toList());
-        }
-      }
     }
   }
 

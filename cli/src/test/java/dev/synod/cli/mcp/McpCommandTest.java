@@ -374,7 +374,7 @@ class McpCommandTest {
         McpSyncClient client =
             client(HttpClientStreamableHttpTransport.builder(listening.address()).build())) {
       List<Resource> resources = client.listResources().resources();
-      assertThat(resources).hasSize(50);
+      assertThat(resources).hasSameSizeAs(new Guides(new CommandName("synod")).resources());
       for (Resource resource : resources) {
         assertThat(resource.description()).isNotEmpty();
         var read = client.readResource(ReadResourceRequest.builder(resource.uri()).build());

@@ -141,7 +141,7 @@ class PartitionCommandTest {
   @Test
   void commandsOfTheGuidePrintItsOutput() throws IOException {
     String prefix = "./synod partition ";
-    List<String> lines = Files.readAllLines(Path.of("../docs/guides/data-partitioning.md"));
+    List<String> lines = Files.readAllLines(Path.of("../docs/libraries/data-partitioning.md"));
     int commands = 0;
     int shown = 0;
     for (int index = 0; index < lines.size(); index++) {
@@ -180,7 +180,7 @@ class PartitionCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"zipf:100000", "../docs/guides/data-partitioning.md"})
+  @ValueSource(strings = {"zipf:100000", "../docs/libraries/data-partitioning.md"})
   void interruptEndsTheMeasurement(String keys) {
     Interrupt interrupt = Interrupt.none();
     interrupt.request();

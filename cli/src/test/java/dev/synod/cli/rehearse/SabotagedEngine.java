@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The sabotage table of docs/guides/rehearsal.md. Each sabotage of an engine has a verdict or a
+ * The sabotage table of docs/design/rehearsal.md. Each sabotage of an engine has a verdict or a
  * symptom of its own, so one rehearsal tests all of them.
  *
  * @param directory that of the engine's generated files

@@ -168,7 +168,7 @@ class CassandraTest {
         "commitlog_sync: batch\nwrite_consistency_levels_disallowed: [ANY, ONE, LOCAL_ONE]";
     start(1, safe);
     try (CqlSession session = administrator()) {
-      GuideCode.after("### Cassandra", "docs/guides/running-database.md")
+      GuideCode.after("### Cassandra", "docs/review/running-database.md")
           .lines()
           .forEach(session::execute);
       session.execute(

@@ -40,7 +40,7 @@ class RunningDatabaseTest {
         "shop",
         "create table orders (id serial primary key, number int not null unique)",
         "create table lines (id serial primary key, orders int references orders)");
-    server.execute("shop", GuideCode.after("### PostgreSQL", "docs/guides/running-database.md"));
+    server.execute("shop", GuideCode.after("### PostgreSQL", "docs/review/running-database.md"));
   }
 
   @AfterAll

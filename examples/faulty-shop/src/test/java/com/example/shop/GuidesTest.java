@@ -26,7 +26,7 @@ class GuidesTest {
   @ValueSource(strings = {"concurrent-updates", "outbox-and-consumers", "caches-and-replicas"})
   void everyBlockConsistsOfExcerpts(String guide) throws IOException {
     List<String> sources = sources();
-    List<GuideCode> blocks = GuideCode.of("docs/guides/" + guide + ".md");
+    List<GuideCode> blocks = GuideCode.of("docs/review/" + guide + ".md");
     assertThat(blocks).isNotEmpty();
     assertThat(blocks.stream().flatMap(block -> EXCERPT.splitAsStream(block.code())))
         .filteredOn(excerpt -> !isExcerpt(excerpt, sources))

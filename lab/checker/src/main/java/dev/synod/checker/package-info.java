@@ -12,7 +12,7 @@
  * }
  * }</pre>
  *
- * <p>{@code docs/guides/consistency-models.md} illustrates each guarantee with examples. The
+ * <p>{@code docs/protocols/consistency-models.md} illustrates each guarantee with examples. The
  * subpackages document the definitions and algorithms:
  *
  * <ul>

@@ -14,7 +14,7 @@ class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
     return GuideCode.of(
-        "docs/guides/consistency-models.md", "assistants/skills/consistency-models/SKILL.md");
+        "docs/protocols/consistency-models.md", "assistants/skills/consistency-models/SKILL.md");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -14,7 +14,7 @@ class GuideTest {
   static List<GuideCode> blocks() throws IOException {
     List<GuideCode> blocks =
         GuideCode.of(
-            "docs/guides/data-partitioning.md", "assistants/skills/data-partitioning/SKILL.md");
+            "docs/libraries/data-partitioning.md", "assistants/skills/data-partitioning/SKILL.md");
     assertThat(blocks).hasSizeGreaterThan(5);
     return blocks;
   }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/tutorial.md: creates its files, runs its commands and compares their output. Only
- * {@code ./synod package} is replaced, by packaging the jars of the running build.
+ * Follows docs/start/tutorial.md: creates its files, runs its commands and compares their output.
+ * Only {@code ./synod package} is replaced, by packaging the jars of the running build.
  */
 class TutorialTest {
 
@@ -49,7 +49,7 @@ class TutorialTest {
         "the jars exist only after Maven's package phase");
     List<MatchResult> blocks =
         BLOCK
-            .matcher(Files.readString(Packages.sources().resolve("docs/tutorial.md")))
+            .matcher(Files.readString(Packages.sources().resolve("docs/start/tutorial.md")))
             .results()
             .toList();
     Path script = Files.writeString(directory.resolve("tutorial.sh"), script(blocks));

@@ -19,7 +19,7 @@ class RelayTest {
   /** The starter's tests run the guide's handler against a broker. */
   @Test
   void listenersGetTheErrorHandlerOfTheOutboxGuide() throws Exception {
-    String guide = GuideCode.after("## With Spring Boot", "docs/guides/outbox.md");
+    String guide = GuideCode.after("## With Spring Boot", "docs/libraries/outbox.md");
     for (Source source : List.of(Source.TASK_QUEUE, Source.OUTBOX)) {
       assertThat(
               SampleTopics.files(Sample.oneServer("postgresql", "PostgreSQL", "17"), source)

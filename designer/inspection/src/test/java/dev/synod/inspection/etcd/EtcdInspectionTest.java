@@ -151,7 +151,7 @@ class EtcdInspectionTest {
   void aUserWithoutARoleIsEnough() throws IOException {
     start(1, "http", "");
     await(url(0), EtcdChecks.ALARM, Outcome.NONE);
-    String user = GuideCode.after("### etcd", "docs/guides/running-database.md");
+    String user = GuideCode.after("### etcd", "docs/review/running-database.md");
     etcdctl("echo right | %s --interactive=false".formatted(user));
     etcdctl("etcdctl user add root:root; etcdctl auth enable");
 

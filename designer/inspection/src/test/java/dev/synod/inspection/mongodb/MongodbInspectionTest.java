@@ -142,7 +142,7 @@ class MongodbInspectionTest {
     try (MongoClient root = MongoClients.create("mongodb://root:root@" + host)) {
       MongoDatabase shop = root.getDatabase("shop");
       createShop(shop);
-      GuideCode.after("### MongoDB", "docs/guides/running-database.md")
+      GuideCode.after("### MongoDB", "docs/review/running-database.md")
           .replace("passwordPrompt()", "'a b@c'")
           .transform(script -> Stream.of(script.split("db\\.runCommand\\(", -1)).skip(1))
           .forEach(command -> shop.runCommand(parse(command.replaceFirst("\\)\\s*$", ""))));

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool("mariadbd")
 class MysqlInspectionTest {
 
-  private static final String GUIDE = "docs/guides/running-database.md";
+  private static final String GUIDE = "docs/review/running-database.md";
 
   private static final String FILTER = "--binlog-ignore-db=scratch";
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @RequiresTool("pg_ctlcluster")
 class PostgresTimingTest {
 
-  private static final String GUIDE = "docs/guides/running-database.md";
+  private static final String GUIDE = "docs/review/running-database.md";
 
   private static final String SCHEMAS =
       "select count(*) from pg_namespace where nspname like 'synod%'";

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The guide to Spring Boot shows code that is compiled, and all settings with their defaults. */
 class GuideTest {
 
-  private static final String GUIDE = "docs/guides/spring-boot.md";
+  private static final String GUIDE = "docs/libraries/spring-boot.md";
   private static final Path PROJECT = Path.of("../..");
   private static final String CALLS = "synod.calls";
 
@@ -30,12 +30,12 @@ class GuideTest {
     List<GuideCode> blocks =
         GuideCode.of(
             GUIDE,
-            "docs/guides/from-shedlock.md",
-            "docs/guides/spring-operations.md",
-            "docs/guides/spring-idempotency.md",
-            "docs/guides/spring-storage.md",
-            "docs/guides/spring-tasks.md",
-            "docs/guides/spring-transactions.md");
+            "docs/libraries/from-shedlock.md",
+            "docs/libraries/spring-operations.md",
+            "docs/libraries/spring-idempotency.md",
+            "docs/libraries/spring-storage.md",
+            "docs/libraries/spring-tasks.md",
+            "docs/libraries/spring-transactions.md");
     assertThat(blocks).hasSizeGreaterThan(6);
     return blocks;
   }

@@ -30,23 +30,23 @@ class SimulationGuideTest {
 
   @Test
   void theTestsOfTheGuideEndAsItSays() throws Exception {
-    verify("docs/guides/simulated-tests.md", 3);
+    verify("docs/testing/simulated-tests.md", 3);
   }
 
   @Test
   void theTestsOfTheProcessGuideEndAsItSays() throws Exception {
-    verify("docs/guides/simulation-processes.md", 3);
+    verify("docs/testing/simulation-processes.md", 3);
   }
 
   @Test
   void theTestOfTheDatabaseGuideEndsAsItSays() throws Exception {
-    verify("docs/guides/simulation-databases.md", 1);
+    verify("docs/testing/simulation-databases.md", 1);
   }
 
   @Test
   @WithAgent
   void theTestsOfTheAgentGuideEndAsItSays() throws Exception {
-    verify("docs/guides/simulation-agent.md", 1);
+    verify("docs/testing/simulation-agent.md", 1);
   }
 
   private void verify(String guide, int fewestTests) throws Exception {

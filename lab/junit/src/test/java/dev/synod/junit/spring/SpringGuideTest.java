@@ -23,7 +23,7 @@ class SpringGuideTest {
 
   @Test
   void theTestsOfTheGuideFindTheLostUpdate() throws Exception {
-    List<GuideCode> blocks = GuideCode.of("docs/guides/simulation-spring.md");
+    List<GuideCode> blocks = GuideCode.of("docs/testing/simulation-spring.md");
     compile(blocks);
     Files.writeString(
         folder.resolve("application.properties"),

@@ -156,7 +156,7 @@ class KnownBugsMeasurementTest {
       throws IOException {
     List<String> lines = new ArrayList<>();
     lines.add("# " + heading);
-    lines.add("# docs/guides/add-a-protocol.md has the command that writes this file.");
+    lines.add("# docs/protocols/add-a-protocol.md has the command that writes this file.");
     entries.forEach((name, value) -> lines.add(name + "=" + value));
     Files.write(file, lines);
   }

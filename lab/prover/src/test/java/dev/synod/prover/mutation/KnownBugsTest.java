@@ -34,7 +34,7 @@ class KnownBugsTest {
             .toList();
 
     assertThat(known.stream().filter(bug -> !measured.contains(bug)))
-        .as("bugs to measure; see \"Known bugs\" in docs/guides/add-a-protocol.md")
+        .as("bugs to measure; see \"Known bugs\" in docs/protocols/add-a-protocol.md")
         .isEmpty();
     assertThat(measured.stream().filter(bug -> !known.contains(bug)))
         .as("measured bugs that no longer exist")

@@ -10,8 +10,8 @@
  * int shown = stock.idempotent(() -> client.count("hat"), failure -> 0);
  * }</pre>
  *
- * <p>The guide {@code docs/guides/retries-and-timeouts.md} describes the settings and explains why
- * only one layer should retry.
+ * <p>The guide {@code docs/libraries/retries-and-timeouts.md} describes the settings and explains
+ * why only one layer should retry.
  *
  * <h2>How it works</h2>
  *

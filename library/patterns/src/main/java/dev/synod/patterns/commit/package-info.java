@@ -18,7 +18,7 @@
  *
  * <p>Use two-phase commit for short transactions across a few databases with low network latency
  * between them. Locks are held for several round trips, and for the duration of any outage of a
- * participant or the store. The guide {@code docs/guides/two-phase-commit.md} describes the
+ * participant or the store. The guide {@code docs/libraries/two-phase-commit.md} describes the
  * alternatives.
  *
  * <h2>Protocol</h2>

@@ -23,7 +23,7 @@
  *             new ActionResult.Definite<>(shop.order(request, context.downstreamKey("pay"))));
  * }</pre>
  *
- * <p>The guide {@code docs/guides/idempotency.md} describes keys, outcomes and reconciliation.
+ * <p>The guide {@code docs/libraries/idempotency.md} describes keys, outcomes and reconciliation.
  *
  * <h2>How it works</h2>
  *

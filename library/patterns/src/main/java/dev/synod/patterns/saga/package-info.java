@@ -21,7 +21,7 @@
  * }
  * }</pre>
  *
- * <p>The guide {@code docs/guides/saga.md} covers the requirements for participants, isolation
+ * <p>The guide {@code docs/libraries/saga.md} covers the requirements for participants, isolation
  * anomalies, changing a definition, and alternatives to sagas.
  *
  * <h2>How it works</h2>
@@ -42,7 +42,7 @@
  * <h2>Waiting</h2>
  *
  * <p>With {@link dev.synod.patterns.task.TaskQueues}, a saga can start together with the caller's
- * transaction, wait for a signal, and sleep; see {@code docs/guides/saga-waits.md}. The queue
+ * transaction, wait for a signal, and sleep; see {@code docs/libraries/saga-waits.md}. The queue
  * {@code saga/NAME} carries starts, signals and timers. A waiting saga has no thread and no lease
  * to renew. Recovery reads it only to count {@link dev.synod.patterns.saga.StrandedSagas}.
  *
@@ -57,7 +57,7 @@
  *   <li>A signal counts once, and of a signal and its timeout exactly one wins. An accepted signal
  *       is either received by its saga or becomes a dead letter.
  *   <li>A process keeps the record components that only other versions of the application know, or
- *       leaves the saga to them; see {@code docs/guides/saga-versions.md}.
+ *       leaves the saga to them; see {@code docs/libraries/saga-versions.md}.
  *   <li>Sagas provide no isolation: a saga's effects are visible before it finishes. {@link
  *       dev.synod.patterns.saga.SemanticLocks} exclude other sagas from a resource and let readers
  *       check whether it is being modified.

@@ -13,7 +13,8 @@ class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
     return GuideCode.of(
-        "docs/guides/retries-and-timeouts.md", "assistants/skills/retries-and-timeouts/SKILL.md");
+        "docs/libraries/retries-and-timeouts.md",
+        "assistants/skills/retries-and-timeouts/SKILL.md");
   }
 
   @ParameterizedTest

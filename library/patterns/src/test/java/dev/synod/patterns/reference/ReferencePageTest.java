@@ -30,7 +30,7 @@ class ReferencePageTest {
 
       ## Calls
 
-      [Retries and timeouts](../guides/retries-and-timeouts.md) do not require a store.
+      [Retries and timeouts](../libraries/retries-and-timeouts.md) do not require a store.
 
       | Method | Retried (within the retry budget) | Hedged | Fallback |
       | --- | --- | --- | --- |
@@ -40,7 +40,7 @@ class ReferencePageTest {
 
       ## Limits
 
-      Among the [backpressure](../guides/backpressure.md) mechanisms, only `SharedRateLimit`
+      Among the [backpressure](../libraries/backpressure.md) mechanisms, only `SharedRateLimit`
       requires a store. It works with every store.
 
       | Type | Scope | Guarantee | With asynchronous replication |

@@ -83,7 +83,7 @@ final class GuideShop implements AutoCloseable {
   }
 
   GuideShop(Path directory, String servers) throws Exception {
-    String code = GuideCode.after("## With Spring Boot", "docs/guides/outbox.md");
+    String code = GuideCode.after("## With Spring Boot", "docs/libraries/outbox.md");
     Path source = Files.writeString(directory.resolve("Shop.java"), code);
     assertThat(
             ToolProvider.getSystemJavaCompiler()

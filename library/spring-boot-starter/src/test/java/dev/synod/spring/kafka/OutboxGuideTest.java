@@ -11,7 +11,7 @@ class OutboxGuideTest {
   /** The examples only declare classes. KafkaListenerTest runs the first one on a broker. */
   @Test
   void theExamplesCompile() throws Exception {
-    List<GuideCode> blocks = GuideCode.of("docs/guides/outbox.md");
+    List<GuideCode> blocks = GuideCode.of("docs/libraries/outbox.md");
 
     assertThat(blocks).hasSize(2);
     for (GuideCode block : blocks) {

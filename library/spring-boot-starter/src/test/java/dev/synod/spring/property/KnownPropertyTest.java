@@ -26,7 +26,7 @@ class KnownPropertyTest {
 
   @Test
   void everyDocumentedPropertyIsKnown() throws IOException {
-    String guide = Files.readString(Path.of("../../docs/guides/spring-boot.md"));
+    String guide = Files.readString(Path.of("../../docs/libraries/spring-boot.md"));
     String table = guide.substring(guide.indexOf("## Configuration properties"));
 
     assertThat(Pattern.compile("(?m)^\\| `(synod[a-z.-]+)`").matcher(table).results())

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of("docs/guides/clocks.md");
+    return GuideCode.of("docs/libraries/clocks.md");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -95,7 +95,7 @@ class DynamodbRequestsTest implements StoreUnderTest {
 
     assertThat(
             Pattern.compile("\"dynamodb:(\\w+)\"")
-                .matcher(GuideCode.after("## DynamoDB", "docs/guides/production.md"))
+                .matcher(GuideCode.after("## DynamoDB", "docs/libraries/production.md"))
                 .results()
                 .map(action -> action.group(1)))
         .hasSameElementsAs(sent);

@@ -105,7 +105,7 @@ class EtcdHistoryTest implements StoreUnderTest {
 
   @Test
   void theRightsOfTheGuideSuffice() throws Exception {
-    type(GuideCode.after("## etcd", "docs/guides/production.md"));
+    type(GuideCode.after("## etcd", "docs/libraries/production.md"));
     type("etcdctl user add root:root; etcdctl user grant-role root root; etcdctl auth enable");
 
     ClientBuilder client =

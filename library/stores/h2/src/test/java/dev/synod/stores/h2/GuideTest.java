@@ -14,10 +14,11 @@ class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
     List<GuideCode> blocks =
-        new ArrayList<>(GuideCode.of("docs/guides/stores.md", "docs/guides/distributed-lock.md"));
+        new ArrayList<>(
+            GuideCode.of("docs/libraries/stores.md", "docs/libraries/distributed-lock.md"));
     blocks.addAll(
-        GuideCode.of("docs/guides/idempotency.md", "assistants/skills/idempotency/SKILL.md"));
-    blocks.addAll(GuideCode.of("docs/guides/changing-stores.md", "docs/guides/tasks.md"));
+        GuideCode.of("docs/libraries/idempotency.md", "assistants/skills/idempotency/SKILL.md"));
+    blocks.addAll(GuideCode.of("docs/libraries/changing-stores.md", "docs/libraries/tasks.md"));
     assertThat(blocks).hasSizeGreaterThan(4);
     return blocks;
   }

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SagaGuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of("docs/guides/saga.md", "docs/guides/saga-waits.md");
+    return GuideCode.of(
+        "docs/libraries/saga.md",
+        "docs/libraries/saga-waits.md",
+        "docs/libraries/saga-versions.md");
   }
 
   @ParameterizedTest

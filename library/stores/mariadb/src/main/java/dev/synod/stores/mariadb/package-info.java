@@ -44,7 +44,7 @@
  *   <li><em>MariaDB's crash recovery has a defect</em> that the store cannot prevent. In rare
  *       crashes, it replays stale redo log records, and loses acknowledged writes or corrupts
  *       tables. {@link dev.synod.stores.mariadb.MariadbStore#limitations} reports this, and {@code
- *       docs/guides/stores.md} has the details.
+ *       docs/libraries/stores.md} has the details.
  *   <li><em>Deadlocks and lock wait timeouts</em> (errors 1213 and 1205) are rolled back and
  *       retried with the same nonce. After ten attempts, the result is {@code Unknown}. A write
  *       waits for any joined transaction that has written the same key, for at most {@code

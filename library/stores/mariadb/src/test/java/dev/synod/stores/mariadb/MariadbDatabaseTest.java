@@ -113,7 +113,7 @@ class MariadbDatabaseTest implements StoreUnderTest {
   @Test
   void aUserNeedsNoMoreThanTheGuideSays() throws IOException, SQLException {
     server.execute("drop user if exists orders_app", "use trial", StepGuard.DDL);
-    String rights = GuideCode.after("## MariaDB and MySQL", "docs/guides/production.md");
+    String rights = GuideCode.after("## MariaDB and MySQL", "docs/libraries/production.md");
     server.execute(rights.replace(" synod.", " trial.").split(";\\s*"));
     MariaDbDataSource source = server.source("trial");
     source.setUser("orders_app");

@@ -42,7 +42,7 @@ class MongodbSingleServerTest implements OnMongodb {
           MongoClient user = login(server, "orders_app", "shop")) {
         MongodbStore.createSchema(root, SETTINGS);
         Pattern.compile("db\\.runCommand\\((.*?)\\)", Pattern.DOTALL)
-            .matcher(GuideCode.after("## MongoDB", "docs/guides/production.md"))
+            .matcher(GuideCode.after("## MongoDB", "docs/libraries/production.md"))
             .results()
             .forEach(typed -> root.getDatabase("shop").runCommand(Document.parse(typed.group(1))));
         store = MongodbStore.over(user, SETTINGS);

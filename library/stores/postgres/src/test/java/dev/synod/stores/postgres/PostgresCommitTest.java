@@ -280,7 +280,7 @@ class PostgresCommitTest implements TransferContract<Connection> {
       System.setProperty(name + ".url", url.formatted(engine.port(), name));
     }
 
-    for (GuideCode block : GuideCode.of("docs/guides/two-phase-commit.md")) {
+    for (GuideCode block : GuideCode.of("docs/libraries/two-phase-commit.md")) {
       assertThat(block.run()).as(block.toString()).isEqualTo(block.printed());
     }
   }

@@ -18,7 +18,7 @@ class ProductionGuideTest {
     try (PostgresEngine engine = PostgresEngine.start(Map.of())) {
       PostgresEngine.execute(engine.dataSource(), StepGuard.DDL);
       PostgresEngine.execute(
-          engine.dataSource(), GuideCode.after("## PostgreSQL", "docs/guides/production.md"));
+          engine.dataSource(), GuideCode.after("## PostgreSQL", "docs/libraries/production.md"));
 
       PGSimpleDataSource restricted = engine.dataSource();
       restricted.setUser("orders_app");

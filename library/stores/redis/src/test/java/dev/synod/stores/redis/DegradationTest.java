@@ -157,7 +157,7 @@ class DegradationTest {
 
   @Test
   void theRightsOfTheGuideSuffice() throws IOException {
-    String[] words = GuideCode.after("## Redis", "docs/guides/production.md").split(" ");
+    String[] words = GuideCode.after("## Redis", "docs/libraries/production.md").split(" ");
     engine.operate(commands ->
         commands.dispatch(
             CommandType.ACL,

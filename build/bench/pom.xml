@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -299,6 +299,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
+              <proc>full</proc>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>org.openjdk.jmh</groupId>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -46,7 +46,7 @@
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-client-defaults-boot-3</artifactId>
-      <version>${project.version}</version>
+      <version>1</version>
       <type>pom</type>
       <scope>test</scope>
       <exclusions>

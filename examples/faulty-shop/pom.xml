@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -165,10 +165,17 @@
             <id>default-test</id>
             <phase>integration-test</phase>
             <configuration>
-              <argLine>-Xmx2g -XX:+UseSerialGC ${synod.tests.jit} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+              <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -355,7 +355,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent,${synod.tests.excluded}</excludedGroups>
+              <excludedGroups>agent,${synod.tests.integration},${synod.tests.excluded}</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -365,7 +365,31 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <argLine>-Xmx2g -XX:+UseSerialGC ${synod.tests.jit} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+              <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
+              <groups>agent,agent-too</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <excludedGroups>agent,!(${synod.tests.integration}),${synod.tests.excluded}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>with-agent</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
               <groups>agent,agent-too</groups>
               <reportNameSuffix>agent</reportNameSuffix>
             </configuration>

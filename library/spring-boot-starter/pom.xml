@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -363,7 +363,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- Also without the compiler's checks, as packages are built. -->
+              <!-- The other modules run no annotation processor. -->
               <proc>full</proc>
               <annotationProcessorPaths combine.children="append">
                 <!-- Describes the settings to editors. -->

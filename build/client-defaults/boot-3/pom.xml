@@ -4,10 +4,11 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- It has no parent, so that Spring Boot selects the versions and the project does not. -->
+  <!-- It has no parent, so that Spring Boot selects the versions and the project does not.
+       It is never published, so its own version does not change. -->
   <groupId>dev.synod</groupId>
   <artifactId>synod-client-defaults-boot-3</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1</version>
   <packaging>pom</packaging>
   <name>Synod: clients of Spring Boot 3</name>
   <description>Resolves the older clients, which the tests of client defaults load in isolation.</description>
@@ -117,7 +118,7 @@
               <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <outputFile>${project.build.directory}/boot-3.5.txt</outputFile>
+              <outputFile>${project.basedir}/target/boot-3.5.txt</outputFile>
             </configuration>
           </execution>
           <!-- These jars replace those of the same name for the facts about Spring Boot 3.3. -->
@@ -128,7 +129,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/boot-3.3</outputDirectory>
+              <outputDirectory>${project.basedir}/target/boot-3.3</outputDirectory>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.springframework.boot</groupId>

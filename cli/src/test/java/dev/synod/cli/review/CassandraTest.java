@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,12 +102,7 @@ class CassandraTest {
   }
 
   private static Path libraries() {
-    return Stream.of("target", "target/unchecked")
-        .map(target ->
-            Path.of("../designer/deployment", target, "cassandra.classpath").toAbsolutePath())
-        .filter(Files::exists)
-        .findFirst()
-        .orElseThrow();
+    return Path.of("../designer/deployment/target/cassandra.classpath").toAbsolutePath();
   }
 
   private String url(String keyspace) {

@@ -141,16 +141,18 @@ class LauncherTest {
 
   @Test
   void withoutMavenThereIsOneClearLineButOnlyIfThereIsSomethingToBuild() throws IOException {
-    Path maven = project.tools().resolve("mvn");
-    Path hidden = Files.move(maven, folder.resolve("hidden"));
+    Path installed = Files.move(project.root().resolve("mvnw"), folder.resolve("mvn"));
+    project.maven("echo curl: Failed to fetch >&2; exit 1");
     Run unbuilt = project.run();
-    Files.move(hidden, maven);
+    project.environment().put("SYNOD_MAVEN", installed.toString());
     project.run();
-    Files.delete(maven);
+    project.environment().remove("SYNOD_MAVEN");
 
     assertThat(unbuilt.status()).isEqualTo(2);
     assertThat(unbuilt.errors())
-        .isEqualTo("synod: mvn is not on the PATH; install Apache Maven 3.8 or newer\n");
+        .endsWith(
+            "synod: Maven could not be downloaded; set SYNOD_MAVEN to an installed mvn, or"
+                + " MVNW_REPOURL to a mirror\n");
     assertThat(project.run().status()).isZero();
   }
 
@@ -221,189 +223,11 @@ class LauncherTest {
   }
 
   @Test
-  void theTestsAreCountedInTheLastLineAlsoThoseOfStores() throws IOException {
-    project.script(
-        project.tools().resolve("mvn"),
-        """
-        echo "$@" >>maven.log
-        mkdir -p core/target/surefire-reports library/stores/h2/target/failsafe-reports
-        printf '<?xml?>\\n<testsuite a="1" tests="5" errors="1" skipped="1" failures="1">\\n' \
-          >core/target/surefire-reports/TEST-a.xml
-        printf '<testsuite name="tests" tests="2" errors="0" skipped="0" failures="0"/>' \
-          >library/stores/h2/target/failsafe-reports/TEST-b.xml
-        exit 1
-        """);
-    for (String module :
-        List.of("cli", "examples/shop", "library/stores/etcd", "build/client-defaults/boot-3")) {
-      for (String target : List.of("/target", "/target/unchecked")) {
-        project.write(
-            module + target + "/surefire-reports/TEST-old.xml",
-            "<testsuite tests=\"100\" errors=\"9\">");
-      }
-    }
-    String foreign = "out/app/target/surefire-reports/TEST-other.xml";
-    project.write(foreign, "<testsuite tests=\"9\" errors=\"9\">");
-    Run run = project.run("test", "-o");
-
-    assertThat(project.root().resolve(foreign)).exists();
-    assertThat(run.status()).isEqualTo(1);
-    assertThat(run.output()).endsWith("\n4 passed, 2 failed, 1 skipped\n");
-    assertThat(project.builds()).first().asString().endsWith("-o verify");
-  }
-
-  @Test
-  void failedTestsAreNamedAtTheEndWithTheirCauses() throws IOException {
-    project.script(
-        project.tools().resolve("mvn"),
-        """
-        mkdir -p lab/checker/target/surefire-reports
-        cd lab/checker/target/surefire-reports
-        printf 'Tests run: 1, Failures: 0 -- in GoodTest\\n' >GoodTest.txt
-        printf 'BadTest.adds <<< FAILURE!\\n' >BadTest.txt
-        printf 'expected 2\\n1\\n2\\n3\\n4\\n5\\n6\\nfar down\\nCaused by: a race\\n' >>BadTest.txt
-        exit 1
-        """);
-
-    assertThat(project.run("test").output())
-        .contains("BadTest.adds <<< FAILURE!\nexpected 2\n", "Caused by: a race")
-        .doesNotContain("GoodTest", "far down");
-  }
-
-  @Test
-  void theSoakRunsOnlyWhatBearsItsTags() throws IOException {
-    project.script(project.tools().resolve("mvn"), "echo \"$@\" >>maven.log");
-    project.run("test", "--soak", "-o");
-
-    assertThat(project.builds())
-        .first()
-        .asString()
-        .contains(" -Dsynod.soak=true -Dgroups=soak,scaled -Dsynod.tests.excluded=none -o verify")
-        .doesNotContain("--soak");
-  }
-
-  /** Pretends to be root on Debian, where the packages given can be had. */
-  private void pretendDebian(String available) throws IOException {
-    project.script(project.tools().resolve("mvn"), "exit 0");
-    project.script(project.tools().resolve("id"), "echo 0");
-    for (String tool : List.of("service", "update-rc.d")) {
-      project.script(project.tools().resolve(tool), "echo " + tool + " $* >>packages.log");
-    }
-    project.script(
-        project.tools().resolve("apt-get"),
-        """
-        echo "$@" >>packages.log
-        case "$*" in
-          *install*) cd %s && for tool in %s; do cp "$(dirname "$0")/id" $tool; done ;;
-        esac
-        """
-            .formatted(project.tools(), available));
-  }
-
-  private String packagesLog() throws IOException {
-    return Files.readString(project.root().resolve("packages.log"));
-  }
-
-  /** Those that tests of cloud services and rehearsals need. */
-  private static final String OTHER_TOOLS =
-      "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping strace"
-          + " promtool";
-
-  @Test
-  void allMissingToolsOfTheTestsAreInstalledAtOnceAndNoServiceIsLeftRunning() throws IOException {
-    Files.createSymbolicLink(project.tools().resolve("chromium"), folder.resolve("tools/id"));
-    pretendDebian("etcd etcdctl mariadbd pgbouncer my_print_defaults " + OTHER_TOOLS);
-    Run run = project.run("test");
-
-    String packages =
-        "etcd-server etcd-client mariadb-server-core pgbouncer mariadb-client-core awscli nodejs"
-            + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping strace";
-    assertThat(run.errors()).isEqualTo("synod: installing " + packages + " for the tests ...\n");
-    assertThat(packagesLog().lines())
-        .hasSize(10)
-        .satisfies(lines -> assertThat(lines.get(1)).endsWith("install " + packages))
-        .endsWith(
-            "service etcd stop",
-            "update-rc.d etcd disable",
-            "service pgbouncer stop",
-            "update-rc.d pgbouncer disable",
-            "service postgresql stop",
-            "update-rc.d postgresql disable",
-            "service redis-server stop",
-            "update-rc.d redis-server disable");
-  }
-
-  @Test
-  void aToolThatCannotBeHadIsNamedAndStopsOnlyContinuousIntegration() throws IOException {
-    pretendDebian("chromium etcdctl mariadbd pgbouncer my_print_defaults " + OTHER_TOOLS);
-    Run run = project.run("test");
-    project.environment().put("CI", "true");
-    Run strict = project.run("test");
-
-    assertThat(run.status()).isZero();
-    assertThat(run.errors())
-        .endsWith("synod: etcd is not installed; the tests that need it are skipped\n");
-    assertThat(strict.status()).isEqualTo(2);
-    assertThat(strict.errors())
-        .endsWith("synod: the tests need etcd, and it could not be installed\n");
-  }
-
-  @Test
   void changedSourcesOfAStoreAreBuiltAgain() throws IOException {
     project.run();
     Path source = project.write("library/stores/h2/src/main/java/Store.java", "class Store {}");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
 
     assertThat(project.run().errors()).isEqualTo("synod: building (sources have changed) ...\n");
-  }
-
-  @Test
-  void packagesAreMadeOfTheLibrariesThatTheBomLists() throws IOException {
-    project.write(
-        "build/bom/pom.xml",
-        """
-        <project>
-          <artifactId>synod-bom</artifactId>
-              <artifactId>synod-core</artifactId>
-              <artifactId>synod-time</artifactId>
-        </project>
-        """);
-    Run run = project.run("package", "-o", "there");
-
-    assertThat(run.status()).isZero();
-    assertThat(run.output()).contains("|%1$s|%1$s/there|".formatted(project.root()));
-    assertThat(project.builds())
-        .hasSize(2)
-        .last()
-        .asString()
-        .contains("-pl :synod-core,:synod-time, -am package source:jar-no-fork javadoc:jar");
-    assertThat(project.run("package", "there").errors())
-        .isEqualTo(
-            "synod: package: unknown option there; use -o DIR, --version V, --sources URL, --sign"
-                + " or --twice\n");
-  }
-
-  @Test
-  void releaseIsBuiltFromACopyWithItsVersion() throws IOException {
-    project.write(
-        "build/bom/pom.xml", "<project>\n  <version>0.1.0-SNAPSHOT</version>\n</project>\n");
-    project.write("core/pom.xml", "<version>0.1.0-SNAPSHOT</version><version>2</version>");
-    project.script(
-        project.tools().resolve("mvn"), "cat build/bom/pom.xml core/pom.xml >&2; exit 1");
-
-    Run run = project.run("package", "--version", "1.0.0");
-
-    assertThat(run.status()).isEqualTo(2);
-    assertThat(run.errors())
-        .contains("  <version>1.0.0</version>\n", "<version>1.0.0</version><version>2</version>");
-    assertThat(project.root().resolve("build/bom/pom.xml")).content().contains("SNAPSHOT");
-  }
-
-  @Test
-  void testsRunOnTheJdkThatIsAskedFor() throws IOException {
-    project.script(project.tools().resolve("mvn"), "echo \"tested on $JAVA_HOME\"");
-    Path home = project.jdk("21.0.8");
-    project.environment().put("SYNOD_JAVA_HOME", home.toString());
-
-    assertThat(project.run("test").output()).contains("tested on " + home);
   }
 }

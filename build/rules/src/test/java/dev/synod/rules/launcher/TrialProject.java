@@ -25,7 +25,6 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
   private static final List<String> SHELL_TOOLS =
       List.of(
           "sh",
-          "awk",
           "basename",
           "cat",
           "cp",
@@ -42,6 +41,7 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
           "rmdir",
           "sed",
           "sleep",
+          "sort",
           "tar",
           "touch",
           "tr");
@@ -59,7 +59,7 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     project.write("cli/src/main/java/Main.java", "class Main {}");
     project.environment.put("PATH", tools.toString());
     project.environment.put("SYNOD_JAVA_HOME", project.jdk("25.0.3").toString());
-    project.script(tools.resolve("mvn"), project.impostorOfMaven());
+    project.maven(project.impostorOfMaven());
     return project;
   }
 
@@ -79,6 +79,11 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     Path file = root.resolve(path);
     Files.createDirectories(file.getParent());
     return Files.writeString(file, text);
+  }
+
+  /** Replaces the Maven wrapper with a script. */
+  void maven(String script) throws IOException {
+    script(root.resolve("mvnw"), script);
   }
 
   /** How often Maven was called, with which arguments. */
@@ -126,8 +131,8 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     echo "$@" >>maven.log
     sleep ${MAVEN_SECONDS:-0}
     touch ${MAVEN_TOUCHES:-maven.log}
-    mkdir -p cli/target/unchecked/lib
-    touch cli/target/unchecked/lib/picocli.jar cli/target/unchecked/synod-cli-1.jar
+    mkdir -p cli/target/lib
+    touch cli/target/lib/picocli.jar cli/target/synod-cli-1.jar
     echo "from Maven"
     exit ${MAVEN_STATUS:-0}
     """;
@@ -144,6 +149,10 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
             "synod",
             "build/launcher/find-jdk",
             "build/launcher/launch",
+            "build/launcher/maven",
+            "build/launcher/package",
+            "build/launcher/test",
+            "build/launcher/test-programs",
             "build/launcher/packaged-synod")) {
       Files.copy(original.resolve(file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }

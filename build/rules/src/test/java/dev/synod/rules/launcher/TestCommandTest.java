@@ -68,7 +68,7 @@ class TestCommandTest {
     assertThat(plain).doesNotExist();
     assertThat(checked).doesNotExist();
     assertThat(foreign).exists();
-    assertThat(run.output()).contains("Summary.java|cli|lab|in ");
+    assertThat(run.output()).contains("Summary.java|build|cli|lab|in ");
   }
 
   @Test

@@ -86,7 +86,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments combine.self="override">
                 <argument>${project.basedir}/src/build/SourceHash.java</argument>
                 <argument>${project.build.outputDirectory}/dev/synod/prover/campaign/build.txt</argument>

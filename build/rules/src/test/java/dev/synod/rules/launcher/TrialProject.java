@@ -138,12 +138,21 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     """;
   }
 
-  private void copyLauncher() throws IOException {
+  /** Copies a file of the real project. */
+  void copy(String path) throws IOException {
     Path original = Path.of("").toAbsolutePath();
     while (!Files.isExecutable(original.resolve("synod"))) {
       original = original.getParent();
     }
-    Files.createDirectories(root.resolve("build/launcher"));
+    Files.createDirectories(root.resolve(path).getParent());
+    Files.copy(
+        original.resolve(path),
+        root.resolve(path),
+        StandardCopyOption.COPY_ATTRIBUTES,
+        StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private void copyLauncher() throws IOException {
     for (String file :
         List.of(
             "synod",
@@ -154,7 +163,7 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
             "build/launcher/test",
             "build/launcher/test-programs",
             "build/launcher/packaged-synod")) {
-      Files.copy(original.resolve(file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+      copy(file);
     }
   }
 

@@ -16,6 +16,8 @@ import io.modelcontextprotocol.spec.McpSchema.TextResourceContents;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
@@ -44,11 +46,10 @@ final class Guides {
     Manual manual = new Manual();
     for (Manual.Page page : manual.pages()) {
       String text = manual.text(page);
-      String where = GUIDES;
-      if (page.equals(Manual.REQUIREMENTS)) {
+      if (page.topic().equals("requirements")) {
         text = "%s%n## Example%n%n```yaml%n%s```%n".formatted(text, example());
-        where = "synod://reference/";
       }
+      String where = page.isReference() ? "synod://reference/" : GUIDES;
       guides.put(
           page.topic(), new Guide(page.part(), where + page.topic(), page.description(), text));
     }
@@ -61,6 +62,13 @@ final class Guides {
         });
     guides.replaceAll((topic, guide) ->
         new Guide(guide.part(), guide.uri(), guide.description(), command.in(guide.text())));
+    new TreeMap<>(Manual.ALIASES).forEach(this::addAlias);
+  }
+
+  private void addAlias(String alias, String topic) {
+    Guide guide = Objects.requireNonNull(guides.get(topic), topic);
+    guides.put(
+        alias, new Guide(guide.part(), GUIDES + alias, "The same as " + topic + ".", guide.text()));
   }
 
   /** Most skills summarize the page of the same name, which has the details. */
@@ -124,11 +132,12 @@ final class Guides {
     return Stream.concat(Stream.of(INDEX), guides.keySet().stream()).toList();
   }
 
-  /** The guides of each part of the manual, by topic. */
+  /** The guides of each part of the manual, by topic. Aliases are not advertised. */
   private Map<String, Map<String, Guide>> parts() {
     Map<String, Map<String, Guide>> parts = new LinkedHashMap<>();
     guides.forEach((topic, guide) ->
         parts.computeIfAbsent(guide.part(), part -> new LinkedHashMap<>()).put(topic, guide));
+    parts.values().forEach(part -> part.keySet().removeAll(Manual.ALIASES.keySet()));
     return parts;
   }
 

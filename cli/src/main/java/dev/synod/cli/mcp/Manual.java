@@ -4,6 +4,7 @@ import dev.synod.design.document.Resources;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -11,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * The pages of the manual that assistants can read. They are the pages in the tables of the index,
- * {@code docs/README.md}, except for the reference and the internals.
+ * {@code docs/README.md}, except for the internals and for the reference of {@code design.yaml},
+ * whose name is the topic of another page.
  */
 final class Manual {
 
@@ -28,18 +30,27 @@ final class Manual {
     String topic() {
       return path.substring(path.lastIndexOf('/') + 1, path.length() - ".md".length());
     }
+
+    boolean isReference() {
+      return path.startsWith("reference/");
+    }
   }
 
-  /** The only page of the reference that is a topic. */
-  static final Page REQUIREMENTS =
-      new Page(
-          "Reference",
-          "reference/requirements.md",
-          "Reference for the requirements file, with an example.");
+  /**
+   * The topics of pages that were merged, each with the topic that has its text now. Installed
+   * agents and skills use these names, so none can be removed.
+   */
+  static final Map<String, String> ALIASES =
+      Map.of(
+          "paxos", "consensus",
+          "pbft", "consensus",
+          "raft", "consensus",
+          "simulation", "proving",
+          "zab", "consensus");
 
   private static final Pattern ROW =
-      Pattern.compile(
-          "\\| \\[([^\\]]+)\\]\\(((?!reference/|internals/)[\\w-]+/[\\w-]+\\.md)\\) \\| (.+) \\|");
+      Pattern.compile("\\| \\[([^\\]]+)\\]\\(([\\w/-]+\\.md)\\) \\| (.+) \\|");
+  private static final Pattern NOT_SERVED = Pattern.compile("internals/.*|reference/design\\.md");
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\]]+)\\]\\((?!https?:)([\\w./-]*)[^)]*\\)");
 
@@ -51,11 +62,10 @@ final class Manual {
       Matcher row = ROW.matcher(line);
       if (line.startsWith("## ")) {
         part = line.substring("## ".length());
-      } else if (row.matches()) {
+      } else if (row.matches() && !NOT_SERVED.matcher(row.group(2)).matches()) {
         pages.add(new Page(part, row.group(2), row.group(1) + ". " + row.group(3) + "."));
       }
     }
-    pages.add(REQUIREMENTS);
   }
 
   /** The pages in the order of the index. */

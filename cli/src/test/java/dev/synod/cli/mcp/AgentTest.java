@@ -40,7 +40,9 @@ class AgentTest {
   void agentMayUseWhatItIsToldToUse() throws Exception {
     assertThat(agent).doesNotContain("synod://");
     for (AsyncResourceSpecification guide : new Guides(new CommandName("synod")).resources()) {
-      assertThat(agent).contains("`" + guide.resource().name() + "`");
+      if (!Manual.ALIASES.containsKey(guide.resource().name())) {
+        assertThat(agent).contains("`" + guide.resource().name() + "`");
+      }
     }
   }
 

@@ -80,7 +80,18 @@ class GuidesTest {
     assertThat(new Manual().pages())
         .extracting(Manual.Page::topic)
         .doesNotHaveDuplicates()
-        .doesNotContain("index");
+        .doesNotContain("index")
+        .doesNotContainAnyElementsOf(Manual.ALIASES.keySet());
+  }
+
+  @Test
+  void theNameOfAMergedPageLeadsToItsNewPage() {
+    assertThat(guide("zab")).contains("## Zab").isEqualTo(guide("consensus"));
+    assertThat(GUIDES.resources())
+        .extracting(each -> each.resource().uri())
+        .contains("synod://guides/zab");
+    assertThat(GUIDES.tool().tool().inputSchema().toString()).contains("zab");
+    assertThat(guide("index")).doesNotContain("`zab`");
   }
 
   @Test
@@ -94,10 +105,10 @@ class GuidesTest {
   }
 
   @Test
-  void everyPageOutsideTheReferenceAndTheInternalsIsServedWithAllSections() throws Exception {
+  void everyPageForUsersIsServedWithAllSections() throws Exception {
     List<String> served =
         pages().stream()
-            .filter(page -> !page.matches("README.md|(reference|internals)/.*"))
+            .filter(page -> !page.matches("README.md|internals/.*|reference/design.md"))
             .toList();
 
     assertThat(served).isNotEmpty();

@@ -378,8 +378,10 @@ class McpCommandTest {
       for (Resource resource : resources) {
         assertThat(resource.description()).isNotEmpty();
         var read = client.readResource(ReadResourceRequest.builder(resource.uri()).build());
+        // A guide has an example. A page of the reference may have only tables.
         assertThat(((TextResourceContents) read.contents().getFirst()).text())
-            .contains("# ", "```");
+            .contains("# ")
+            .containsPattern(resource.uri().startsWith("synod://guides/") ? "```" : "```|\\| ?---");
       }
     }
   }

@@ -103,7 +103,7 @@ public final class Main {
   }
 
   /** Loading all subcommands takes longer than most checks, so one that is named stands alone. */
-  private static CommandLine commandLine(Terminal terminal, Interrupt interrupt, String first) {
+  static CommandLine commandLine(Terminal terminal, Interrupt interrupt, String first) {
     CommandLine line = new CommandLine(new Main());
     Map<String, Supplier<Object>> all = subcommands(terminal, interrupt);
     all.forEach((name, command) -> {

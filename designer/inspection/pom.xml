@@ -66,6 +66,10 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-fixtures</artifactId>
+    </dependency>
     <!-- Reads the requirements that are written. -->
     <dependency>
       <groupId>dev.synod</groupId>
@@ -81,7 +85,7 @@
 
   <build>
     <plugins>
-      <!-- The servers, for the tests of the command. -->
+      <!-- The tests of the command follow the remedies in the same way. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

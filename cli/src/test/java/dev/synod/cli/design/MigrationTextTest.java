@@ -9,7 +9,7 @@ import dev.synod.deployment.migration.PresentDatabase.LargeTable;
 import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.inspection.postgres.PostgresServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -40,7 +40,7 @@ class MigrationTextTest {
   @Test
   @RequiresTool("pg_ctlcluster")
   void initKeepsWhatThePlanNeedsSoThatDesignNeedsNoServer() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
+    try (PostgresServer server = PostgresServer.startInstalled()) {
       server.create(
           "shop",
           "create table tenants (id serial primary key, name text)",

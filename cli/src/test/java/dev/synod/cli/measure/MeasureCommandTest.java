@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
-import dev.synod.inspection.postgres.PostgresServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class MeasureCommandTest {
   @BeforeAll
   static void start() {
     // Each durable commit waits 50 ms more, which no computer's own disk hides.
-    server = PostgresServer.start("commit_delay=50000", "commit_siblings=0");
+    server = PostgresServer.startInstalled("commit_delay=50000", "commit_siblings=0");
   }
 
   @AfterAll

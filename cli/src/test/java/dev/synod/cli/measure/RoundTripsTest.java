@@ -7,7 +7,8 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.design.requirements.Network;
 import dev.synod.design.requirements.Network.RoundTrip;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.inspection.server.LocalServer;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,8 +129,8 @@ class RoundTripsTest {
   @Tag("rehearsal")
   @RequiresTool("sshd")
   void machinesPingEachOtherAndCompleteTheRequirements() throws Exception {
-    int port = LocalServer.ports(1).getFirst();
-    LocalServer.run(folder, "ssh-keygen -q -t ed25519 -N '' -f key; mkdir -p /run/sshd");
+    int port = Ports.free();
+    Program.runScript(folder, "ssh-keygen -q -t ed25519 -N '' -f key; mkdir -p /run/sshd");
     String start =
         """
         exec "$(command -v sshd)" -D -e -f /dev/null -h "$PWD/key" -p %d -o ListenAddress=127.0.0.1 \
@@ -147,9 +148,9 @@ class RoundTripsTest {
         StrictHostKeyChecking accept-new
         """
             .formatted(port, folder));
-    try (LocalServer sshd = new LocalServer(folder, List.of("sh", "-c", start.formatted(port)))) {
+    try (Program sshd = Program.start(folder, List.of("sh", "-c", start.formatted(port)))) {
       sshd.await(() -> {
-        LocalServer.run(folder, "ssh -F ssh -o BatchMode=yes any true");
+        Program.runScript(folder, "ssh -F ssh -o BatchMode=yes any true");
         return true;
       });
 

@@ -10,12 +10,13 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.address.ServerUrl;
 import dev.synod.inspection.cassandra.CassandraInspection;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Snapshot;
 import dev.synod.inspection.workload.Meaning;
 import dev.synod.inspection.workload.Observation;
@@ -67,12 +68,12 @@ class CassandraTest {
 
   @TempDir private Path folder;
 
-  private final List<LocalServer> nodes = new ArrayList<>();
+  private final List<Program> nodes = new ArrayList<>();
   private List<Integer> ports = List.of();
 
   @AfterEach
   void stop() throws IOException {
-    for (LocalServer node : nodes) {
+    for (Program node : nodes) {
       node.close();
     }
   }
@@ -96,7 +97,7 @@ class CassandraTest {
           -cp ".:$(cat "$2")" org.apache.cassandra.service.CassandraDaemon
         """;
     nodes.add(
-        new LocalServer(
+        Program.start(
             home,
             List.of("sh", "-c", start, "sh", "" + options.toAbsolutePath(), "" + libraries())));
   }
@@ -152,8 +153,8 @@ class CassandraTest {
 
   @Test
   void aClusterGrowsFromOneNodeToThreeAndLosesOne() throws Exception {
-    ports = LocalServer.ports(2);
-    LocalServer.run(
+    ports = Ports.free(2);
+    Program.runScript(
         folder,
         "openssl req -x509 -newkey rsa:2048 -nodes -subj /O=test -keyout own.key -out own.crt"
             + " -addext subjectAltName=IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3; cat own.key own.crt"

@@ -8,7 +8,7 @@ import dev.synod.cli.terminal.Interrupt;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.inspection.postgres.PostgresServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
 import java.io.ByteArrayInputStream;
@@ -35,7 +35,7 @@ class RunningDatabaseTest {
 
   @BeforeAll
   static void start() throws IOException {
-    server = PostgresServer.start();
+    server = PostgresServer.startInstalled();
     server.create(
         "shop",
         "create table orders (id serial primary key, number int not null unique)",

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.inspection.mysql.MysqlServer;
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.inspection.mysql.Remedies;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -87,7 +88,7 @@ class StoppedReplicaTest {
     assertThat(text(Synod.run("review", url(primary)))).contains("Not checked: 1 replica");
 
     replica.execute("shop", "delete from orders");
-    replica.follow(nextStep(review));
+    Remedies.follow(replica, nextStep(review));
     replica.await(() -> text(review()).contains("the data is on 2 servers"));
     assertThat(review().status()).isEqualTo(ExitStatus.DONE);
   }

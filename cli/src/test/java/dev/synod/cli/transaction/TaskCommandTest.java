@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
-import dev.synod.inspection.mysql.MysqlServer;
-import dev.synod.inspection.postgres.PostgresServer;
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
@@ -125,7 +125,7 @@ class TaskCommandTest {
   @Test
   @RequiresTool("pg_ctlcluster")
   void deadLettersAreResolvedOnPostgresql() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
+    try (PostgresServer server = PostgresServer.startInstalled()) {
       url = server.url("postgres");
       DataSource database = StoreUrl.server("--store", url, "");
       operate(() -> {

@@ -14,6 +14,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.YamlReader;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

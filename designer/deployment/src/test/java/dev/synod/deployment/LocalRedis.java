@@ -2,6 +2,7 @@ package dev.synod.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

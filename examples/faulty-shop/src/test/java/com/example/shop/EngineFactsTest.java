@@ -3,7 +3,7 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.stores.mariadb.MariadbServer;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -270,9 +270,9 @@ class EngineFactsTest {
   }
 
   abstract static class InnoDb extends EveryEngine {
-    MariadbServer server;
+    MysqlServer server;
 
-    abstract MariadbServer start(String... options);
+    abstract MysqlServer start(String... options);
 
     @BeforeAll
     void startServer() throws SQLException {
@@ -344,8 +344,8 @@ class EngineFactsTest {
     private static final int RECORD_HAS_CHANGED = 1020;
 
     @Override
-    MariadbServer start(String... options) {
-      return MariadbServer.start(options);
+    MysqlServer start(String... options) {
+      return MysqlServer.mariadb(options);
     }
 
     /** The default of the variable depends on the version. */
@@ -372,8 +372,8 @@ class EngineFactsTest {
   @Tag("soak")
   class OnMysql extends InnoDb {
     @Override
-    MariadbServer start(String... options) {
-      return MariadbServer.startMysql(options)
+    MysqlServer start(String... options) {
+      return MysqlServer.mysql(options)
           .orElseGet(() -> Assumptions.abort("MySQL is not installed"));
     }
 

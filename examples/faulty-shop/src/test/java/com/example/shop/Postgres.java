@@ -1,40 +1,22 @@
 package com.example.shop;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
+import dev.synod.fixtures.PostgresServer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.test.context.DynamicPropertyRegistry;
 
-/** A PostgreSQL server that ends with the JVM. One from Testcontainers works as well. */
+/** The databases of the tests, each created at its first use. Testcontainers works as well. */
 final class Postgres {
 
-  private static final EmbeddedPostgres SERVER = start();
+  private static final Map<String, String> URLS = new ConcurrentHashMap<>();
 
   private Postgres() {}
-
-  private static EmbeddedPostgres start() {
-    try {
-      EmbeddedPostgres server = EmbeddedPostgres.start();
-      try (Connection connection = server.getPostgresDatabase().getConnection();
-          Statement statement = connection.createStatement()) {
-        statement.execute("create database faulty");
-        statement.execute("create database repaired");
-        statement.execute("create database libraries");
-        statement.execute("create database engine");
-      }
-      return server;
-    } catch (IOException | SQLException failure) {
-      throw new IllegalStateException("could not start PostgreSQL", failure);
-    }
-  }
 
   static void use(String database, DynamicPropertyRegistry properties) {
     properties.add("spring.datasource.url", () -> url(database));
   }
 
   static String url(String database) {
-    return SERVER.getJdbcUrl("postgres", database);
+    return URLS.computeIfAbsent(database, name -> PostgresServer.unforced().create(name).url());
   }
 }

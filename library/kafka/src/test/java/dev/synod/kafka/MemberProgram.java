@@ -2,6 +2,7 @@ package dev.synod.kafka;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.kafka.Member.Role;
 import dev.synod.kafka.Member.Work;
 import dev.synod.patterns.idempotency.Idempotency;
@@ -17,7 +18,6 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
-import dev.synod.stores.postgres.PostgresEngine;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.postgres.PostgresTasks;
@@ -69,7 +69,7 @@ final class MemberProgram {
 
   private MemberProgram(int port, String servers) {
     HikariConfig pool = new HikariConfig();
-    pool.setDataSource(PostgresEngine.dataSource(port));
+    pool.setDataSource(PostgresServer.dataSource(port));
     pool.setMaximumPoolSize(16);
     pool.setMinimumIdle(1);
     this.database = new HikariDataSource(pool);

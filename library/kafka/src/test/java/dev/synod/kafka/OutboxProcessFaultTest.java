@@ -3,9 +3,10 @@ package dev.synod.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
-import dev.synod.stores.postgres.PostgresEngine;
+import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
 import java.sql.Connection;
@@ -30,9 +31,10 @@ class OutboxProcessFaultTest {
   @Test
   void everyCommittedEventHasOneEffectInOrderAndEverySagaOneOutcome() throws Exception {
     long seed = Long.getLong("synod.crash.seed", 1);
-    try (PostgresEngine engine = PostgresEngine.start(Map.of());
+    try (PostgresServer engine = PostgresServer.start();
         Connection connection = engine.dataSource().getConnection();
         Campaign campaign = new Campaign(BROKER, engine.port(), connection, seed)) {
+      PostgresSchema.create(engine.dataSource());
       PostgresTaskSchema.create(engine.dataSource());
       Books.create(connection);
       BROKER.create(MemberProgram.TOPIC, MemberProgram.PARTITIONS, Map.of());

@@ -2,14 +2,15 @@ package dev.synod.bench.coordination;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.stores.etcd.EtcdCluster;
 import dev.synod.stores.etcd.EtcdStore;
 import dev.synod.stores.h2.H2Store;
-import dev.synod.stores.postgres.PostgresEngine;
 import dev.synod.stores.postgres.PostgresOptions;
+import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.redis.RedisEngine;
 import dev.synod.stores.redis.RedisStore;
@@ -99,8 +100,14 @@ public final class CoordinationBenchmarks {
     }
   }
 
+  private static PostgresServer startPostgres(String... settings) {
+    PostgresServer server = PostgresServer.start(settings);
+    PostgresSchema.create(server.dataSource());
+    return server;
+  }
+
   private void postgres() throws Exception {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of());
+    try (PostgresServer engine = startPostgres();
         HikariDataSource pool = pool(engine.dataSource());
         PostgresStore store = PostgresStore.over(pool, PostgresOptions.DEFAULT)) {
       title("PostgreSQL, synchronous commit, fsync on");
@@ -116,7 +123,7 @@ public final class CoordinationBenchmarks {
 
   /** Over several services, and over two databases of one server. */
   private void transactions() throws Exception {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of("max_prepared_transactions", "100"));
+    try (PostgresServer engine = startPostgres("max_prepared_transactions=100");
         HikariDataSource pool = pool(engine.dataSource());
         PostgresStore store = PostgresStore.over(pool, PostgresOptions.DEFAULT)) {
       title("Transactions on PostgreSQL, synchronous commit, fsync on");

@@ -1,7 +1,7 @@
 package dev.synod.bench.simulation;
 
 import dev.synod.agent.Agent;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.synod.fixtures.PostgresServer;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -86,9 +85,8 @@ public final class SimulationBenchmark {
   }
 
   private static void measureJpa(PrintStream out) throws Exception {
-    try (EmbeddedPostgres server =
-        EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1)).start()) {
-      System.setProperty(Bank.PORT_PROPERTY, Integer.toString(server.getPort()));
+    try (PostgresServer server = PostgresServer.start("fsync=off", "synchronous_commit=off")) {
+      System.setProperty(Bank.PORT_PROPERTY, Integer.toString(server.port()));
       try (AnnotationConfigApplicationContext plain =
           new AnnotationConfigApplicationContext(Bank.class)) {
         Measurements measurements =

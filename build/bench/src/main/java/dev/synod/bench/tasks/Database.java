@@ -2,7 +2,7 @@ package dev.synod.bench.tasks;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.synod.stores.postgres.PostgresEngine;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -30,9 +30,9 @@ final class Database implements AutoCloseable {
 
   Database(int port, String name) throws SQLException {
     this.name = name;
-    server = PostgresEngine.dataSource(port);
+    server = PostgresServer.dataSource(port);
     execute(server, "create database " + name);
-    direct = PostgresEngine.dataSource(port);
+    direct = PostgresServer.dataSource(port);
     direct.setDatabaseName(name);
     pool = openPool();
     execute("create table orders (id bigint primary key, item text not null)");

@@ -1,14 +1,13 @@
 package dev.synod.bench.tasks;
 
-import dev.synod.stores.postgres.PostgresEngine;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
 
 /** The PostgreSQL server of a run, on which each measurement gets a new database. */
 final class Server implements AutoCloseable {
-  private final PostgresEngine engine =
-      PostgresEngine.start(Map.of("shared_buffers", "1GB", "max_wal_size", "4GB"));
+  private final PostgresServer engine =
+      PostgresServer.start("shared_buffers=1GB", "max_wal_size=4GB", "max_connections=200");
   private int databases;
 
   String describe() throws SQLException {

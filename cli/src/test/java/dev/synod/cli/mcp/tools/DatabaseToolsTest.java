@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.database.Connections;
-import dev.synod.inspection.mysql.MysqlServer;
-import dev.synod.inspection.postgres.PostgresServer;
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.IdempotencyScope;
@@ -68,7 +68,7 @@ class DatabaseToolsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    server = PostgresServer.start();
+    server = PostgresServer.startInstalled();
     server.create("shop", "create table orders (id serial primary key, number int unique)");
     server.create("empty");
     PGSimpleDataSource shop = new PGSimpleDataSource();

@@ -2,7 +2,6 @@ package dev.synod.deployment.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.cloud.Workstation.Result;
 import dev.synod.design.architecture.ClassDesign.Scheme;
@@ -11,6 +10,7 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.StorageTier;
 import dev.synod.design.document.Resources;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.net.InetAddress;
 import java.net.ServerSocket;

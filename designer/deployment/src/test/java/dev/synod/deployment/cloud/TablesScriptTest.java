@@ -2,12 +2,15 @@ package dev.synod.deployment.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.deployment.engine.postgresql.PostgresServer;
+import dev.synod.deployment.Loopback;
+import dev.synod.fixtures.PostgresPrograms;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.testing.RequiresTool;
-import java.net.URI;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,14 +20,27 @@ class TablesScriptTest {
 
   @TempDir private Path directory;
 
+  private static void requirePasswords(Path data) {
+    try {
+      Files.writeString(
+          data.resolve("pg_hba.conf"),
+          "host all postgres 127.0.0.0/8 trust\nhost all all 127.0.0.0/8 scram-sha-256\n");
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
   @Test
   void theApplicationOwnsItsTablesAndIsNoAdministrator() throws Exception {
+    String host = Loopback.of(List.of("postgresql"), 5432).in("postgresql");
     try (PostgresServer server =
-            PostgresServer.start(Files.createDirectory(directory.resolve("pg")));
-        Connection connection = server.connect()) {
-      server.execute("CREATE ROLE dbowner LOGIN CREATEDB CREATEROLE PASSWORD 'adminsecret'");
-      server.execute("CREATE DATABASE shop OWNER dbowner");
-      String host = URI.create(connection.getMetaData().getURL().substring(5)).getHost();
+        PostgresServer.start(
+            PostgresPrograms.embedded(),
+            TablesScriptTest::requirePasswords,
+            new PostgresServer.Address(host, 5432))) {
+      server.execute(
+          "postgres", "CREATE ROLE dbowner LOGIN CREATEDB CREATEROLE PASSWORD 'adminsecret'");
+      server.execute("postgres", "CREATE DATABASE shop OWNER dbowner");
       Workstation workstation = new Workstation(directory);
       workstation.program(
           "az", "case $* in *admin_secret*) echo adminsecret ;; *) echo own ;; esac");

@@ -3,7 +3,6 @@ package dev.synod.deployment.cloud;
 import static dev.synod.deployment.Sample.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Recovering;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.template.BuildFile;
@@ -11,6 +10,7 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Recovery.Method;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.deployment.Loopback;
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.SampleTopics;
 import dev.synod.deployment.template.BuildFile;
 import dev.synod.deployment.text.Escape;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Topic.Source;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.Socket;

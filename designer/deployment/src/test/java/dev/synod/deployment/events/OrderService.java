@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.GeneratedJava;
 import dev.synod.deployment.Sample;
-import dev.synod.deployment.engine.postgresql.PostgresServer;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.task.TaskQueues;
@@ -31,7 +32,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** A service that uses the generated classes for the events of orders, on its own PostgreSQL. */
 final class OrderService implements AutoCloseable {
 
-  private final PostgresServer server;
+  private final PostgresDatabase server;
   private final PGSimpleDataSource database = new PGSimpleDataSource();
   private final URLClassLoader classes;
   private final PostgresStore store;
@@ -46,7 +47,7 @@ final class OrderService implements AutoCloseable {
     classes =
         new URLClassLoader(
             new URL[] {directory.resolve("out").toUri().toURL()}, getClass().getClassLoader());
-    server = PostgresServer.start(directory);
+    server = PostgresServer.unforced().newDatabase();
     server.execute("create table effects (position serial, effect text)");
     database.setUrl(server.url());
     PostgresSchema.create(database);
@@ -105,8 +106,7 @@ final class OrderService implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (server;
-        classes;
+    try (classes;
         store;
         tasks;
         queues) {

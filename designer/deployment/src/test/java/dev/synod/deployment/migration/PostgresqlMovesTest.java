@@ -31,8 +31,8 @@ class PostgresqlMovesTest {
 
   @BeforeAll
   static void start() throws IOException, SQLException {
-    old = MoveServer.start(directory, "old");
-    next = MoveServer.start(directory, "new");
+    old = MoveServer.start("old");
+    next = MoveServer.start("new");
     old.run("postgres", "postgres", "create role app login");
   }
 
@@ -329,7 +329,7 @@ class PostgresqlMovesTest {
     String facts = "version: '17.2', standbys: 0";
     plan("physical", "create sequence numbers", facts, "postgresql-standbys")
         .type("psql 'service=old user=postgres' -f login.sql");
-    try (MoveServer standby = old.standby(directory)) {
+    try (MoveServer standby = old.standby()) {
       TypedMove move =
           TypedMove.of(directory, old, standby, database, facts, "postgresql-standbys");
       String compare = "sh compare-sequences.sh old first";

@@ -85,7 +85,7 @@ class RepairTest {
   @RequiresTool({"pg_ctlcluster", "bash"})
   void anAcknowledgedWriteIsOnTheNewStandbyAndEveryStepRollsBack(@TempDir Path directory)
       throws Exception {
-    try (MoveServer primary = MoveServer.start(directory, "old")) {
+    try (MoveServer primary = MoveServer.start("old")) {
       List<Step> steps =
           repair("127.0.0.1:" + primary.port(), "standbys: 0", "never: [lost]").move().steps();
       String shell =

@@ -3,11 +3,11 @@ package dev.synod.deployment.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,9 @@
 package dev.synod.deployment.spring;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
+import dev.synod.fixtures.PostgresPrograms;
+import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +13,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Debian's PostgreSQL with TLS on a loopback address, and optionally the generated pooler. */
 final class PostgresqlNode implements AutoCloseable {
@@ -23,7 +23,9 @@ final class PostgresqlNode implements AutoCloseable {
 
   private final Path directory;
   private final String address;
-  private final List<Program> programs = new ArrayList<>();
+  private final PostgresPrograms installed = PostgresPrograms.installed();
+  private final List<PostgresServer> servers = new ArrayList<>();
+  private final List<Program> poolers = new ArrayList<>();
 
   /** The parent directory has the files {@code server.crt} and {@code server.key}. */
   PostgresqlNode(Path parent, String address) throws IOException {
@@ -32,7 +34,7 @@ final class PostgresqlNode implements AutoCloseable {
   }
 
   void startPrimary() throws Exception {
-    Program.run(directory, command("initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-N"));
+    installed.initialize(directory.resolve("data"));
     Files.writeString(
         directory.resolve("data/pg_hba.conf"),
         """
@@ -49,37 +51,30 @@ final class PostgresqlNode implements AutoCloseable {
   void startStandby(PostgresqlNode primary) throws Exception {
     String source = "host=" + primary.directory + " user=postgres";
     Program.run(
-        directory, command("pg_basebackup", "-D", "data", "-R", "-N", "-c", "fast", "-d", source));
+        directory,
+        installed.command("pg_basebackup", "-D", "data", "-R", "-N", "-c", "fast", "-d", source));
     start();
   }
 
   /** Restarts the server as a standby, as a switchover does. */
   void demote() throws Exception {
-    Program.run(directory, command("pg_ctl", "-D", "data", "stop", "-m", "fast"));
+    Program.run(directory, installed.command("pg_ctl", "-D", "data", "stop", "-m", "fast"));
     Files.createFile(directory.resolve("data/standby.signal"));
     start();
   }
 
-  private void start() throws IOException {
+  private void start() {
     Path tls = directory.getParent();
-    Program server =
-        Program.start(
-            directory,
-            Map.of(),
-            command(
-                "postgres",
-                "-D",
-                "data",
-                "-F",
-                "-k",
-                directory.toString(),
-                "-h",
-                address,
-                "--ssl=on",
-                "--ssl_cert_file=" + tls.resolve("server.crt"),
-                "--ssl_key_file=" + tls.resolve("server.key")));
-    programs.add(server);
-    server.await("it responds", () -> query("SELECT 1").equals("1"));
+    servers.add(
+        PostgresServer.startOn(
+            installed,
+            directory.resolve("data"),
+            new PostgresServer.Address(address, 5432),
+            "fsync=off",
+            "unix_socket_directories=" + directory,
+            "ssl=on",
+            "ssl_cert_file=" + tls.resolve("server.crt"),
+            "ssl_key_file=" + tls.resolve("server.key")));
   }
 
   /** Runs the generated files, with this node's address and paths. */
@@ -103,9 +98,9 @@ final class PostgresqlNode implements AutoCloseable {
                 "PGUSER",
                 "postgres",
                 "PATH",
-                programs() + ":/usr/sbin:" + System.getenv("PATH")),
-            unprivileged(List.of("sh", "pgbouncer.sh", "pgbouncer.ini")));
-    programs.add(pooler);
+                installed.directory() + ":/usr/sbin:" + System.getenv("PATH")),
+            PostgresPrograms.unprivileged(List.of("sh", "pgbouncer.sh", "pgbouncer.ini")));
+    poolers.add(pooler);
     String url = "jdbc:postgresql://%s:6432/shop?sslmode=require".formatted(address);
     pooler.await(
         "the pooler responds",
@@ -117,14 +112,8 @@ final class PostgresqlNode implements AutoCloseable {
   }
 
   /** Stops the server's processes. Their sockets stay open, as on a node that hangs. */
-  void freeze() throws IOException {
-    String postmaster = Files.readAllLines(directory.resolve("data/postmaster.pid")).getFirst();
-    Program.run(directory, List.of("sh", "-c", "kill -STOP " + postmaster));
-    ProcessHandle.of(Long.parseLong(postmaster))
-        .orElseThrow()
-        .descendants()
-        .forEach(child ->
-            Program.run(directory, List.of("sh", "-c", "kill -STOP " + child.pid() + " || :")));
+  void freeze() {
+    servers.getLast().program().pause();
   }
 
   String query(String sql) throws SQLException {
@@ -140,27 +129,9 @@ final class PostgresqlNode implements AutoCloseable {
     }
   }
 
-  private static List<String> command(String program, String... options) throws IOException {
-    return unprivileged(
-        Stream.concat(Stream.of(programs().resolve(program).toString()), Stream.of(options))
-            .toList());
-  }
-
-  /** PostgreSQL and PgBouncer do not run as root. */
-  private static List<String> unprivileged(List<String> command) {
-    return System.getProperty("user.name").equals("root")
-        ? Stream.concat(Stream.of("unshare", "-U"), command.stream()).toList()
-        : command;
-  }
-
-  private static Path programs() throws IOException {
-    try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-      return versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
-    }
-  }
-
   @Override
   public void close() {
-    programs.reversed().forEach(Program::close);
+    poolers.forEach(Program::close);
+    servers.forEach(PostgresServer::close);
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.deployment.Sample;
-import dev.synod.deployment.engine.postgresql.PostgresServer;
-import java.nio.file.Path;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The generated schema and statements keep their promises on PostgreSQL, through its driver. */
 class SqlGuaranteesTest {
@@ -60,21 +58,12 @@ class SqlGuaranteesTest {
 
   private static final Pattern PARAMETER = Pattern.compile(":(\\w+)");
 
-  @TempDir private static Path folder;
-
-  private static PostgresServer server;
+  private static PostgresDatabase server;
 
   @BeforeAll
   static void start() {
-    server = PostgresServer.start(folder);
+    server = PostgresServer.unforced().newDatabase();
     server.execute(FILES.text("postgresql/schema.sql"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   private static int run(Connection connection, String sql, Map<String, ?> values)

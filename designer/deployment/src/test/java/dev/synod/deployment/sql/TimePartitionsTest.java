@@ -3,13 +3,11 @@ package dev.synod.deployment.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.Sample;
-import dev.synod.deployment.engine.postgresql.PostgresServer;
-import java.nio.file.Path;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.SQLException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Time series on PostgreSQL, by the schema and the statements of the page. */
 class TimePartitionsTest {
@@ -27,21 +25,12 @@ class TimePartitionsTest {
                 - {id: seats, key: "row,seat", storageGb: 1 TB, writes: 1}
               """);
 
-  @TempDir private static Path folder;
-
-  private static PostgresServer server;
+  private static PostgresDatabase server;
 
   @BeforeAll
   static void start() {
-    server = PostgresServer.start(folder);
+    server = PostgresServer.unforced().newDatabase();
     server.execute(FILES.text("postgresql/schema.sql"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Test

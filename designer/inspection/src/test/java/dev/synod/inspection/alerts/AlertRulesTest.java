@@ -2,9 +2,9 @@ package dev.synod.inspection.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Danger;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Urgency;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class AlertRulesTest {
             Map.of("rule_files", List.of("rules.yml"), "tests", tests));
 
     assertThat(text.lines().filter(line -> line.contains("- alert:"))).hasSameSizeAs(tests);
-    LocalServer.run(directory, "promtool check rules rules.yml; promtool test rules test.yml");
+    Program.runScript(directory, "promtool check rules rules.yml; promtool test rules test.yml");
   }
 
   private static Map<String, ?> unitTest(String block) {

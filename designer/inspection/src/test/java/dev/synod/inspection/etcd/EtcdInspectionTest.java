@@ -3,11 +3,13 @@ package dev.synod.inspection.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.Certificates;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Redundancy;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Snapshot;
@@ -34,18 +36,18 @@ class EtcdInspectionTest {
 
   @TempDir private Path folder;
 
-  private final List<LocalServer> members = new ArrayList<>();
+  private final List<Program> members = new ArrayList<>();
   private List<Integer> ports = List.of();
 
   @AfterEach
   void stop() throws IOException {
-    for (LocalServer member : members) {
+    for (Program member : members) {
       member.close();
     }
   }
 
   private void start(int count, String scheme, String options) throws IOException {
-    ports = LocalServer.ports(2 * count);
+    ports = Ports.free(2 * count);
     String cluster =
         IntStream.range(0, count)
             .mapToObj(index -> "m%d=http://127.0.0.1:%d".formatted(index, ports.get(count + index)))
@@ -58,7 +60,7 @@ class EtcdInspectionTest {
           --listen-peer-urls http://127.0.0.1:%5$d --initial-advertise-peer-urls http://127.0.0.1:%5$d
           """
               .formatted(index, cluster, scheme, ports.get(index), ports.get(count + index));
-      members.add(new LocalServer(folder, List.of((command + options).strip().split("\\s+"))));
+      members.add(Program.start(folder, List.of((command + options).strip().split("\\s+"))));
     }
   }
 
@@ -67,7 +69,7 @@ class EtcdInspectionTest {
   }
 
   private void etcdctl(String script) throws IOException {
-    LocalServer.run(
+    Program.runScript(
         folder,
         "export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_ENDPOINTS=127.0.0.1:%d; %s"
             .formatted(ports.getFirst(), script));
@@ -169,8 +171,8 @@ class EtcdInspectionTest {
   @Test
   @RequiresTool("openssl")
   void bothSidesShowCertificates() throws IOException {
-    LocalServer.certificate(folder, "own");
-    LocalServer.certificate(folder, "other");
+    Certificates.selfSigned(folder, "own");
+    Certificates.selfSigned(folder, "other");
     start(1, "https", "--cert-file own.crt --key-file own.key --trusted-ca-file own.crt");
     String url =
         "%1$s?ca=%2$s/own.crt&cert=%2$s/own.crt&key=%2$s/own.key".formatted(url(0), folder);

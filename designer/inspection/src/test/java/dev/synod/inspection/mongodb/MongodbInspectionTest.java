@@ -10,10 +10,12 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
+import dev.synod.fixtures.Certificates;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
@@ -41,24 +43,24 @@ class MongodbInspectionTest {
 
   @TempDir private Path folder;
 
-  private final List<LocalServer> servers = new ArrayList<>();
+  private final List<Program> servers = new ArrayList<>();
 
   @AfterEach
   void stop() throws IOException {
-    for (LocalServer server : servers) {
+    for (Program server : servers) {
       server.close();
     }
   }
 
   /** Starts a program of MongoDB, and returns its name and port. */
   private String start(String command) throws IOException {
-    int port = LocalServer.ports(1).getFirst();
+    int port = Ports.free();
     String data =
         command.startsWith("mongod")
             ? " --dbpath " + Files.createDirectory(folder.resolve("data" + port))
             : "";
     String all = "%s --bind_ip 127.0.0.1 --nounixsocket --port %d%s".formatted(command, port, data);
-    servers.add(new LocalServer(folder, List.of(all.split(" "))));
+    servers.add(Program.start(folder, List.of(all.split(" "))));
     return "127.0.0.1:" + port;
   }
 
@@ -249,9 +251,9 @@ class MongodbInspectionTest {
 
   @Test
   void theServerIsCheckedByItsCertificate() throws IOException {
-    LocalServer.certificate(folder, "own");
-    LocalServer.certificate(folder, "other");
-    LocalServer.run(folder, "cat own.key own.crt > own.pem");
+    Certificates.selfSigned(folder, "own");
+    Certificates.selfSigned(folder, "other");
+    Program.runScript(folder, "cat own.key own.crt > own.pem");
     String host =
         start("mongod --tlsMode requireTLS --tlsCertificateKeyFile own.pem --tlsCAFile own.crt");
     String url =

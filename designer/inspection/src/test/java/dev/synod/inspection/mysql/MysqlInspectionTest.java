@@ -1,9 +1,11 @@
 package dev.synod.inspection.mysql;
 
+import static dev.synod.inspection.mysql.Remedies.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
@@ -216,7 +218,7 @@ class MysqlInspectionTest {
   }
 
   private static void assertRemedyClears(MysqlServer server, Check<?> check) {
-    server.follow(ask(server, check).mend());
+    follow(server, ask(server, check).mend());
     assertNone(server, check);
   }
 
@@ -248,7 +250,7 @@ class MysqlInspectionTest {
         "change replication source to source_host = '127.0.0.1', source_port = %d"
             .formatted(server.port()));
     try {
-      server.follow(ask(server, MysqlChecks.NO_SYNCHRONOUS).mend());
+      follow(server, ask(server, MysqlChecks.NO_SYNCHRONOUS).mend());
 
       assertFound(server, MysqlChecks.HANGING, "1 replica required, 0 connected");
       assertRemedyClears(server, MysqlChecks.HANGING);
@@ -335,7 +337,7 @@ class MysqlInspectionTest {
               askAfter(server, "set time_zone = '+13:00'", MysqlChecks.OLD_TRANSACTION).outcome())
           .isEqualTo(Outcome.NONE);
 
-      server.follow(askAfter(server, later, MysqlChecks.OLD_TRANSACTION).mend());
+      follow(server, askAfter(server, later, MysqlChecks.OLD_TRANSACTION).mend());
       assertThat(connection.isValid(1)).isFalse();
     }
   }
@@ -373,7 +375,7 @@ class MysqlInspectionTest {
       assertFound(server, MysqlChecks.REPLICA, "channel eu: stopped");
       assertThat(ask(server, MysqlChecks.REPLICA).urgency()).isEqualTo(Urgency.RISK);
 
-      server.follow(ask(server, MysqlChecks.REPLICA).mend());
+      follow(server, ask(server, MysqlChecks.REPLICA).mend());
       server.await(() -> ask(server, MysqlChecks.REPLICA).urgency().equals(Urgency.NOW));
       assertFound(server, MysqlChecks.REPLICA, "channel eu: the I/O thread failed with error");
     } finally {
@@ -471,8 +473,8 @@ class MysqlInspectionTest {
       assertFound(server, MysqlChecks.NO_SYNCHRONOUS, "is off");
       assertAnAsynchronousReplicaIsNotCalledMissing(server);
       String[] parts = ask(server, MysqlChecks.NO_SYNCHRONOUS).mend().split("on the primary", 2);
-      replica.follow(parts[0]);
-      server.follow(parts[1]);
+      follow(replica, parts[0]);
+      follow(server, parts[1]);
       server.await(() -> ask(server, MysqlChecks.NO_SYNCHRONOUS).outcome() == Outcome.NONE);
       try (Inspection inspection = open(server)) {
         assertThat(inspection.redundancy()).isEqualTo(new Redundancy(2, 2, null));
@@ -488,7 +490,7 @@ class MysqlInspectionTest {
             .filteredOn(finding -> finding.outcome() == Outcome.FOUND)
             .extracting(Finding::cause)
             .contains(MysqlChecks.REPLICA.cause(), MysqlChecks.WRITABLE.cause());
-        replica.follow(finding(inspection, MysqlChecks.WRITABLE).mend());
+        follow(replica, finding(inspection, MysqlChecks.WRITABLE).mend());
         replica.execute("", "stop slave", "set global replicate_wild_ignore_table = 'sh_p.%'");
         assertThat(finding(inspection, MysqlChecks.FILTERED).outcome()).isEqualTo(Outcome.FOUND);
         assertThat(inspection.findings())

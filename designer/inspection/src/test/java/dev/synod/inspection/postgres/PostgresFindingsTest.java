@@ -3,6 +3,8 @@ package dev.synod.inspection.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.synod.fixtures.PostgresPrograms;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Urgency;
@@ -30,7 +32,7 @@ class PostgresFindingsTest {
   @BeforeAll
   static void start() {
     server =
-        PostgresServer.start(
+        PostgresServer.startInstalled(
             "archive_mode=on", "max_connections=20", "max_prepared_transactions=5");
   }
 
@@ -149,7 +151,9 @@ class PostgresFindingsTest {
     assertNone(Wraparound.CHECK);
     try (PostgresServer old =
         PostgresServer.start(
-            1_600_000_000L,
+            PostgresPrograms.installed(),
+            data -> Aging.skipTransactions(data, 1_600_000_000L),
+            PostgresServer.Address.free(),
             "autovacuum_freeze_max_age=2000000000",
             "autovacuum=off",
             "max_wal_senders=0",
@@ -160,7 +164,7 @@ class PostgresFindingsTest {
           .containsSubsequence("max_wal_senders", "restart", "pg_basebackup");
       assertThat(ask(old, "postgres", Wraparound.CHECK).urgency().critical()).isTrue();
 
-      old.addRoleTwoHoursAhead();
+      Aging.addRoleTwoHoursAhead(old);
       old.execute(
           "postgres",
           "begin",
@@ -252,7 +256,7 @@ class PostgresFindingsTest {
   /** The role {@code later} asks the same server, but finds a clock that is two hours ahead. */
   @Test
   void transactionsThatNobodyEnds() throws SQLException {
-    server.addRoleTwoHoursAhead();
+    Aging.addRoleTwoHoursAhead(server);
     try (Connection connection = server.connect("postgres");
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);

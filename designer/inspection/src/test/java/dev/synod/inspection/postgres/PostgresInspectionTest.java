@@ -3,6 +3,7 @@ package dev.synod.inspection.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
 import dev.synod.inspection.server.Schema;
@@ -36,7 +37,7 @@ class PostgresInspectionTest {
 
   @BeforeAll
   static void start() {
-    server = PostgresServer.start();
+    server = PostgresServer.startInstalled();
   }
 
   @AfterAll

@@ -2,10 +2,12 @@ package dev.synod.inspection.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.PostgresPrograms;
+import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Replicas;
 import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
@@ -59,7 +61,7 @@ class PostgresStandbysTest {
 
   @Test
   void whatALostServerCosts() {
-    try (PostgresServer primary = PostgresServer.start()) {
+    try (PostgresServer primary = PostgresServer.startInstalled()) {
       // No standby, none synchronous, none that blocks, none that lags, none that is paused.
       assertThat(outcomes(primary))
           .containsExactly(
@@ -113,8 +115,8 @@ class PostgresStandbysTest {
   @Test
   void commitsThatWaitForAFrozenOrMissingStandbyAreAnOutageNow(@TempDir Path directory)
       throws IOException {
-    try (PostgresServer primary = PostgresServer.start()) {
-      primary.addRoleTwoHoursAhead();
+    try (PostgresServer primary = PostgresServer.startInstalled()) {
+      Aging.addRoleTwoHoursAhead(primary);
       try (PostgresServer one = primary.standby("one")) {
         primary.execute(
             "postgres",
@@ -126,15 +128,16 @@ class PostgresStandbysTest {
             .startsWith("1 standby, 1 synchronous");
 
         String receiver = one.value("postgres", "select pid from pg_stat_wal_receiver");
-        LocalServer.run(directory, "kill -STOP " + receiver);
-        try (LocalServer client =
-                new LocalServer(
+        Program.runScript(directory, "kill -STOP " + receiver);
+        try (Program client =
+                Program.start(
                     directory,
-                    PostgresServer.command(
-                        "psql",
-                        primary.url("postgres").substring("jdbc:".length()),
-                        "-c",
-                        "create table t ()"));
+                    PostgresPrograms.installed()
+                        .command(
+                            "psql",
+                            primary.url("postgres").substring("jdbc:".length()),
+                            "-c",
+                            "create table t ()"));
             Inspection later = PostgresInspection.open(primary.url("postgres"), "later", null)) {
           client.await(() ->
               later.findings().stream()
@@ -142,7 +145,7 @@ class PostgresStandbysTest {
                       each.urgency().equals(Urgency.NOW)
                           && each.measured().endsWith("no reply from one")));
         } finally {
-          LocalServer.run(directory, "kill -KILL " + receiver);
+          Program.runScript(directory, "kill -KILL " + receiver);
         }
       }
       awaitStandbys(primary, "sync", 0);
@@ -230,16 +233,31 @@ class PostgresStandbysTest {
   @Test
   void readersOfTheWalAreNoStandbysEvenIfTheyConfirmCommits(@TempDir Path directory)
       throws IOException {
-    try (PostgresServer primary = PostgresServer.start("wal_level=logical")) {
+    try (PostgresServer primary = PostgresServer.startInstalled("wal_level=logical")) {
       String address = "host=127.0.0.1 user=postgres dbname=postgres port=" + primary.port();
       List<String> logical =
-          PostgresServer.command(
-              "pg_recvlogical", "-d", address, "-S", "cdc", "--create-slot", "--start", "-f", "-");
+          PostgresPrograms.installed()
+              .command(
+                  "pg_recvlogical",
+                  "-d",
+                  address,
+                  "-S",
+                  "cdc",
+                  "--create-slot",
+                  "--start",
+                  "-f",
+                  "-");
       List<String> physical =
-          PostgresServer.command(
-              "pg_receivewal", "-d", address + " application_name=wal", "-D", ".", "--synchronous");
-      try (LocalServer changes = new LocalServer(directory, logical);
-          LocalServer archive = new LocalServer(directory, physical)) {
+          PostgresPrograms.installed()
+              .command(
+                  "pg_receivewal",
+                  "-d",
+                  address + " application_name=wal",
+                  "-D",
+                  ".",
+                  "--synchronous");
+      try (Program changes = Program.start(directory, logical);
+          Program archive = Program.start(directory, physical)) {
         awaitStandbys(primary, "async", 2);
         changes.await(() -> replicas(primary).equals(new Replicas(false, 0, 0)));
         assertThat(outcomes(primary)).startsWith(Outcome.FOUND, Outcome.FOUND);

@@ -3,6 +3,7 @@ package dev.synod.inspection.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.inspection.server.SyncTimer;
 import dev.synod.inspection.timing.CommitPlan.Wait;
 import dev.synod.inspection.timing.CommitRun;
@@ -37,7 +38,7 @@ class PostgresTimingTest {
 
   @BeforeAll
   static void start() throws IOException {
-    server = PostgresServer.start("track_wal_io_timing=on");
+    server = PostgresServer.startInstalled("track_wal_io_timing=on");
     server.create("shop", GuideCode.after("### PostgreSQL", GUIDE));
     server.execute("shop", GuideCode.after("### Commit benchmark", GUIDE));
   }

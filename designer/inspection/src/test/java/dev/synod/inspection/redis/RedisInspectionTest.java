@@ -3,11 +3,11 @@ package dev.synod.inspection.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
 import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.InspectionException;
-import dev.synod.inspection.server.LocalServer;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Table;
 import dev.synod.inspection.server.Snapshot;
@@ -249,8 +249,7 @@ class RedisInspectionTest {
   @Test
   void aReaderOfTheReplicationStreamIsNoReplica() throws Exception {
     String port = "" + URI.create(url).getPort();
-    try (LocalServer reader =
-        new LocalServer(folder, List.of("redis-cli", "-p", port, "--replica"))) {
+    try (Program reader = Program.start(folder, List.of("redis-cli", "-p", port, "--replica"))) {
       reader.await(() -> client.ask("INFO", "replication").toString().contains("state=online"));
 
       assertThat(ask(RedisChecks.NO_REPLICA).outcome()).isEqualTo(Outcome.FOUND);

@@ -3,7 +3,7 @@ package dev.synod.rehearsal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.Loopback;
-import dev.synod.deployment.Program;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.Loopback;
-import dev.synod.deployment.Program;
+import dev.synod.fixtures.Program;
 import dev.synod.rehearsal.instructions.Operations.Statement;
 import java.io.IOException;
 import java.nio.file.Files;

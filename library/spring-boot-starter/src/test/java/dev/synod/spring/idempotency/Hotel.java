@@ -1,8 +1,8 @@
 package dev.synod.spring.idempotency;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.spring.Applications;
-import dev.synod.spring.Postgres;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -43,7 +43,7 @@ final class Hotel {
 
   static HikariDataSource newDatabase() {
     HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(Postgres.newDatabase());
+    pool.setJdbcUrl(PostgresServer.durable().newDatabase().url());
     pool.setMinimumIdle(1);
     new JdbcTemplate(pool)
         .execute(

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
-import dev.synod.spring.Postgres;
-import dev.synod.stores.mariadb.MariadbServer;
 import dev.synod.testing.RequiresTool;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,7 +55,7 @@ class LockContextsTest {
   private static final Map<Stack, ConfigurableApplicationContext> STARTED =
       new EnumMap<>(Stack.class);
 
-  private static MariadbServer mariadb;
+  private static MysqlServer mariadb;
 
   enum Stack {
     JDBC,
@@ -65,7 +65,7 @@ class LockContextsTest {
 
   @BeforeAll
   static void startMariadb() {
-    mariadb = MariadbServer.start();
+    mariadb = MysqlServer.mariadb();
   }
 
   @AfterAll
@@ -87,7 +87,10 @@ class LockContextsTest {
 
   private static ConfigurableApplicationContext start(Stack stack) {
     HikariDataSource pool =
-        Services.pool(stack == Stack.MARIADB ? mariadbUrl("shop") : Postgres.newDatabase());
+        Services.pool(
+            stack == Stack.MARIADB
+                ? mariadbUrl("shop")
+                : PostgresServer.durable().newDatabase().url());
     new JdbcTemplate(pool).execute("create table counter as select 0 as n");
     AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     context.registerBean(HikariDataSource.class, () -> pool);

@@ -7,20 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.PostgresPrograms;
+import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.Program;
 import dev.synod.patterns.commit.JdbcParticipant;
 import dev.synod.patterns.commit.TwoPhaseCommit;
 import dev.synod.patterns.store.CoordinationStore;
-import dev.synod.spring.Postgres;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,16 +52,13 @@ class PoolerTest {
 
   private static final int SERVER_CONNECTIONS = 3;
 
-  private static Process pooler;
+  private static Program pooler;
   private static int port;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    port = Ports.free();
     Path settings = directory.resolve("pgbouncer.ini");
-    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.writeString(
         settings,
         """
@@ -80,29 +76,19 @@ class PoolerTest {
         ignore_startup_parameters = extra_float_digits
         """
             .formatted(
-                Postgres.port(),
-                Postgres.newDatabase().replaceAll(".*/|\\?.*", ""),
+                PostgresServer.durable().port(),
+                PostgresServer.durable().newDatabase().name(),
                 port,
                 SERVER_CONNECTIONS));
-    List<String> command = new ArrayList<>(List.of("pgbouncer", "-q", settings.toString()));
-    if (System.getProperty("user.name").equals("root")) {
-      command.addAll(1, List.of("-u", "nobody"));
-    }
-    pooler = new ProcessBuilder(command).inheritIO().start();
-    while (true) {
-      try {
-        new Socket(InetAddress.getLoopbackAddress(), port).close();
-        return;
-      } catch (IOException notYet) {
-        assertThat(pooler.isAlive()).isTrue();
-        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-      }
-    }
+    pooler =
+        Program.start(
+            directory, PostgresPrograms.unprivileged(List.of("pgbouncer", settings.toString())));
+    pooler.awaitPort(port);
   }
 
   @AfterAll
   static void stop() {
-    pooler.destroyForcibly().onExit().join();
+    pooler.close();
   }
 
   private static HikariDataSource pool(String name) {

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.time.Duration;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -24,24 +21,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** An application on a PostgreSQL server that does not force its log, as in tests. */
 class PostgresTest {
 
-  private static EmbeddedPostgres server;
-
-  @BeforeAll
-  static void start() throws IOException {
-    server = EmbeddedPostgres.start();
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    server.close();
-  }
+  private static final String URL = PostgresServer.unforced().newDatabase().url();
 
   /** With a pool that many set up like this for Hibernate. */
   private static ApplicationContextRunner instances() {
     return Applications.withDatabase()
         .withPropertyValues(
-            "spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
-            "spring.datasource.hikari.auto-commit=false");
+            "spring.datasource.url=" + URL, "spring.datasource.hikari.auto-commit=false");
   }
 
   @Test

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.store.CoordinationStore;
-import dev.synod.spring.Postgres;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,8 +30,9 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RoutingTest {
 
-  private final HikariDataSource main = Services.pool(Postgres.newDatabase());
-  private final HikariDataSource tenant = Services.pool(Postgres.newDatabase());
+  private final HikariDataSource main = Services.pool(PostgresServer.durable().newDatabase().url());
+  private final HikariDataSource tenant =
+      Services.pool(PostgresServer.durable().newDatabase().url());
   private final DataSource router = Services.router(main, tenant);
 
   @AfterEach
@@ -75,7 +76,10 @@ class RoutingTest {
   @Test
   void joinedRecordsAreInTheTenantsDatabaseAndAreCleanedUpThere() {
     Services.on(router)
-        .withBean("coordination", DataSource.class, () -> Services.pool(Postgres.newDatabase()))
+        .withBean(
+            "coordination",
+            DataSource.class,
+            () -> Services.pool(PostgresServer.durable().newDatabase().url()))
         .withPropertyValues(
             "synod.store.data-source=coordination", "synod.store.clean-up-every=10ms")
         .run(application -> {

@@ -5,6 +5,7 @@ import static dev.synod.spring.store.Services.claim;
 import static dev.synod.spring.store.Services.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
@@ -12,7 +13,6 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
-import dev.synod.spring.Postgres;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.stores.postgres.PostgresSchema;
 import java.sql.Connection;
@@ -37,7 +37,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class SchemaTest {
 
-  private final String url = Postgres.newDatabase();
+  private final String url = PostgresServer.durable().newDatabase().url();
   private final DataSource database = new DriverManagerDataSource(url);
   private final JdbcTemplate jdbc = new JdbcTemplate(database);
 

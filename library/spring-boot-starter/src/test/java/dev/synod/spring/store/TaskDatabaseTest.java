@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
@@ -13,10 +15,8 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
-import dev.synod.spring.Postgres;
 import dev.synod.spring.task.TaskWorkers;
 import dev.synod.stores.h2.H2Tasks;
-import dev.synod.stores.mariadb.MariadbServer;
 import dev.synod.testing.RequiresTool;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
@@ -119,7 +119,7 @@ class TaskDatabaseTest {
   @Test
   @RequiresTool("mariadbd")
   void tasksRunOnMariadbWhoseRecoveryDefectIsLogged(CapturedOutput log) {
-    try (MariadbServer server = MariadbServer.start()) {
+    try (MysqlServer server = MysqlServer.mariadb()) {
       String url = "jdbc:mariadb://127.0.0.1:%d/shop?user=root&createDatabaseIfNotExist=true";
       withTasks(Services.pool(url.formatted(server.port())))
           .run(TaskDatabaseTest::assertAtomicAndRun);
@@ -129,7 +129,7 @@ class TaskDatabaseTest {
 
   @Test
   void tasksRunInANamedSchemaOfPostgresWhoseListenerCountsAgainstThePool(CapturedOutput log) {
-    withTasks(Services.pool(Postgres.newDatabase()))
+    withTasks(Services.pool(PostgresServer.durable().newDatabase().url()))
         .withPropertyValues("synod.store.schema=billing", "synod.tasks.concurrency=9")
         .run(application -> {
           assertAtomicAndRun(application);
@@ -150,7 +150,7 @@ class TaskDatabaseTest {
             super.close();
           }
         };
-    pool.setJdbcUrl(Postgres.newDatabase());
+    pool.setJdbcUrl(PostgresServer.durable().newDatabase().url());
     pool.setMinimumIdle(0);
     String listeners =
         "select 1 from pg_stat_activity where datname = current_database()"

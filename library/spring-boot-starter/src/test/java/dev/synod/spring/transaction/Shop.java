@@ -1,8 +1,8 @@
 package dev.synod.spring.transaction;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.spring.Applications;
-import dev.synod.spring.Postgres;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
@@ -88,7 +88,7 @@ record Shop(AnnotationConfigApplicationContext context) implements AutoCloseable
 
     private static HikariDataSource pool() {
       HikariDataSource pool = new HikariDataSource();
-      pool.setJdbcUrl(Postgres.newDatabase());
+      pool.setJdbcUrl(PostgresServer.durable().newDatabase().url());
       pool.setMinimumIdle(1);
       new JdbcTemplate(pool).execute("create table item (id text primary key)");
       return pool;

@@ -3,10 +3,10 @@ package dev.synod.deployment.engine.cosmosdb;
 import static dev.synod.deployment.Sample.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.ServerSocket;

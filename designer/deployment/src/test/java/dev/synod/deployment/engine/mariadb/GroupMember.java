@@ -1,11 +1,11 @@
 package dev.synod.deployment.engine.mariadb;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
+import dev.synod.fixtures.MysqlDistribution;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -24,7 +24,7 @@ final class GroupMember implements AutoCloseable {
   private @Nullable Program server;
 
   /**
-   * Installs the files, with the certificates and the data directory in the parent directory.
+   * Installs the files, with the certificates in the parent directory.
    *
    * @param ports the port of each server, by host name
    */
@@ -32,7 +32,8 @@ final class GroupMember implements AutoCloseable {
       throws IOException {
     this.name = name;
     this.directory = Files.createDirectories(parent.resolve(name));
-    Program.run(parent, List.of("cp", "-R", "data", "ca.crt", "server.crt", "server.key", name));
+    Program.run(parent, List.of("cp", "ca.crt", "server.crt", "server.key", name));
+    MysqlDistribution.MYSQL.initialize(directory.resolve("data"));
     for (String file :
         "servers.sh member.sh create.sh check.sh restart-group.sh schema.sql store.sql"
             .split(" ", -1)) {
@@ -60,7 +61,7 @@ final class GroupMember implements AutoCloseable {
 
   /** Returns the client that is installed next to the server. */
   static Path client() {
-    return Path.of(MariadbServer.mysqld().orElse("mysqld")).resolveSibling("mysql");
+    return MysqlDistribution.MYSQL.program().orElse(Path.of("mysqld")).resolveSibling("mysql");
   }
 
   /** What install.sh adds on each node, and small buffers. */
@@ -90,16 +91,8 @@ final class GroupMember implements AutoCloseable {
     Program.run(directory, List.of("chmod", "+x", "bin/" + file));
   }
 
-  /** Returns the command that starts MySQL as the current user. */
-  static List<String> mysqld(String... options) {
-    List<String> command = new ArrayList<>(List.of(MariadbServer.mysqld().orElseThrow()));
-    command.addAll(List.of(options));
-    command.add("--user=" + System.getProperty("user.name"));
-    return command;
-  }
-
   void start() {
-    server = Program.start(directory, Map.of(), mysqld("--defaults-file=my.cnf"));
+    server = Program.start(directory, MysqlDistribution.MYSQL.command("--defaults-file=my.cnf"));
   }
 
   void awaitStart() {

@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -127,19 +126,8 @@ class GroupReplicationTest {
         cp server.crt ca.crt
         """;
     Program.run(directory, List.of("sh", "-ec", certificate));
-    Program.run(
-        directory,
-        GroupMember.mysqld(
-            "--no-defaults",
-            "--initialize-insecure",
-            "--innodb-redo-log-capacity=8M",
-            "--datadir=" + directory.resolve("data")));
-    // Each server generates its own UUID if this file is missing.
-    Files.delete(directory.resolve("data/auto.cnf"));
     for (int number = 1; number <= 3; number++) {
-      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        ports.put(CLUSTER + "-" + number, free.getLocalPort());
-      }
+      ports.put(CLUSTER + "-" + number, Ports.free());
     }
     for (String name : ports.keySet()) {
       members.add(new GroupMember(directory, name, ports, files));

@@ -3,10 +3,10 @@ package dev.synod.deployment.engine.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.OutboxContract;
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.SampleTopics;
 import dev.synod.design.architecture.Topic.Source;
+import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;

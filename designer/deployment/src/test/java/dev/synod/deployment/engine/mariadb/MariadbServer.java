@@ -1,9 +1,9 @@
 package dev.synod.deployment.engine.mariadb;
 
 import dev.synod.deployment.Loopback;
-import dev.synod.deployment.Program;
 import dev.synod.deployment.Sample;
-import java.io.File;
+import dev.synod.fixtures.MysqlDistribution;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,9 +17,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A MariaDB server with the files of a design, at an address of the loopback interface. */
 final class MariadbServer implements AutoCloseable {
@@ -45,21 +43,10 @@ final class MariadbServer implements AutoCloseable {
     return new MariadbServer(directory, files, cluster, true);
   }
 
-  /** Finds the MySQL server. MariaDB installs a link of the same name. */
-  static Optional<String> mysqld() {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(name -> Path.of(name, "mysqld"))
-        .filter(program -> Files.isExecutable(program) && !Files.isSymbolicLink(program))
-        .map(Path::toString)
-        .findFirst();
-  }
-
   private MariadbServer(Path folder, Sample.Files files, String cluster, boolean mysql) {
     this.address = Loopback.of(List.of(cluster), 3306).in(cluster);
     this.files = files;
     this.cluster = cluster;
-    List<String> user =
-        System.getProperty("user.name").equals("root") ? List.of("--user=root") : List.of();
     Path settings = folder.resolve("my.cnf");
     try {
       // It has no certificate.
@@ -89,20 +76,9 @@ final class MariadbServer implements AutoCloseable {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    String server = mysql ? mysqld().orElseThrow() : "mariadbd";
-    String data = "--datadir=" + folder.resolve("data");
-    Program.run(
-        folder,
-        mysql
-            ? with(user, server, "--no-defaults", "--initialize-insecure", data)
-            : with(
-                user,
-                "mariadb-install-db",
-                "--no-defaults",
-                data,
-                "--skip-test-db",
-                "--auth-root-authentication-method=normal"));
-    program = Program.start(folder, Map.of(), with(user, server, "--defaults-file=" + settings));
+    MysqlDistribution distribution = mysql ? MysqlDistribution.MYSQL : MysqlDistribution.MARIADB;
+    distribution.initialize(folder.resolve("data"));
+    program = Program.start(folder, distribution.command("--defaults-file=" + settings));
     program.await(
         "it answers",
         () -> {
@@ -120,12 +96,6 @@ final class MariadbServer implements AutoCloseable {
                   """));
           return true;
         });
-  }
-
-  private static List<String> with(List<String> last, String... words) {
-    List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(last);
-    return all;
   }
 
   Connection connect() throws SQLException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.deployment.Sample;
+import dev.synod.fixtures.MysqlDistribution;
 import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -47,7 +48,7 @@ class MysqlGuaranteesTest {
 
   @Test
   void oneCallerWinsOnMysql() throws Exception {
-    assumeTrue(MariadbServer.mysqld().isPresent(), "needs MySQL");
+    assumeTrue(MysqlDistribution.MYSQL.program().isPresent(), "needs MySQL");
     Sample.Files files = Sample.oneServer("mysql", "MySQL", "8.4").files(REQUIREMENTS);
     try (MariadbServer server = MariadbServer.mysql(directory, files, "mysql")) {
       assertThatOneCallerWins(server);

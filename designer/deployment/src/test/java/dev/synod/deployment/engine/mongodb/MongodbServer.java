@@ -3,7 +3,7 @@ package dev.synod.deployment.engine.mongodb;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import dev.synod.deployment.Loopback;
-import dev.synod.deployment.Program;
+import dev.synod.fixtures.Program;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,8 @@ import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Role;
 import dev.synod.design.architecture.TransactionDesign.Step;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.idempotency.ActionResult;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.IdempotentAction;
@@ -50,7 +52,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class PostgresqlCodeTest {
   @TempDir private static Path directory;
 
   private static Sample.Files files;
-  private static PostgresServer server;
+  private static PostgresDatabase server;
   private static PGSimpleDataSource source;
   private static PostgresStore store;
   private static URLClassLoader classes;
@@ -91,7 +92,7 @@ class PostgresqlCodeTest {
         RecordCodec.with(Design.class, sample.design(), "transactions", List.of(CHECKOUT));
     List<BuildFile> java = new ArrayList<>(ApplicationFiles.sagas(design));
     java.addAll(files.all());
-    server = PostgresServer.start(directory);
+    server = PostgresServer.unforced().newDatabase();
     assertThat(GeneratedJava.complaints(directory, java)).isEmpty();
     classes =
         new URLClassLoader(
@@ -102,13 +103,6 @@ class PostgresqlCodeTest {
     source.setUrl(server.url());
     PostgresSchema.create(source);
     store = PostgresStore.over(source, new PostgresOptions(Duration.ofMinutes(1), false));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @BeforeEach

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.QueueAndRanking;
 import dev.synod.deployment.Sample;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,24 +20,15 @@ class PostgresqlOrdersTest {
 
   private static final Sample SAMPLE = Sample.oneServer("postgresql", "PostgreSQL", "17");
 
-  @TempDir private static Path folder;
-
   private static final Sample.Files FILES = SAMPLE.files(QueueAndRanking.DATA);
   private static final Sample.Files EXPIRING = SAMPLE.files(QueueAndRanking.EXPIRING);
-  private static PostgresServer server;
+  private static PostgresDatabase server;
 
   @BeforeAll
   static void start() {
-    server = PostgresServer.start(folder);
+    server = PostgresServer.unforced().newDatabase();
     server.execute(FILES.text("postgresql/schema.sql"));
     server.execute(EXPIRING.text("postgresql/schema.sql"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Test

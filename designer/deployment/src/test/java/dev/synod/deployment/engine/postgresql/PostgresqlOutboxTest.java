@@ -5,33 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.OutboxContract;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.SampleTopics;
-import java.nio.file.Path;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PostgresqlOutboxTest implements OutboxContract {
 
   private static final Sample.Files FILES =
       SampleTopics.files(Sample.oneServer("postgresql", "PostgreSQL", "17"));
 
-  @TempDir private static Path folder;
-  private static PostgresServer server;
+  private static PostgresDatabase server;
 
   @BeforeAll
   static void start() {
-    server =
+    PostgresServer configured =
         PostgresServer.start(
-            folder,
             FILES
                 .text("postgresql/synod.conf")
                 .lines()
                 .filter(line -> line.matches("(wal_level|max_slot_wal_keep_size) = .*"))
                 .map(line -> line.replace(" ", ""))
-                .toList());
+                .toArray(String[]::new));
+    server = new PostgresDatabase(configured, "postgres");
     server.execute(FILES.text("postgresql/schema.sql"));
     // As in a managed service, the administrator is not a superuser and does not own the outbox.
     server.execute(
@@ -50,7 +49,7 @@ class PostgresqlOutboxTest implements OutboxContract {
   @AfterAll
   static void stop() {
     if (server != null) {
-      server.close();
+      server.server().close();
     }
   }
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.synod.deployment.Sample;
-import java.nio.file.Path;
+import dev.synod.fixtures.PostgresDatabase;
+import dev.synod.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,11 +13,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.util.PGobject;
 
 /** One server with the schema of a design keeps the invariants of its classes. */
@@ -24,23 +23,14 @@ class PostgresqlTest {
 
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):[\\p{L}_][\\p{L}\\p{N}_]*");
 
-  @TempDir private static Path folder;
-
   private static Sample.Files files;
-  private static PostgresServer server;
+  private static PostgresDatabase server;
 
   @BeforeAll
   static void start() {
     files = Sample.oneServer("postgresql", "PostgreSQL", "17").files();
-    server = PostgresServer.start(folder);
+    server = PostgresServer.unforced().newDatabase();
     server.execute(files.text("postgresql/schema.sql"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @BeforeEach
@@ -182,6 +172,7 @@ class PostgresqlTest {
 
   private static void awaitOneThatWaits() {
     server
+        .server()
         .program()
         .await(
             "one waits for the other",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.BuildFiles;
 import dev.synod.deployment.LocalRedis;
-import dev.synod.deployment.Program;
 import dev.synod.deployment.QueueAndRanking;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.template.BuildFile;
@@ -13,6 +12,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package dev.synod.deployment.engine.spanner;
 
 import static dev.synod.deployment.text.JsonText.object;
 
-import dev.synod.deployment.Program;
 import dev.synod.deployment.text.JsonText;
+import dev.synod.fixtures.Program;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;

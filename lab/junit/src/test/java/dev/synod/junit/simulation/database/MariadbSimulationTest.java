@@ -4,7 +4,7 @@ import static dev.synod.junit.simulation.database.Jdbc.number;
 import static dev.synod.junit.simulation.database.Jdbc.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.stores.mariadb.MariadbServer;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.testing.RequiresTool;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class MariadbSimulationTest extends MysqlContract {
 
   @Override
   Dialect start() {
-    return dialect("mariadb", MariadbServer.start(UNFORCED));
+    return dialect("mariadb", MysqlServer.mariadb(UNFORCED));
   }
 
   @Test

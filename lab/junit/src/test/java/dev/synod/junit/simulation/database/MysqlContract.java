@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedProcess;
-import dev.synod.stores.mariadb.MariadbServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ abstract class MysqlContract extends DatabaseContract {
 
   static final String[] UNFORCED = {"--innodb-flush-log-at-trx-commit=0", "--skip-log-bin"};
 
-  static Dialect dialect(String driver, MariadbServer server) {
+  static Dialect dialect(String driver, MysqlServer server) {
     String url = "jdbc:%s://127.0.0.1:%s/contract?createDatabaseIfNotExist=true&user=root";
     return new Dialect(
         url.formatted(driver, server.port()),

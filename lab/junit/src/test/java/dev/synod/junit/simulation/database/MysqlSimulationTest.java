@@ -1,6 +1,6 @@
 package dev.synod.junit.simulation.database;
 
-import dev.synod.stores.mariadb.MariadbServer;
+import dev.synod.fixtures.MysqlServer;
 import org.junit.jupiter.api.Assumptions;
 
 class MysqlSimulationTest extends MysqlContract {
@@ -9,7 +9,6 @@ class MysqlSimulationTest extends MysqlContract {
   Dialect start() {
     return dialect(
         "mysql",
-        MariadbServer.startMysql(UNFORCED)
-            .orElseGet(() -> Assumptions.abort("MySQL is not installed")));
+        MysqlServer.mysql(UNFORCED).orElseGet(() -> Assumptions.abort("MySQL is not installed")));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.commit.JdbcParticipant;
 import dev.synod.patterns.commit.Participant;
 import dev.synod.patterns.commit.ParticipantException;
@@ -30,26 +31,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Transactions over two databases of a server that ends a part only where it was prepared. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbCommitTest implements TransferContract<Connection> {
 
-  private final MariadbServer server;
+  private final MysqlServer server;
 
   private static final List<String> NAMES = List.of("orders", "stock");
 
   private HikariDataSource connections;
   private MariadbStore store;
 
-  MariadbCommitTest(MariadbServer server) {
+  MariadbCommitTest(MysqlServer server) {
     this.server = server;
   }
 
   @BeforeEach
   void open() {
-    connections = server.pool("decisions", 12);
-    server.empty("decisions");
+    connections = StoreDatabase.pool(server, "decisions", 12);
+    StoreDatabase.empty(server, "decisions");
     for (String name : NAMES) {
-      server.execute(
+      server.administer(
           "create database if not exists " + name,
           "drop table if exists " + name + ".account",
           "create table " + name + ".account (balance int not null)",
@@ -128,13 +129,13 @@ class MariadbCommitTest implements TransferContract<Connection> {
   void aServerThatForgetsPreparedPartsIsRefused() throws SQLException {
     String setting = "set global innodb_flush_log_at_trx_commit = ";
     Participant<Connection> orders = participant("orders");
-    server.execute(setting + 0);
+    server.administer(setting + 0);
     try {
       assertThatExceptionOfType(ParticipantException.class)
           .isThrownBy(() -> orders.begin(new TransactionId(nonce(1), nonce(1))))
           .withMessageContaining("innodb_flush_log_at_trx_commit is 0");
     } finally {
-      server.execute(setting + 2);
+      server.administer(setting + 2);
     }
   }
 

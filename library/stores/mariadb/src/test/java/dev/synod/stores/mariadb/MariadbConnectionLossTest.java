@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -17,10 +18,12 @@ class MariadbConnectionLossTest implements ConnectionLossContract {
 
   @BeforeEach
   void open() {
-    MariadbServer server = MariadbServer.shared();
+    MysqlServer server = MysqlServer.shared();
     proxy = FaultyProxy.to(server.port());
-    connections = server.pool(proxy.port(), "loss", 4, "connectTimeout=1000&socketTimeout=1000");
-    server.empty("loss");
+    connections =
+        StoreDatabase.pool(
+            server, proxy.port(), "loss", 4, "connectTimeout=1000&socketTimeout=1000");
+    StoreDatabase.empty(server, "loss");
     store = MariadbStore.over(connections);
   }
 

@@ -5,6 +5,7 @@ import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -27,14 +28,14 @@ class MariadbCostTest implements StoreUnderTest {
 
   private static final int CALLS = 100;
 
-  private final MariadbServer server = MariadbServer.shared();
+  private final MysqlServer server = MysqlServer.shared();
   private HikariDataSource one;
   private MariadbStore store;
 
   @BeforeEach
   void open() {
-    one = server.pool("cost", 1);
-    server.empty("cost");
+    one = StoreDatabase.pool(server, "cost", 1);
+    StoreDatabase.empty(server, "cost");
     store = MariadbStore.over(one);
   }
 
@@ -134,7 +135,7 @@ class MariadbCostTest implements StoreUnderTest {
   @Test
   void whatIsRefusedDoesNotWaitForALock() throws SQLException {
     applied(claim("held", 1));
-    try (HikariDataSource others = server.pool("cost", 2);
+    try (HikariDataSource others = StoreDatabase.pool(server, "cost", 2);
         Connection other = others.getConnection();
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
@@ -152,7 +153,7 @@ class MariadbCostTest implements StoreUnderTest {
       Entry held = applied(Operation.claim(key, nonce(1), Bytes.EMPTY, LONG, Duration.ZERO));
       applied(Operation.release(held, nonce(2)));
     }
-    try (HikariDataSource others = server.pool("cost", 2);
+    try (HikariDataSource others = StoreDatabase.pool(server, "cost", 2);
         Connection other = others.getConnection();
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
@@ -167,7 +168,7 @@ class MariadbCostTest implements StoreUnderTest {
 
   @Test
   void scansReadNoMoreThanTheyAnswer() {
-    server.execute(
+    server.administer(
         "insert into cost.synod_entry (entry_key, entry_value, revision, nonce_high, nonce_low,"
             + " released, lease_end, retention) select concat('key', seq), '', seq, 1, seq,"
             + " seq % 3 = 0, if(seq % 50 = 1, seq, 9e15), 0 from cost.seq_1_to_3000",

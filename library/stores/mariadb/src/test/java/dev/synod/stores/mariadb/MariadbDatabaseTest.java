@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -32,14 +33,14 @@ import org.mariadb.jdbc.MariaDbDataSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 class MariadbDatabaseTest implements StoreUnderTest {
 
-  private final MariadbServer server = MariadbServer.shared();
+  private final MysqlServer server = MysqlServer.shared();
   private HikariDataSource connections;
   private MariadbStore store;
 
   @BeforeEach
   void open() {
-    server.execute("drop database if exists trial");
-    connections = server.pool("trial", 2);
+    server.administer("drop database if exists trial");
+    connections = StoreDatabase.pool(server, "trial", 2);
     store = MariadbStore.over(connections);
   }
 
@@ -75,10 +76,10 @@ class MariadbDatabaseTest implements StoreUnderTest {
 
   @Test
   void aDatabaseWithoutProceduresOrWithThoseOfAnotherVersionIsRefused() {
-    server.execute("alter procedure trial.synod_apply comment 'synod 0'");
+    server.administer("alter procedure trial.synod_apply comment 'synod 0'");
     assertRefused("synod_apply=synod 0");
 
-    server.execute("drop procedure trial.synod_apply");
+    server.administer("drop procedure trial.synod_apply");
     assertRefused("{synod_entry=InnoDB, synod_floor=InnoDB, synod_forget=synod 1}");
     assertThatExceptionOfType(StoreException.class)
         .isThrownBy(() -> store.apply(claim("key", 1)))
@@ -88,13 +89,13 @@ class MariadbDatabaseTest implements StoreUnderTest {
 
   @Test
   void aTableWithoutTransactionsIsRefused() {
-    server.execute("alter table trial.synod_entry engine = Aria");
+    server.administer("alter table trial.synod_entry engine = Aria");
     assertRefused("synod_entry=Aria");
   }
 
   @Test
   void aFloorThatIsMissingIsNoReasonToStartFromZero() {
-    server.execute("delete from trial.synod_floor");
+    server.administer("delete from trial.synod_floor");
     assertThatExceptionOfType(StoreException.class)
         .isThrownBy(() -> store.apply(claim("key", 1)))
         .withMessageContaining("synod_floor has no row")
@@ -105,16 +106,16 @@ class MariadbDatabaseTest implements StoreUnderTest {
   @Test
   void whatWasForgottenBoundsRevisionsAlsoWhenTheClockWasSetBack() {
     long future = Long.MAX_VALUE / 2;
-    server.execute("update trial.synod_floor set revision = " + future);
+    server.administer("update trial.synod_floor set revision = " + future);
 
     assertThat(applied(claim("key", 1)).revision()).isEqualTo(future + 1);
   }
 
   @Test
   void aUserNeedsNoMoreThanTheGuideSays() throws IOException, SQLException {
-    server.execute("drop user if exists orders_app", "use trial", StepGuard.DDL);
+    server.administer("drop user if exists orders_app", "use trial", StepGuard.DDL);
     String rights = GuideCode.after("## MariaDB and MySQL", "docs/libraries/production.md");
-    server.execute(rights.replace(" synod.", " trial.").split(";\\s*"));
+    server.administer(rights.replace(" synod.", " trial.").split(";\\s*"));
     MariaDbDataSource source = server.source("trial");
     source.setUser("orders_app");
     source.setPassword("change me");
@@ -122,7 +123,7 @@ class MariadbDatabaseTest implements StoreUnderTest {
       restricted.apply(claim("key", 1));
       assertThat(restricted.cleanUp(1)).isZero();
 
-      server.execute("revoke execute on procedure trial.synod_apply from orders_app");
+      server.administer("revoke execute on procedure trial.synod_apply from orders_app");
       assertThatExceptionOfType(StoreException.class)
           .isThrownBy(() -> restricted.apply(claim("key", 2)))
           .satisfies(failure -> assertThat(failure.isTransient()).isFalse());
@@ -132,17 +133,17 @@ class MariadbDatabaseTest implements StoreUnderTest {
 
   @Test
   void listsNeedOnlySelectOnAReadOnlyServer() throws SQLException {
-    for (MariadbServer each : MariadbServer.ofEachDistribution()) {
-      each.execute("drop database if exists listed", "drop user if exists lister");
-      try (HikariDataSource pool = each.pool("listed", 1);
+    for (MysqlServer each : MysqlServer.ofEachDistribution()) {
+      each.administer("drop database if exists listed", "drop user if exists lister");
+      try (HikariDataSource pool = StoreDatabase.pool(each, "listed", 1);
           MariadbStore writer = MariadbStore.over(pool)) {
         MariadbTasks.createSchema(pool);
         writer.apply(claim("key", 1));
       }
-      each.execute("create user lister", "grant select on listed.* to lister");
+      each.administer("create user lister", "grant select on listed.* to lister");
       MariaDbDataSource source = each.source("listed");
       source.setUser("lister");
-      each.execute("set global read_only = on");
+      each.administer("set global read_only = on");
       try (CoordinationStore entries =
               MariadbStore.forListing(source, Schema.DEFAULT, Duration.ZERO);
           TaskStore tasks = MariadbTasks.forListing(source, Schema.DEFAULT, Duration.ZERO)) {
@@ -152,7 +153,7 @@ class MariadbDatabaseTest implements StoreUnderTest {
         assertThatExceptionOfType(IllegalStateException.class)
             .isThrownBy(() -> entries.apply(claim("key", 2)));
       } finally {
-        each.execute("set global read_only = off");
+        each.administer("set global read_only = off");
       }
     }
   }
@@ -168,7 +169,7 @@ class MariadbDatabaseTest implements StoreUnderTest {
   void theSessionHasNoPartInIt(String variables) {
     Entry held = applied(claim("ключ", 1));
     try (HikariDataSource odd =
-            server.pool(server.port(), "trial", 2, "sessionVariables=" + variables);
+            StoreDatabase.pool(server, server.port(), "trial", 2, "sessionVariables=" + variables);
         MariadbStore same = MariadbStore.over(odd)) {
       Entry seen = same.read("ключ").orElseThrow();
       assertThat(seen.leaseLeft()).isBetween(LONG.minus(Duration.ofMinutes(5)), held.leaseLeft());

@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.guard.FenceColumn;
 import dev.synod.patterns.guard.JdbcFence;
 import dev.synod.patterns.guard.StaleTokenException;
@@ -33,8 +34,9 @@ class MariadbFenceTest {
 
   @BeforeEach
   void open() throws SQLException {
-    MariadbServer server = MariadbServer.shared();
-    server.execute("drop database if exists fence", "create database fence character set utf8mb4");
+    MysqlServer server = MysqlServer.shared();
+    server.administer(
+        "drop database if exists fence", "create database fence character set utf8mb4");
     database = server.source("fence");
     fence = new JdbcFence(database::getConnection, Observer.none());
     connection = database.getConnection();

@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.SameTransactionContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
@@ -13,23 +14,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbIdempotencyTest implements SameTransactionContract {
 
-  private final MariadbServer server;
+  private final MysqlServer server;
 
   private HikariDataSource connections;
   private MariadbStore store;
 
-  MariadbIdempotencyTest(MariadbServer server) {
+  MariadbIdempotencyTest(MysqlServer server) {
     this.server = server;
   }
 
   @BeforeEach
   void open() {
-    connections = server.pool("idempotency", 12);
-    server.empty("idempotency");
-    server.execute(
+    connections = StoreDatabase.pool(server, "idempotency", 12);
+    StoreDatabase.empty(server, "idempotency");
+    server.administer(
         "create table if not exists idempotency.effect (request varchar(64) not null)"
             + " engine = InnoDB",
         "delete from idempotency.effect");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -36,24 +37,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The store and the rows of the application in one transaction. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbJoinedTest implements StoreUnderTest {
 
-  private final MariadbServer server;
+  private final MysqlServer server;
 
   private HikariDataSource connections;
   private Connection connection;
   private MariadbStore store;
 
-  MariadbJoinedTest(MariadbServer server) {
+  MariadbJoinedTest(MysqlServer server) {
     this.server = server;
   }
 
   @BeforeEach
   void open() throws SQLException {
-    connections = server.pool("joined", 4);
-    server.empty("joined");
-    server.execute(
+    connections = StoreDatabase.pool(server, "joined", 4);
+    StoreDatabase.empty(server, "joined");
+    server.administer(
         "create table if not exists joined.orders (id int primary key) engine = InnoDB",
         "delete from joined.orders");
     store = MariadbStore.over(connections);

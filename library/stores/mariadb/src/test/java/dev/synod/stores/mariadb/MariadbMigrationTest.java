@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskLease;
@@ -64,16 +65,16 @@ class MariadbMigrationTest {
     assertThat(Files.readString(MIGRATION)).isEqualTo(text);
   }
 
-  static List<MariadbServer> servers() {
-    return MariadbServer.ofEachDistribution();
+  static List<MysqlServer> servers() {
+    return MysqlServer.ofEachDistribution();
   }
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void aRestrictedUserWorksInAMigratedDatabase(MariadbServer server) throws Exception {
-    server.execute("create user " + USER);
+  void aRestrictedUserWorksInAMigratedDatabase(MysqlServer server) throws Exception {
+    server.administer("create user " + USER);
     for (String tool : List.of("flyway", "liquibase")) {
-      server.execute("create database " + tool);
+      server.administer("create database " + tool);
       migrate(tool, server.source(tool), tool);
       MariaDbDataSource restricted = server.source(tool);
       restricted.setUser(USER);
@@ -88,8 +89,8 @@ class MariadbMigrationTest {
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void aStartDoesNotWaitForAnOpenTransaction(MariadbServer server) throws SQLException {
-    server.execute("create database running");
+  void aStartDoesNotWaitForAnOpenTransaction(MysqlServer server) throws SQLException {
+    server.administer("create database running");
     DataSource database = server.source("running");
     MariadbStore.createSchema(database);
     try (Connection open = database.getConnection();
@@ -103,11 +104,11 @@ class MariadbMigrationTest {
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void aStatementThatIsNeededGivesUpItsWait(MariadbServer server) throws SQLException {
-    server.execute("create database incomplete");
+  void aStatementThatIsNeededGivesUpItsWait(MysqlServer server) throws SQLException {
+    server.administer("create database incomplete");
     DataSource database = server.source("incomplete");
     MariadbStore.createSchema(database);
-    server.execute("delete from incomplete.synod_floor");
+    server.administer("delete from incomplete.synod_floor");
     try (Connection open = database.getConnection();
         Statement statement = open.createStatement()) {
       statement.execute("lock tables synod_floor read");
@@ -119,8 +120,8 @@ class MariadbMigrationTest {
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void aCallEndsAtTheTimeout(MariadbServer server) throws SQLException {
-    server.execute("create database blocked");
+  void aCallEndsAtTheTimeout(MysqlServer server) throws SQLException {
+    server.administer("create database blocked");
     DataSource database = server.source("blocked");
     MariadbStore.createSchema(database);
     MariadbStore store = MariadbStore.over(database, Schema.DEFAULT, Duration.ofMillis(200));
@@ -134,8 +135,8 @@ class MariadbMigrationTest {
 
   @ParameterizedTest(autoCloseArguments = false)
   @MethodSource("servers")
-  void schemasAreSeparate(MariadbServer server) throws Exception {
-    server.execute("create database neighbors");
+  void schemasAreSeparate(MysqlServer server) throws Exception {
+    server.administer("create database neighbors");
     DataSource database = server.source("neighbors");
     for (Schema schema : List.of(Schema.DEFAULT, Schema.named("order-synod_1"))) {
       MariadbStore.createSchema(database, schema);

@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -51,10 +52,10 @@ class MariadbPropertyTest {
   @ValueSource(longs = {1, 2})
   void everyAnswerIsThatOfTheContract(long seed) throws SQLException {
     SplittableRandom random = new SplittableRandom(seed);
-    MariadbServer server = MariadbServer.shared();
-    try (HikariDataSource one = server.pool("property", 1);
+    MysqlServer server = MysqlServer.shared();
+    try (HikariDataSource one = StoreDatabase.pool(server, "property", 1);
         CoordinationStore store = MariadbStore.over(one)) {
-      server.empty("property");
+      StoreDatabase.empty(server, "property");
       for (int step = 0; step < STEPS; step++) {
         nowMicros +=
             TICK_MICROS * (random.nextInt(10) == 0 ? -random.nextInt(10) : random.nextInt(3));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -32,16 +33,16 @@ class MariadbRaceTest implements StoreUnderTest {
   private static final long NANOS_BETWEEN_POLLS = 1_000_000;
   private static final long FUTURE = Long.MAX_VALUE / 2;
 
-  private final MariadbServer server = MariadbServer.shared();
+  private final MysqlServer server = MysqlServer.shared();
   private HikariDataSource connections;
   private Connection other;
   private MariadbStore store;
 
   @BeforeEach
   void open() throws SQLException {
-    connections = server.pool("race", 4);
-    server.empty("race");
-    server.execute("create table if not exists race.ballast (id int) engine = InnoDB");
+    connections = StoreDatabase.pool(server, "race", 4);
+    StoreDatabase.empty(server, "race");
+    server.administer("create table if not exists race.ballast (id int) engine = InnoDB");
     store = MariadbStore.over(connections);
     other = connections.getConnection();
     other.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
@@ -169,7 +170,8 @@ class MariadbRaceTest implements StoreUnderTest {
     store.joining(other).apply(Operation.renew(held, nonce(2), LONG.multipliedBy(2)));
     Operation release = Operation.release(held, nonce(3));
     try (HikariDataSource impatient =
-            server.pool(server.port(), "race", 1, "sessionVariables=innodb_lock_wait_timeout=0");
+            StoreDatabase.pool(
+                server, server.port(), "race", 1, "sessionVariables=innodb_lock_wait_timeout=0");
         MariadbStore hasty = MariadbStore.over(impatient)) {
       assertThat(hasty.apply(release)).isInstanceOf(Result.Unknown.class);
       try (Connection connection = impatient.getConnection()) {

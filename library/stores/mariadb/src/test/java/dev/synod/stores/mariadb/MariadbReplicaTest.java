@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.commit.Branch;
 import dev.synod.patterns.commit.JdbcParticipant;
 import dev.synod.patterns.commit.ParticipantException;
@@ -35,16 +36,16 @@ class MariadbReplicaTest implements StoreUnderTest {
 
   private static final int CLAIMS = 50;
 
-  private MariadbServer primary;
-  private MariadbServer replica;
+  private MysqlServer primary;
+  private MysqlServer replica;
   private HikariDataSource connections;
   private MariadbStore store;
 
   @BeforeEach
   void start() {
-    primary = MariadbServer.start("--server-id=1", "--log-bin=binlog", "--sync-binlog=1");
-    replica = MariadbServer.start("--server-id=2", "--read-only=ON");
-    connections = primary.pool("synod", 2);
+    primary = MysqlServer.mariadb("--server-id=1", "--log-bin=binlog", "--sync-binlog=1");
+    replica = MysqlServer.mariadb("--server-id=2", "--read-only=ON");
+    connections = StoreDatabase.pool(primary, "synod", 2);
     store = MariadbStore.over(connections);
   }
 
@@ -68,7 +69,7 @@ class MariadbReplicaTest implements StoreUnderTest {
   }
 
   private void attachReplica() {
-    replica.execute(
+    replica.administer(
         "set global rpl_semi_sync_slave_enabled = on",
         "change master to master_host = '127.0.0.1', master_port = "
             + primary.port()
@@ -80,7 +81,7 @@ class MariadbReplicaTest implements StoreUnderTest {
   }
 
   private void waitForReplicas() {
-    primary.execute(
+    primary.administer(
         "set global rpl_semi_sync_master_wait_point = 'AFTER_SYNC'",
         "set global rpl_semi_sync_master_timeout = 18446744073709551615",
         "set global rpl_semi_sync_master_enabled = on");
@@ -90,13 +91,13 @@ class MariadbReplicaTest implements StoreUnderTest {
   @Test
   void whatIsSeenAfterACrashIsUnknownUntilAReplicaHasIt() throws SQLException {
     connections.close();
-    connections = primary.pool(primary.port(), "synod", 1, "socketTimeout=1000");
+    connections = StoreDatabase.pool(primary, primary.port(), "synod", 1, "socketTimeout=1000");
     attachReplica();
     waitForReplicas();
     await("it is waited for", () -> replication() == Replication.LINEARIZABLE);
     store = MariadbStore.over(connections);
     applied(claim("before", 1));
-    replica.execute("stop slave");
+    replica.administer("stop slave");
     assertThat(store.read("before")).as("in a session that has waited").isPresent();
     assertThat(store.apply(claim("key", 1))).isInstanceOf(Result.Unknown.class);
 
@@ -124,11 +125,11 @@ class MariadbReplicaTest implements StoreUnderTest {
   @Test
   void aPartOfATransactionIsNoVoteBeforeAReplicaHasIt() throws SQLException {
     connections.close();
-    connections = primary.pool(primary.port(), "synod", 1, "socketTimeout=1000");
+    connections = StoreDatabase.pool(primary, primary.port(), "synod", 1, "socketTimeout=1000");
     attachReplica();
     waitForReplicas();
     await("it is waited for", () -> replication() == Replication.LINEARIZABLE);
-    primary.execute("create table synod.account (balance int)");
+    primary.administer("create table synod.account (balance int)");
     JdbcParticipant database = new JdbcParticipant("database", connections::getConnection);
 
     for (boolean attached : new boolean[] {true, false}) {
@@ -139,7 +140,7 @@ class MariadbReplicaTest implements StoreUnderTest {
         if (attached) {
           assertThat(part.prepare()).isInstanceOf(Vote.Prepared.class);
         } else {
-          replica.execute("stop slave");
+          replica.administer("stop slave");
           assertThatExceptionOfType(ParticipantException.class).isThrownBy(part::prepare);
         }
       }
@@ -214,18 +215,18 @@ class MariadbReplicaTest implements StoreUnderTest {
   }
 
   private void failOver() {
-    replica.execute("stop slave io_thread");
+    replica.administer("stop slave io_thread");
     await(
         "the replica has worked off what it received",
         () ->
             replica
                 .show("show slave status", "Exec_Master_Log_Pos")
                 .equals(replica.show("show slave status", "Read_Master_Log_Pos")));
-    connections = replica.pool("synod", 2);
+    connections = StoreDatabase.pool(replica, "synod", 2);
     assertThatExceptionOfType(StoreException.class)
         .isThrownBy(() -> MariadbStore.over(connections))
         .withMessageContaining("read_only=ON");
-    replica.execute("set global read_only = off");
+    replica.administer("set global read_only = off");
     store = MariadbStore.over(connections);
   }
 }

@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 class MariadbRestartTest implements RestartContract {
 
-  private static MariadbServer server;
+  private static MysqlServer server;
 
   @TempDir private Path scratch;
   private HikariDataSource connections;
@@ -27,7 +28,7 @@ class MariadbRestartTest implements RestartContract {
 
   @BeforeAll
   static void start() {
-    server = MariadbServer.start();
+    server = MysqlServer.mariadb();
   }
 
   @AfterAll
@@ -37,8 +38,8 @@ class MariadbRestartTest implements RestartContract {
 
   @BeforeEach
   void open() {
-    connections = server.pool("restart", 8);
-    server.empty("restart");
+    connections = StoreDatabase.pool(server, "restart", 8);
+    StoreDatabase.empty(server, "restart");
     store = MariadbStore.over(connections);
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.crash.SagaKillContract;
 import dev.synod.patterns.crash.SagaSite;
 import dev.synod.testing.RequiresTool;
@@ -12,11 +13,11 @@ class MariadbSagaProcessFaultTest implements SagaKillContract {
 
   @BeforeAll
   static void create() throws SQLException {
-    MariadbServer server = MariadbServer.shared();
+    MysqlServer server = MysqlServer.shared();
     for (String database :
         List.of(
             MariadbSagaWorker.COORDINATION, MariadbSagaWorker.WAREHOUSE, MariadbSagaWorker.BANK)) {
-      server.execute("create database if not exists " + database);
+      server.administer("create database if not exists " + database);
     }
     MariadbStore.createSchema(server.source(MariadbSagaWorker.COORDINATION));
   }
@@ -36,7 +37,7 @@ class MariadbSagaProcessFaultTest implements SagaKillContract {
 
   @Override
   public SagaSite site() {
-    MariadbServer.shared().empty(MariadbSagaWorker.COORDINATION);
-    return new Site(MariadbServer.shared().port());
+    StoreDatabase.empty(MysqlServer.shared(), MariadbSagaWorker.COORDINATION);
+    return new Site(MysqlServer.shared().port());
   }
 }

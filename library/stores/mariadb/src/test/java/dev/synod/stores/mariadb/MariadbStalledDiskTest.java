@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StalledCalls;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.idempotency.Idempotency;
@@ -50,8 +51,8 @@ class MariadbStalledDiskTest {
   @Nested
   class MariadbDefaults extends Configuration {
     @Override
-    MariadbServer start() {
-      return MariadbServer.start(NO_STATISTICS);
+    MysqlServer start() {
+      return MysqlServer.mariadb(NO_STATISTICS);
     }
 
     @Test
@@ -66,7 +67,7 @@ class MariadbStalledDiskTest {
     @Test
     @RequiresTool("strace")
     void patternsDoNotActOnAWriteThatTimedOut() throws Exception {
-      server.execute("use stall", StepGuard.DDL);
+      server.administer("use stall", StepGuard.DDL);
       MariadbStore timed = MariadbStore.over(pool, Schema.DEFAULT, Duration.ofMillis(500));
       AtomicInteger charges = new AtomicInteger();
       StalledCalls calls = new StalledCalls();
@@ -170,7 +171,7 @@ class MariadbStalledDiskTest {
     @Test
     void aUserWhoCannotWriteCanStillRead() throws SQLException {
       applied(claim("key", 1));
-      server.execute("create user reader", "grant select, execute on stall.* to reader");
+      server.administer("create user reader", "grant select, execute on stall.* to reader");
       String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/stall?user=reader";
 
       assertThat(MariadbStore.over(new MariaDbDataSource(url)).read("key")).isPresent();
@@ -211,14 +212,14 @@ class MariadbStalledDiskTest {
     @Test
     void readsContinueWhileTheServerIsReadOnly() throws SQLException {
       applied(claim("key", 1));
-      server.execute("create user shop", "grant all on stall.* to shop");
+      server.administer("create user shop", "grant all on stall.* to shop");
       String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/stall?user=shop";
       MariadbStore shop = MariadbStore.over(new MariaDbDataSource(url));
-      server.execute("set global read_only = on");
+      server.administer("set global read_only = on");
       try {
         assertThat(shop.read("key")).isPresent();
       } finally {
-        server.execute("set global read_only = off");
+        server.administer("set global read_only = off");
       }
     }
 
@@ -241,14 +242,14 @@ class MariadbStalledDiskTest {
   @Nested
   class MariadbWithABinaryLogForOtherDatabases extends Configuration {
     @Override
-    MariadbServer start() {
-      return MariadbServer.start(
+    MysqlServer start() {
+      return MysqlServer.mariadb(
           NO_STATISTICS, "--log-bin=binlog", "--sync-binlog=1", "--binlog-do-db=logged");
     }
 
     @Test
     void aDatabaseInTheBinaryLogNeedsNoFlush() {
-      try (HikariDataSource logged = server.pool("logged", 1)) {
+      try (HikariDataSource logged = StoreDatabase.pool(server, "logged", 1)) {
         MariadbStore.over(logged).apply(claim("key", 1));
         MariadbStore reader = MariadbStore.over(logged);
         long before = flushes();
@@ -264,15 +265,15 @@ class MariadbStalledDiskTest {
   @Tag("soak")
   class MariadbWithABinaryLog extends Configuration {
     @Override
-    MariadbServer start() {
-      return MariadbServer.start(NO_STATISTICS, "--log-bin=binlog", "--sync-binlog=1");
+    MysqlServer start() {
+      return MysqlServer.mariadb(NO_STATISTICS, "--log-bin=binlog", "--sync-binlog=1");
     }
   }
 
   @Nested
   class MysqlDefaults extends Configuration {
     @Override
-    MariadbServer start() {
+    MysqlServer start() {
       return mysql(NO_STATISTICS);
     }
 
@@ -296,23 +297,23 @@ class MariadbStalledDiskTest {
   @Tag("soak")
   class MysqlWithoutABinaryLog extends Configuration {
     @Override
-    MariadbServer start() {
+    MysqlServer start() {
       return mysql(NO_STATISTICS, "--skip-log-bin");
     }
   }
 
-  private static MariadbServer mysql(String... options) {
-    return MariadbServer.startMysql(options).orElseGet(() -> abort("MySQL is not installed"));
+  private static MysqlServer mysql(String... options) {
+    return MysqlServer.mysql(options).orElseGet(() -> abort("MySQL is not installed"));
   }
 
   @TestInstance(TestInstance.Lifecycle.PER_CLASS)
   abstract static class Configuration implements StalledDiskContract {
-    MariadbServer server;
+    MysqlServer server;
     HikariDataSource pool;
     MariadbStore store;
     CoordinationStore other;
 
-    abstract MariadbServer start();
+    abstract MysqlServer start();
 
     @BeforeAll
     void startServer() {
@@ -328,8 +329,8 @@ class MariadbStalledDiskTest {
 
     @BeforeEach
     void open() {
-      pool = server.pool("stall", STALLED_CALLS);
-      server.empty("stall");
+      pool = StoreDatabase.pool(server, "stall", STALLED_CALLS);
+      StoreDatabase.empty(server, "stall");
       store = MariadbStore.over(pool);
       other = MariadbStore.over(pool);
     }

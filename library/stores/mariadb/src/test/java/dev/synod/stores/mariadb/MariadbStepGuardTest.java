@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.saga.StepGuardContract;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
@@ -12,11 +13,11 @@ class MariadbStepGuardTest {
 
   @BeforeAll
   static void create() {
-    MariadbServer.shared().execute("create database if not exists steps");
+    MysqlServer.shared().administer("create database if not exists steps");
   }
 
   private static Connection connection(int isolation) throws SQLException {
-    Connection connection = MariadbServer.shared().source("steps").getConnection();
+    Connection connection = MysqlServer.shared().source("steps").getConnection();
     connection.setTransactionIsolation(isolation);
     return connection;
   }

@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
@@ -14,23 +15,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 @Scaled
 class MariadbStoreTest implements CoordinationStoreContract {
 
-  private final MariadbServer server;
+  private final MysqlServer server;
 
   private HikariDataSource connections;
   private MariadbStore store;
 
-  MariadbStoreTest(MariadbServer server) {
+  MariadbStoreTest(MysqlServer server) {
     this.server = server;
   }
 
   @BeforeEach
   void open() {
-    connections = server.pool("conformance", 20);
-    server.empty("conformance");
+    connections = StoreDatabase.pool(server, "conformance", 20);
+    StoreDatabase.empty(server, "conformance");
     store = MariadbStore.over(connections);
   }
 

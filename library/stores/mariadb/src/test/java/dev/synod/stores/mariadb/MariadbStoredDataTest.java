@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
@@ -35,9 +36,9 @@ class MariadbStoredDataTest {
 
   @BeforeEach
   void create() throws SQLException {
-    MariadbServer.shared()
-        .execute("drop database if exists " + DATABASE, "create database " + DATABASE);
-    connections = MariadbServer.shared().source(DATABASE);
+    MysqlServer.shared()
+        .administer("drop database if exists " + DATABASE, "create database " + DATABASE);
+    connections = MysqlServer.shared().source(DATABASE);
   }
 
   private void load(String dump) throws IOException, SQLException {

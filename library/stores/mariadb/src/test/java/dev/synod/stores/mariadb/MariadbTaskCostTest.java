@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
@@ -20,14 +21,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbTaskCostTest implements TaskStoreUnderTest {
   private static final int ROWS = Integer.getInteger("synod.tasks.rows", 8_192);
 
-  private final MariadbServer server;
+  private final MysqlServer server;
   private TaskDatabase database;
 
-  MariadbTaskCostTest(MariadbServer server) {
+  MariadbTaskCostTest(MysqlServer server) {
     this.server = server;
   }
 
@@ -39,7 +40,7 @@ class MariadbTaskCostTest implements TaskStoreUnderTest {
   @AfterEach
   void close() {
     database.close();
-    server.execute("truncate " + TaskDatabase.NAME + ".synod_task");
+    server.administer("truncate " + TaskDatabase.NAME + ".synod_task");
   }
 
   @Override
@@ -61,7 +62,7 @@ class MariadbTaskCostTest implements TaskStoreUnderTest {
             + " state, attempts, token, added_at, since, due_at, wake_at, note, payload_bytes from"
             + " synod_task where seq >= 1e9";
     String due = MariadbDialect.NOW;
-    server.execute(
+    server.administer(
         "use " + TaskDatabase.NAME,
         ("insert into synod_task (seq, queue, task_id, task_key, line_key, state, wake_at,"
                 + " added_at, since, due_at, note, payload_bytes) values"
@@ -71,7 +72,7 @@ class MariadbTaskCostTest implements TaskStoreUnderTest {
                 + " (1e9 + 3, '%1$s', 'done', 'key', null, 'COMPLETED', null, 0, 0, 0, '', 0)")
             .formatted(QUEUE, due, future));
     Stream.iterate(4, rows -> rows < ROWS, rows -> 2 * rows)
-        .forEach(rows -> server.execute("use " + TaskDatabase.NAME, copy.formatted(rows)));
+        .forEach(rows -> server.administer("use " + TaskDatabase.NAME, copy.formatted(rows)));
     long before = reads();
 
     var first = poll(1, LONG).claimed().getFirst().lease();

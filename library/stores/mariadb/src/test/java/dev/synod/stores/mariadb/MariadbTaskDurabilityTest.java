@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.TaskDurabilityContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
@@ -24,17 +25,16 @@ class MariadbTaskDurabilityTest implements TaskDurabilityContract {
   /** A stalled update of the statistics would block all readers. */
   private static final String QUIET = "--innodb-stats-persistent=0";
 
-  private final MariadbServer server;
+  private final MysqlServer server;
   private TaskDatabase database;
 
-  MariadbTaskDurabilityTest(MariadbServer server) {
+  MariadbTaskDurabilityTest(MysqlServer server) {
     this.server = server;
   }
 
-  static Stream<MariadbServer> servers() {
+  static Stream<MysqlServer> servers() {
     return Stream.concat(
-        Stream.of(MariadbServer.start(QUIET)),
-        MariadbServer.startMysql(QUIET, "--skip-log-bin").stream());
+        Stream.of(MysqlServer.mariadb(QUIET)), MysqlServer.mysql(QUIET, "--skip-log-bin").stream());
   }
 
   @BeforeEach

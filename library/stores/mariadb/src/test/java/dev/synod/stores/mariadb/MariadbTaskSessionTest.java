@@ -4,6 +4,7 @@ import static java.sql.Connection.TRANSACTION_REPEATABLE_READ;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.NewTask;
@@ -27,12 +28,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** InnoDB's locks and snapshots at REPEATABLE READ, through a pool with unusual settings. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbTaskSessionTest implements TaskStoreUnderTest {
-  private final MariadbServer server;
+  private final MysqlServer server;
   private TaskDatabase database;
 
-  MariadbTaskSessionTest(MariadbServer server) {
+  MariadbTaskSessionTest(MysqlServer server) {
     this.server = server;
   }
 

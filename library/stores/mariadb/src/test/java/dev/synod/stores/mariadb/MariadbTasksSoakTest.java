@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.TaskWorkerContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.testing.RequiresTool;
@@ -18,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("soak")
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbTasksSoakTest implements TaskWorkerContract {
-  private final MariadbServer server;
+  private final MysqlServer server;
   private TaskDatabase database;
   private String deadlockBefore;
 
-  MariadbTasksSoakTest(MariadbServer server) {
+  MariadbTasksSoakTest(MysqlServer server) {
     this.server = server;
   }
 

@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
@@ -21,12 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MariadbServer#ofEachDistribution")
+@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
 class MariadbTasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
-  private final MariadbServer server;
+  private final MysqlServer server;
   private TaskDatabase database;
 
-  MariadbTasksTest(MariadbServer server) {
+  MariadbTasksTest(MysqlServer server) {
     this.server = server;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
@@ -21,24 +22,24 @@ class MysqlReplicaTest implements StoreUnderTest {
 
   private static final String[] GTIDS = {"--gtid-mode=on", "--enforce-gtid-consistency=on"};
 
-  private MariadbServer source;
-  private MariadbServer replica;
+  private MysqlServer source;
+  private MysqlServer replica;
   private HikariDataSource connections;
   private MariadbStore store;
 
   @BeforeEach
   void start() {
-    Optional<MariadbServer> started =
-        MariadbServer.startMysql(
+    Optional<MysqlServer> started =
+        MysqlServer.mysql(
             "--server-id=1", GTIDS[0], GTIDS[1], "--plugin-load-add=semisync_source.so");
     assumeTrue(started.isPresent(), "MySQL is not installed");
     source = started.get();
     replica =
-        MariadbServer.startMysql(
+        MysqlServer.mysql(
                 "--server-id=2", GTIDS[0], GTIDS[1], "--plugin-load-add=semisync_replica.so")
             .orElseThrow();
-    connections = source.pool(source.port(), "synod", 1, "socketTimeout=1000");
-    replica.execute(
+    connections = StoreDatabase.pool(source, source.port(), "synod", 1, "socketTimeout=1000");
+    replica.administer(
         "set global rpl_semi_sync_replica_enabled = on",
         "change replication source to source_host = '127.0.0.1', source_port = "
             + source.port()
@@ -55,7 +56,7 @@ class MysqlReplicaTest implements StoreUnderTest {
   }
 
   private void waitForReplica() {
-    source.execute(
+    source.administer(
         "set global rpl_semi_sync_source_timeout = 4294967295",
         "set global rpl_semi_sync_source_enabled = on");
   }
@@ -80,7 +81,7 @@ class MysqlReplicaTest implements StoreUnderTest {
   @Test
   void whatIsSeenAfterACrashIsUnknownUntilAReplicaHasIt() {
     applied(claim("before", 1));
-    replica.execute("stop replica");
+    replica.administer("stop replica");
     assertThat(store.apply(claim("key", 1))).isInstanceOf(Result.Unknown.class);
 
     source.killAndRestart();
@@ -89,7 +90,7 @@ class MysqlReplicaTest implements StoreUnderTest {
     assertThat(store.apply(claim("key", 2))).isInstanceOf(Result.Unknown.class);
     assertThatExceptionOfType(StoreException.class).isThrownBy(() -> store.read("key"));
 
-    replica.execute("start replica");
+    replica.administer("start replica");
     await("a replica has it", () -> store.apply(claim("key", 1)) instanceof Result.Applied);
     assertThat(store.read("key")).isPresent();
   }

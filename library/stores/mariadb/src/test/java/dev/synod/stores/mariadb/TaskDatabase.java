@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,13 +13,13 @@ import java.util.function.Consumer;
 record TaskDatabase(HikariDataSource pool, MariadbTasks store) implements AutoCloseable {
   static final String NAME = "tasks";
 
-  static TaskDatabase open(MariadbServer server) throws SQLException {
+  static TaskDatabase open(MysqlServer server) throws SQLException {
     return open(server, config -> {});
   }
 
-  static TaskDatabase open(MariadbServer server, Consumer<HikariConfig> settings)
+  static TaskDatabase open(MysqlServer server, Consumer<HikariConfig> settings)
       throws SQLException {
-    server.execute(
+    server.administer(
         "create database if not exists " + NAME,
         "create table if not exists " + NAME + ".effect (id int primary key auto_increment)");
     HikariConfig config = new HikariConfig();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.commit.Branch;
 import dev.synod.patterns.commit.CommitException;
 import dev.synod.patterns.commit.CommitException.Outcome;
@@ -51,14 +52,14 @@ class PostgresCommitTest implements TransferContract<Connection> {
 
   private static final List<String> NAMES = List.of("orders", "stock");
   private static final Map<String, HikariDataSource> POOLS = new TreeMap<>();
-  private static PostgresEngine engine;
+  private static PostgresServer engine;
 
   private PostgresStore store;
 
   @BeforeAll
   static void start() {
-    engine = PostgresEngine.start(Map.of("max_prepared_transactions", "20"));
-    NAMES.forEach(name -> PostgresEngine.execute(engine.dataSource(), "create database " + name));
+    engine = StoreDatabase.start("max_prepared_transactions=20");
+    NAMES.forEach(name -> StoreDatabase.execute(engine.dataSource(), "create database " + name));
     POOLS.put("postgres", SharedEngine.pool(engine.dataSource()));
     for (String name : NAMES) {
       PGSimpleDataSource database = engine.dataSource();
@@ -75,12 +76,12 @@ class PostgresCommitTest implements TransferContract<Connection> {
   }
 
   private static void execute(String database, String sql) {
-    PostgresEngine.execute(POOLS.get(database), sql);
+    StoreDatabase.execute(POOLS.get(database), sql);
   }
 
   @BeforeEach
   void open() {
-    engine.clear();
+    StoreDatabase.clear(engine);
     NAMES.forEach(
         name -> execute(name, "truncate account; insert into account values (" + TOTAL / 2 + ")"));
     store = PostgresStore.over(POOLS.get("postgres"), PostgresOptions.DEFAULT);

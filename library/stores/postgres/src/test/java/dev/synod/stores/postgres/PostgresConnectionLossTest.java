@@ -1,6 +1,7 @@
 package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -11,13 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 class PostgresConnectionLossTest implements ConnectionLossContract {
 
   private final FaultyProxy proxy = FaultyProxy.to(SharedEngine.engine().port());
-  private final HikariDataSource pool = SharedEngine.pool(PostgresEngine.dataSource(proxy.port()));
+  private final HikariDataSource pool = SharedEngine.pool(PostgresServer.dataSource(proxy.port()));
   private final PostgresStore store =
       PostgresStore.over(pool, new PostgresOptions(Duration.ofSeconds(1), false));
 
   @BeforeEach
   void clear() {
-    SharedEngine.engine().clear();
+    StoreDatabase.clear(SharedEngine.engine());
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static dev.synod.patterns.conformance.StoreUnderTest.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -16,7 +17,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +36,7 @@ class PostgresCostTest implements StoreUnderTest {
       "select count(*) from pg_stat_activity"
           + " where backend_type = 'client backend' and pid <> pg_backend_pid()";
 
-  private static PostgresEngine engine;
+  private static PostgresServer engine;
   private OneConnection connection;
   private DataSource connections;
   private PostgresStore store;
@@ -44,12 +44,8 @@ class PostgresCostTest implements StoreUnderTest {
   @BeforeAll
   static void start() {
     engine =
-        PostgresEngine.start(
-            Map.of(
-                "autovacuum", "off",
-                "wal_level", "minimal",
-                "max_wal_senders", "0",
-                "checkpoint_timeout", "1h"));
+        StoreDatabase.start(
+            "autovacuum=off", "wal_level=minimal", "max_wal_senders=0", "checkpoint_timeout=1h");
   }
 
   @AfterAll
@@ -62,7 +58,7 @@ class PostgresCostTest implements StoreUnderTest {
     connection = new OneConnection(engine.dataSource());
     connections = connection.dataSource();
     store = PostgresStore.over(connections, PostgresOptions.DEFAULT);
-    engine.clear();
+    StoreDatabase.clear(engine);
     // A session is counted when it ends, before it is gone from this view.
     await("the other sessions are gone", () -> ask(OTHERS).equals("0"));
   }

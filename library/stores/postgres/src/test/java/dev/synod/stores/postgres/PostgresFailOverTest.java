@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.commit.Branch;
 import dev.synod.patterns.commit.Decision;
 import dev.synod.patterns.commit.JdbcParticipant;
@@ -26,7 +27,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -39,8 +39,7 @@ class PostgresFailOverTest implements StoreUnderTest {
 
   private static final PostgresOptions PATIENT = new PostgresOptions(Duration.ofMinutes(1), false);
 
-  private final PostgresEngine engine =
-      PostgresEngine.start(Map.of("max_prepared_transactions", "2"));
+  private final PostgresServer engine = StoreDatabase.start("max_prepared_transactions=2");
   private final HikariDataSource pool = SharedEngine.pool(engine.dataSource());
   private final PostgresStore store = PostgresStore.over(pool, PATIENT);
 
@@ -98,8 +97,8 @@ class PostgresFailOverTest implements StoreUnderTest {
   }
 
   private void waitForAMissingStandby() {
-    PostgresEngine.execute(pool, "alter system set synchronous_standby_names = 'missing'");
-    PostgresEngine.execute(pool, "select pg_reload_conf()");
+    StoreDatabase.execute(pool, "alter system set synchronous_standby_names = 'missing'");
+    StoreDatabase.execute(pool, "select pg_reload_conf()");
     await(
         "the setting is read",
         () ->
@@ -159,7 +158,7 @@ class PostgresFailOverTest implements StoreUnderTest {
   @Test
   void aPartOfATransactionIsNoVoteBeforeTheStandbyHasIt() throws SQLException {
     JdbcParticipant database = new JdbcParticipant("database", pool::getConnection);
-    PostgresEngine.execute(pool, "create table account (balance int)");
+    StoreDatabase.execute(pool, "create table account (balance int)");
     waitForAMissingStandby();
 
     TransactionId prepared = new TransactionId(nonce(1), nonce(1));

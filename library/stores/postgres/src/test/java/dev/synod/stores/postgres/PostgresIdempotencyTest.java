@@ -14,8 +14,8 @@ class PostgresIdempotencyTest implements SameTransactionContract {
 
   @BeforeEach
   void open() {
-    SharedEngine.engine().clear();
-    PostgresEngine.execute(
+    StoreDatabase.clear(SharedEngine.engine());
+    StoreDatabase.execute(
         SharedEngine.pool(),
         "create table if not exists effect (request varchar(64) not null); truncate effect");
   }

@@ -41,7 +41,7 @@ class PostgresJoinedTest implements StoreUnderTest {
 
   @BeforeEach
   void open() throws SQLException {
-    SharedEngine.engine().clear();
+    StoreDatabase.clear(SharedEngine.engine());
     connection = SharedEngine.engine().dataSource().getConnection();
     execute("create table if not exists orders (id int primary key); truncate orders");
     connection.setAutoCommit(false);

@@ -80,12 +80,12 @@ class PostgresMigrationTest {
 
   @BeforeAll
   static void createRole() {
-    PostgresEngine.execute(SharedEngine.engine().dataSource(), "create role " + USER + " login");
+    StoreDatabase.execute(SharedEngine.engine().dataSource(), "create role " + USER + " login");
   }
 
   static PGSimpleDataSource newDatabase(String name) {
     PGSimpleDataSource database = SharedEngine.engine().dataSource();
-    PostgresEngine.execute(database, "create database " + name);
+    StoreDatabase.execute(database, "create database " + name);
     database.setDatabaseName(name);
     return database;
   }
@@ -94,7 +94,7 @@ class PostgresMigrationTest {
   @ValueSource(strings = {"flyway", "liquibase"})
   void aRestrictedRoleWorksInAMigratedSchema(String tool) throws Exception {
     PGSimpleDataSource database = newDatabase(tool);
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database,
         "create schema app; alter default privileges revoke execute on functions from public");
     migrate(
@@ -130,7 +130,7 @@ class PostgresMigrationTest {
             .filter(sql -> sql.startsWith("create index"))
             .findFirst()
             .orElseThrow();
-    PostgresEngine.execute(database, "drop index " + index.split("\\s+")[5]);
+    StoreDatabase.execute(database, "drop index " + index.split("\\s+")[5]);
     try (Connection open = database.getConnection()) {
       join(PostgresStore.over(database, PostgresOptions.DEFAULT), open).apply(claim("a"));
 
@@ -145,7 +145,7 @@ class PostgresMigrationTest {
   @Test
   void anOutdatedFunctionIsReplaced() throws SQLException {
     PGSimpleDataSource database = newDatabase("old_function");
-    PostgresEngine.execute(database, PostgresSchema.script().replace("is a standby", "is old"));
+    StoreDatabase.execute(database, PostgresSchema.script().replace("is a standby", "is old"));
 
     assertThat(pending(database)).singleElement().asString().contains("synod_standby");
     PostgresSchema.create(database);
@@ -159,7 +159,7 @@ class PostgresMigrationTest {
       PostgresSchema.create(database, schema);
       use(PostgresStore.over(database, PostgresOptions.DEFAULT, schema), database);
     }
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database, "create schema plain; set search_path = plain;" + PostgresSchema.script());
 
     Schema plain = Schema.named("plain");

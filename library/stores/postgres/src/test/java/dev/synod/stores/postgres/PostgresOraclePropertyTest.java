@@ -23,10 +23,10 @@ class PostgresOraclePropertyTest implements OracleContract {
 
   @BeforeEach
   void open() {
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         connections, "drop schema if exists oracle cascade; create schema oracle");
     PostgresSchema.create(connections);
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         connections,
         "create table oracle_clock (micros bigint); insert into oracle_clock values (0);"
             + " create or replace function synod_now() returns bigint language sql volatile"
@@ -42,7 +42,7 @@ class PostgresOraclePropertyTest implements OracleContract {
 
   @Override
   public void setClock(long micros) {
-    PostgresEngine.execute(pool, "update oracle_clock set micros = " + micros);
+    StoreDatabase.execute(pool, "update oracle_clock set micros = " + micros);
   }
 
   @Override

@@ -1,17 +1,17 @@
 package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 
 class PostgresRestartTest implements RestartContract, StalledDiskContract {
 
-  private final PostgresEngine engine = PostgresEngine.start(Map.of());
+  private final PostgresServer engine = StoreDatabase.start();
   private final HikariDataSource pool = SharedEngine.pool(engine.dataSource());
   private final PostgresStore store = PostgresStore.over(pool, PostgresOptions.DEFAULT);
 

@@ -10,7 +10,7 @@ class PostgresSagaProcessFaultTest implements SagaKillContract {
   @BeforeAll
   static void create() {
     for (String database : List.of(PostgresSagaWorker.WAREHOUSE, PostgresSagaWorker.BANK)) {
-      PostgresEngine.execute(SharedEngine.engine().dataSource(), "create database " + database);
+      StoreDatabase.execute(SharedEngine.engine().dataSource(), "create database " + database);
     }
   }
 
@@ -29,7 +29,7 @@ class PostgresSagaProcessFaultTest implements SagaKillContract {
 
   @Override
   public SagaSite site() {
-    SharedEngine.engine().clear();
+    StoreDatabase.clear(SharedEngine.engine());
     return new Site(SharedEngine.engine().port());
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.SagaSite;
 import dev.synod.patterns.crash.SagaWorker;
 import dev.synod.patterns.crash.WorkerDatabase;
@@ -44,7 +45,7 @@ public final class PostgresSagaWorker {
   }
 
   private static HikariDataSource pool(int port, String database) {
-    PGSimpleDataSource connections = PostgresEngine.dataSource(port);
+    PGSimpleDataSource connections = PostgresServer.dataSource(port);
     connections.setDatabaseName(database);
     HikariConfig config = new HikariConfig();
     config.setDataSource(connections);

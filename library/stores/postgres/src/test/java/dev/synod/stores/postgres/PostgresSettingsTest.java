@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
@@ -12,7 +13,6 @@ import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +49,7 @@ class PostgresSettingsTest {
 
   @Test
   void aLogWithoutWholePagesDoesNotSurviveTheLossOfPower() {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of("full_page_writes", "off"));
+    try (PostgresServer engine = StoreDatabase.start("full_page_writes=off");
         PostgresStore torn = PostgresStore.over(engine.dataSource(), PostgresOptions.DEFAULT)) {
       assertThat(torn.capabilities().durability()).isEqualTo(Durability.PROCESS_CRASH);
     }
@@ -115,8 +115,8 @@ class PostgresSettingsTest {
   /** All three have a row in {@code pg_stat_replication}. */
   @Test
   void aStandbyMayTakeOverAndASubscriberOrABackupMayNot() throws SQLException {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of("wal_level", "logical"))) {
-      PostgresEngine.execute(engine.dataSource(), "create publication changes for all tables");
+    try (PostgresServer engine = StoreDatabase.start("wal_level=logical")) {
+      StoreDatabase.execute(engine.dataSource(), "create publication changes for all tables");
       assertThat(replicationWhile(engine, "subscriber", PostgresSettingsTest::subscribe))
           .isEqualTo(Replication.SINGLE_NODE);
       assertThat(replicationWhile(engine, "pg_basebackup", PostgresSettingsTest::follow))
@@ -130,12 +130,11 @@ class PostgresSettingsTest {
   @Test
   void commitsThatOnlyAReaderOfTheWalConfirmsMayBeLostInAFailover() throws SQLException {
     // Only the role app waits for a confirmation, which no client here ever sends.
-    Map<String, String> settings =
-        Map.of("synchronous_standby_names", "pg_receivewal", "synchronous_commit", "local");
-    try (PostgresEngine engine = PostgresEngine.start(settings);
+    String[] settings = {"synchronous_standby_names=pg_receivewal", "synchronous_commit=local"};
+    try (PostgresServer engine = StoreDatabase.start(settings);
         Connection reader = streaming(engine, "pg_receivewal");
         Connection standby = streaming(engine, "walreceiver")) {
-      PostgresEngine.execute(
+      StoreDatabase.execute(
           engine.dataSource(),
           "create role app login; grant select on synod_floor to app;"
               + " alter role app set synchronous_commit = on");
@@ -157,7 +156,7 @@ class PostgresSettingsTest {
     PGReplicationStream start(PGReplicationConnection server) throws SQLException;
   }
 
-  private static Connection streaming(PostgresEngine engine, String name) throws SQLException {
+  private static Connection streaming(PostgresServer engine, String name) throws SQLException {
     PGSimpleDataSource streaming = engine.dataSource();
     streaming.setReplication("database");
     streaming.setPreferQueryMode(PreferQueryMode.SIMPLE);
@@ -166,7 +165,7 @@ class PostgresSettingsTest {
     return streaming.getConnection();
   }
 
-  private static Replication replicationWhile(PostgresEngine engine, String name, Streaming begin)
+  private static Replication replicationWhile(PostgresServer engine, String name, Streaming begin)
       throws SQLException {
     try (Connection connection = streaming(engine, name);
         PGReplicationStream stream =
@@ -210,7 +209,7 @@ class PostgresSettingsTest {
 
   @Test
   void aDatabaseWithoutTheSchemaIsRefused() {
-    PostgresEngine.execute(SharedEngine.pool(), "create schema if not exists nothing");
+    StoreDatabase.execute(SharedEngine.pool(), "create schema if not exists nothing");
     connections.setCurrentSchema("nothing");
 
     assertThatExceptionOfType(StoreException.class)

@@ -3,6 +3,7 @@ package dev.synod.stores.postgres;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.ShopOperations;
 import dev.synod.patterns.crash.ShopWorker;
 import java.io.IOException;
@@ -21,36 +22,36 @@ final class PostgresShop implements ShopOperations {
 
   private static final String USER = "shop";
 
-  private final PostgresEngine engine;
+  private final PostgresServer engine;
   private final Path password;
   private int passwords;
 
-  private PostgresShop(PostgresEngine engine, Path password) {
+  private PostgresShop(PostgresServer engine, Path password) {
     this.engine = engine;
     this.password = password;
   }
 
   /** Makes the databases and the user of the workers. */
-  static PostgresShop create(PostgresEngine engine, Path password)
+  static PostgresShop create(PostgresServer engine, Path password)
       throws SQLException, IOException {
     for (String database : List.of(PostgresSagaWorker.WAREHOUSE, PostgresSagaWorker.BANK)) {
-      PostgresEngine.execute(engine.dataSource(), "create database " + database);
+      StoreDatabase.execute(engine.dataSource(), "create database " + database);
     }
-    PostgresEngine.execute(engine.dataSource(), "create role shop login superuser");
+    StoreDatabase.execute(engine.dataSource(), "create role shop login superuser");
     Files.writeString(
         hbaFile(engine),
         """
         host all shop 127.0.0.1/32 scram-sha-256
         host all postgres 127.0.0.1/32 trust
         """);
-    PostgresEngine.execute(engine.dataSource(), "select pg_reload_conf()");
+    StoreDatabase.execute(engine.dataSource(), "select pg_reload_conf()");
     PostgresShop shop = new PostgresShop(engine, password);
     shop.changePassword();
     shop.publishPassword();
     return shop;
   }
 
-  private static Path hbaFile(PostgresEngine engine) throws SQLException {
+  private static Path hbaFile(PostgresServer engine) throws SQLException {
     try (Connection connection = engine.dataSource().getConnection();
         Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("show hba_file")) {
@@ -71,7 +72,7 @@ final class PostgresShop implements ShopOperations {
   }
 
   private static HikariDataSource pool(int port, String database, Path password) {
-    PGSimpleDataSource connections = PostgresEngine.dataSource(port);
+    PGSimpleDataSource connections = PostgresServer.dataSource(port);
     connections.setDatabaseName(database);
     HikariConfig config = new HikariConfig();
     config.setDataSource(connections);
@@ -104,7 +105,7 @@ final class PostgresShop implements ShopOperations {
   @Override
   public void changePassword() {
     passwords++;
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         engine.dataSource(), "alter role shop password 'secret %d'".formatted(passwords));
     if (passwords % 2 == 0) {
       endConnections("usename = 'shop'");
@@ -123,14 +124,14 @@ final class PostgresShop implements ShopOperations {
 
   @Override
   public void openBank(boolean open) {
-    PostgresEngine.execute(engine.dataSource(), "alter database bank allow_connections " + open);
+    StoreDatabase.execute(engine.dataSource(), "alter database bank allow_connections " + open);
     if (!open) {
       endConnections("datname = 'bank'");
     }
   }
 
   private void endConnections(String which) {
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         engine.dataSource(),
         "select pg_terminate_backend(pid) from pg_stat_activity where " + which);
   }

@@ -1,16 +1,16 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.ShopOperations;
 import dev.synod.patterns.crash.ShopSoakContract;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 class PostgresShopSoakTest implements ShopSoakContract {
 
   @TempDir private Path folder;
-  private final PostgresEngine engine = PostgresEngine.start(Map.of());
+  private final PostgresServer engine = StoreDatabase.start();
 
   @AfterEach
   void stop() {

@@ -13,7 +13,7 @@ class PostgresStoreTest implements CoordinationStoreContract {
 
   @BeforeEach
   void clear() {
-    SharedEngine.engine().clear();
+    StoreDatabase.clear(SharedEngine.engine());
   }
 
   @AfterEach

@@ -32,13 +32,13 @@ class PostgresStoredDataTest {
 
   @BeforeEach
   void create() {
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         connections, "drop schema if exists %1$s cascade; create schema %1$s".formatted(SCHEMA));
     connections.setCurrentSchema(SCHEMA);
   }
 
   private void load(String dump) throws IOException {
-    PostgresEngine.execute(connections, read(dump));
+    StoreDatabase.execute(connections, read(dump));
   }
 
   private static String read(String dump) throws IOException {
@@ -171,7 +171,7 @@ class PostgresStoredDataTest {
         Connection connection = connections.getConnection()) {
       StoredTasks.write(store, tasks);
       StoredData.moveToTheFuture(connection);
-      PostgresEngine.execute(
+      StoreDatabase.execute(
           connections,
           """
           update synod_task set due_at = '2200-01-01Z' where due_at > now() + interval '1 hour';

@@ -1,5 +1,6 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.TaskDurabilityContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
@@ -7,14 +8,13 @@ import dev.synod.testing.DiskStall;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** PostgreSQL shows a commit before it is durable if its session has asked for that. */
 @RequiresTool("strace")
 class PostgresTaskDurabilityTest implements TaskDurabilityContract {
-  private final PostgresEngine engine = PostgresEngine.start(Map.of());
+  private final PostgresServer engine = StoreDatabase.start();
   private final PostgresTasks store = open("on");
   private final PostgresTasks asynchronous = open("off");
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
@@ -24,7 +25,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -162,7 +162,7 @@ class PostgresTaskEnvironmentTest {
 
         claimable.acquire();
         assertThat(poll(worker, "notified", 9).claimed()).hasSize(1);
-        PostgresEngine.execute(
+        StoreDatabase.execute(
             SharedEngine.pool(),
             "select pg_terminate_backend(pid) from pg_stat_activity"
                 + " where query = 'listen \"synod_task\"'");
@@ -197,7 +197,7 @@ class PostgresTaskEnvironmentTest {
 
   @Test
   void aPreparedTaskAndTheOrderOfTokensSurviveACrash() throws Exception {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of("max_prepared_transactions", "1"))) {
+    try (PostgresServer engine = StoreDatabase.start("max_prepared_transactions=1")) {
       DataSource database = engine.dataSource();
       PostgresTaskSchema.create(database);
       try (PostgresTasks store = PostgresTasks.over(database)) {
@@ -212,7 +212,7 @@ class PostgresTaskEnvironmentTest {
         engine.killAndRestart();
 
         assertThat(poll(store, "crash", 9).claimed()).isEmpty();
-        PostgresEngine.execute(database, "commit prepared 'order'");
+        StoreDatabase.execute(database, "commit prepared 'order'");
         TaskLease prepared = poll(store, "crash", 9).claimed().getFirst().lease();
         assertThat(prepared.id()).isEqualTo("prepared");
         assertThat(prepared.token()).isGreaterThan(token);

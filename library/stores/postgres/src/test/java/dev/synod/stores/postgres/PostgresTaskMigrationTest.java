@@ -88,7 +88,7 @@ class PostgresTaskMigrationTest {
   void aRestrictedRoleWorksInAMigratedSchema(String tool) throws Exception {
     PGSimpleDataSource database = newDatabase("tasks_" + tool);
     String user = "tasks_" + tool;
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database,
         "create role %s login; create schema app;".formatted(user)
             + " alter default privileges revoke execute on functions from public");
@@ -116,7 +116,7 @@ class PostgresTaskMigrationTest {
     PGSimpleDataSource database = newDatabase("tasks_missing");
     assertPermanent(() -> PostgresTasks.over(database), "PostgresTaskSchema.create");
 
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database, "create schema plain; set search_path = plain;" + PostgresTaskSchema.script());
     Schema plain = Schema.named("plain");
     assertPermanent(() -> PostgresTasks.over(database, plain), "R__synod_tasks.sql");
@@ -124,7 +124,7 @@ class PostgresTaskMigrationTest {
     exercise(database, plain);
 
     PostgresTaskSchema.create(database);
-    PostgresEngine.execute(database, "create role tasks_stranger login");
+    StoreDatabase.execute(database, "create role tasks_stranger login");
     database.setUser("tasks_stranger");
     try (PostgresTasks store = PostgresTasks.over(database)) {
       assertPermanent(store::queues, "permission denied for table synod_task");
@@ -160,7 +160,7 @@ class PostgresTaskMigrationTest {
   @Test
   void idsNeedNotBeRepresentableInTheEncodingOfTheDatabase() throws Exception {
     PGSimpleDataSource database = SharedEngine.engine().dataSource();
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database, "create database tasks_latin encoding 'LATIN1' locale 'C' template template0");
     database.setDatabaseName("tasks_latin");
     PostgresTaskSchema.create(database);
@@ -199,7 +199,7 @@ class PostgresTaskMigrationTest {
       throws Exception {
     PGSimpleDataSource database = newDatabase("tasks_upgrade");
     flyway(database, releasedIn(directory));
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         database,
         "create role tasks_upgrade login; grant select, insert, update, delete on all tables in"
             + " schema public to tasks_upgrade");

@@ -33,7 +33,7 @@ class PostgresTaskPlanTest {
     try (HikariDataSource pool = SharedEngine.pool(SharedEngine.engine().dataSource(), 1)) {
       DataSource owner = SCHEMA.qualifying(pool);
       PostgresTaskSchema.create(pool, SCHEMA);
-      PostgresEngine.execute(
+      StoreDatabase.execute(
           owner,
           "truncate synod_task; alter table synod_task set (autovacuum_enabled = off);"
               + " analyze synod_task");
@@ -54,7 +54,7 @@ class PostgresTaskPlanTest {
 
   /** Adds delayed tasks with keys, and tasks that finished too recently for the cleanup. */
   private static void fill(DataSource owner, int rows) {
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         owner,
         """
         insert into synod_task (added_at, ready_at, due_at, attempts, state, turn, listed, queue, id,

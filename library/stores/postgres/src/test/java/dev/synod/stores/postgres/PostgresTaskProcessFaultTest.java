@@ -3,6 +3,7 @@ package dev.synod.stores.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.QueueStatistics;
@@ -58,7 +59,7 @@ class PostgresTaskProcessFaultTest {
 
   private static HikariDataSource pool(int port, int size) {
     HikariDataSource pool = new HikariDataSource();
-    pool.setDataSource(PostgresEngine.dataSource(port));
+    pool.setDataSource(PostgresServer.dataSource(port));
     pool.setMaximumPoolSize(size);
     pool.setConnectionTimeout(5_000);
     return pool;

@@ -3,6 +3,7 @@ package dev.synod.stores.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskLease;
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
@@ -75,8 +75,8 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
 
   @Test
   void tokensRiseAfterThePromotionOfALaggingStandby() throws Exception {
-    try (PostgresEngine primary = PostgresEngine.start(Map.of());
-        PostgresEngine standby = primary.standby()) {
+    try (PostgresServer primary = StoreDatabase.start();
+        PostgresServer standby = primary.standby("standby")) {
       open(primary.dataSource());
       createAsReleased(application);
       add(task("a", "key"), task("b", "key"));
@@ -86,8 +86,8 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
       await(
           "the standby has the claim",
           () -> number(replica, "select pg_last_wal_replay_lsn() - '0/0'") >= written);
-      PostgresEngine.execute(replica, "alter system reset primary_conninfo");
-      PostgresEngine.execute(replica, "select pg_reload_conf()");
+      StoreDatabase.execute(replica, "alter system reset primary_conninfo");
+      StoreDatabase.execute(replica, "select pg_reload_conf()");
       await(
           "the standby lags",
           () -> number(application, "select count(*) from pg_stat_replication") == 0);
@@ -98,7 +98,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
       finish(first);
       TaskLease forgotten = claimOnly("b");
 
-      primary.kill();
+      primary.program().kill();
       standby.promote();
       application.setPortNumbers(new int[] {standby.port()});
 
@@ -113,7 +113,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
     open(PostgresMigrationTest.newDatabase("sequence_live"));
     add(task("first"));
     claimOnly("first");
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         SharedEngine.pool(), "create database sequence_backup template sequence_live");
     long forgotten = runMany();
 
@@ -148,7 +148,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
     switchTo(target);
 
     // An instance of commit 43871858 makes only this call.
-    PostgresEngine.execute(target, "select synod_task_add('orders', 'later', 'key', '', 0)");
+    StoreDatabase.execute(target, "select synod_task_add('orders', 'later', 'key', '', 0)");
     add(task("last", "key"));
     for (String id : List.of("earlier", "later", "last")) {
       TaskLease lease = claimOnly(id);
@@ -160,7 +160,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
   private static PGSimpleDataSource released(String name, String grants) {
     PGSimpleDataSource database = PostgresMigrationTest.newDatabase(name);
     createAsReleased(database);
-    PostgresEngine.execute(database, grants);
+    StoreDatabase.execute(database, grants);
     return database;
   }
 
@@ -187,7 +187,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
     try (TaskStore listing = PostgresTasks.forListing(application, Schema.DEFAULT)) {
       assertThat(listing.find(QUEUE, "later")).isEmpty();
     }
-    PostgresEngine.execute(target, message.substring(message.indexOf("select setval")));
+    StoreDatabase.execute(target, message.substring(message.indexOf("select setval")));
     add(task("later", "key"));
     assertThat(claimOnly("earlier").token()).isGreaterThan(token);
   }
@@ -207,11 +207,11 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
 
     database.setUser("postgres");
     assertThat(logOfOpening(database)).doesNotContain("fencing tokens");
-    PostgresEngine.execute(database, "drop trigger synod_task_advance_token on synod_task");
+    StoreDatabase.execute(database, "drop trigger synod_task_advance_token on synod_task");
     assertThat(logOfOpening(database)).doesNotContain("fencing tokens");
-    PostgresEngine.execute(database, "alter table synod_task disable trigger user");
+    StoreDatabase.execute(database, "alter table synod_task disable trigger user");
     assertThat(logOfOpening(database)).contains("fencing tokens");
-    PostgresEngine.execute(database, PostgresTaskSchema.script());
+    StoreDatabase.execute(database, PostgresTaskSchema.script());
     assertThat(logOfOpening(database)).doesNotContain("fencing tokens");
   }
 

@@ -4,6 +4,7 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
@@ -24,14 +25,14 @@ class PostgresWatchTest implements StoreUnderTest {
       new PostgresOptions(Duration.ofSeconds(1), false).withNotifications();
 
   private final FaultyProxy proxy = FaultyProxy.to(SharedEngine.engine().port());
-  private final HikariDataSource pool = SharedEngine.pool(PostgresEngine.dataSource(proxy.port()));
+  private final HikariDataSource pool = SharedEngine.pool(PostgresServer.dataSource(proxy.port()));
   private final PostgresStore store = PostgresStore.over(pool, OPTIONS);
   private final Queue<String> hints = new ConcurrentLinkedQueue<>();
   private long nonces;
 
   @BeforeEach
   void clear() {
-    SharedEngine.engine().clear();
+    StoreDatabase.clear(SharedEngine.engine());
   }
 
   @AfterEach
@@ -85,7 +86,7 @@ class PostgresWatchTest implements StoreUnderTest {
   @Test
   void whatOthersNotifyIsNoHint() {
     try (Watch.Subscription subscription = store.watch().orElseThrow().watch("", hints::add)) {
-      PostgresEngine.execute(SharedEngine.pool(), "notify synod_entry, 'from another'");
+      StoreDatabase.execute(SharedEngine.pool(), "notify synod_entry, 'from another'");
 
       awaitHintOfClaims();
       assertThat(hints).allMatch(key -> key.startsWith("key "));
@@ -95,8 +96,8 @@ class PostgresWatchTest implements StoreUnderTest {
   @Test
   void aDatabaseInAnotherEncodingHintsOfEveryKey() {
     PGSimpleDataSource latin = SharedEngine.engine().dataSource();
-    PostgresEngine.execute(latin, "drop database if exists latin");
-    PostgresEngine.execute(
+    StoreDatabase.execute(latin, "drop database if exists latin");
+    StoreDatabase.execute(
         latin, "create database latin encoding 'LATIN1' locale 'C' template template0");
     latin.setDatabaseName("latin");
     PostgresSchema.create(latin);

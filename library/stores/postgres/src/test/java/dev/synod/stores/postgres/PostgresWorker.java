@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.Worker;
 import dev.synod.patterns.crash.WorkerDatabase;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class PostgresWorker {
 
   static WorkerDatabase open(int port) {
     HikariConfig config = new HikariConfig();
-    config.setDataSource(PostgresEngine.dataSource(port));
+    config.setDataSource(PostgresServer.dataSource(port));
     config.setMaximumPoolSize(4);
     config.setMinimumIdle(1);
     HikariDataSource pool = new HikariDataSource(config);

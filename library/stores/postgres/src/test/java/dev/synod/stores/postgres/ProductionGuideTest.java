@@ -3,11 +3,11 @@ package dev.synod.stores.postgres;
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.store.Result;
 import dev.synod.testing.GuideCode;
 import java.io.IOException;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -15,9 +15,9 @@ class ProductionGuideTest {
 
   @Test
   void aUserWithTheRightsOfTheGuideCanUseTheStore() throws IOException {
-    try (PostgresEngine engine = PostgresEngine.start(Map.of())) {
-      PostgresEngine.execute(engine.dataSource(), StepGuard.DDL);
-      PostgresEngine.execute(
+    try (PostgresServer engine = StoreDatabase.start()) {
+      StoreDatabase.execute(engine.dataSource(), StepGuard.DDL);
+      StoreDatabase.execute(
           engine.dataSource(), GuideCode.after("## PostgreSQL", "docs/libraries/production.md"));
 
       PGSimpleDataSource restricted = engine.dataSource();

@@ -2,17 +2,18 @@ package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import java.util.Map;
+import dev.synod.fixtures.PostgresServer;
 
 /** One server for all tests of this module that do not kill it. */
 final class SharedEngine {
 
-  private static final PostgresEngine ENGINE = PostgresEngine.start(Map.of());
+  private static final PostgresServer ENGINE =
+      StoreDatabase.withSchema(PostgresServer.shared("max_connections=200"));
   private static final HikariDataSource POOL = pool(ENGINE.dataSource());
 
   private SharedEngine() {}
 
-  static PostgresEngine engine() {
+  static PostgresServer engine() {
     return ENGINE;
   }
 

@@ -26,7 +26,7 @@ final class TaskDatabase {
   static void reset(Schema schema) {
     DataSource owner = schema.qualifying(SharedEngine.pool());
     PostgresTaskSchema.create(SharedEngine.pool(), schema);
-    PostgresEngine.execute(
+    StoreDatabase.execute(
         owner,
         "delete from synod_task; create table if not exists effect (request varchar(64) not null)");
   }

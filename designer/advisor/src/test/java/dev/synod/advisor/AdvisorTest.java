@@ -17,6 +17,7 @@ import dev.synod.design.architecture.Predicted;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Region;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -364,6 +365,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Integration
   void sameRequirementsSameBytesAndTheDocumentStandsAlone() throws Exception {
     for (String name : Examples.NAMES) {
       Design design = Examples.design(name);

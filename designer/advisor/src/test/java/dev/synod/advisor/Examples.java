@@ -24,7 +24,7 @@ public final class Examples {
           "booking",
           "residency");
 
-  private static final Map<String, Design> DESIGNS = new ConcurrentHashMap<>();
+  private static final Map<Requirements, Design> DESIGNS = new ConcurrentHashMap<>();
 
   private Examples() {}
 
@@ -42,21 +42,23 @@ public final class Examples {
 
   /** The design for an example, made once. */
   public static Design design(String name) throws Exception {
-    Design known = DESIGNS.get(name);
-    if (known == null) {
-      known = again(name);
-      DESIGNS.put(name, known);
-    }
-    return known;
+    return decide(requirements(name));
   }
 
   /** The design for an example, made anew. */
   static Design again(String name) throws Exception {
-    return decide(requirements(name));
+    return advise(requirements(name));
   }
 
-  /** The design without trying other values of assumed numbers, which takes as long again. */
+  /**
+   * The design without trying other values of assumed numbers, which takes as long again. Equal
+   * requirements share one design.
+   */
   public static Design decide(Requirements requirements) {
+    return DESIGNS.computeIfAbsent(requirements, Examples::advise);
+  }
+
+  private static Design advise(Requirements requirements) {
     return Advisor.advise(requirements, "test", (what, done, of) -> {}, 0);
   }
 }

@@ -10,6 +10,7 @@ import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,8 +35,6 @@ class RequirementKeysTest {
       assignments(
           "system.name=test; regions.0.id=eu-west-1; C.id=stock;"
               + " W.id=take; W.kind=write; W.rate=50; R.id=look; R.kind=read; R.rate=200");
-
-  private static final Map<String, Design> DESIGNS = new HashMap<>();
 
   /** A line of the file. */
   record Case(String effect, String change, String context) {
@@ -77,6 +76,7 @@ class RequirementKeysTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Integration
   void aKeyHasItsEffect(Case each) throws Exception {
     Design before = design(each.context());
     Design after = design(each.context() + ";" + each.change());
@@ -111,11 +111,7 @@ class RequirementKeysTest {
     Map<String, String> values = new LinkedHashMap<>(BASE);
     values.putAll(assignments(changes));
     values.values().removeIf(String::isEmpty);
-    String text = yaml(values);
-    if (!DESIGNS.containsKey(text)) {
-      DESIGNS.put(text, Examples.decide(Examples.read(text)));
-    }
-    return DESIGNS.get(text);
+    return Examples.decide(Examples.read(yaml(values)));
   }
 
   private static Map<String, String> assignments(String text) {

@@ -9,15 +9,13 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.NamedQuantity;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Formatting;
-import dev.synod.testing.Cases;
-import dev.synod.testing.Scaled;
+import dev.synod.testing.Integration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What no protocol can meet is a conflict; what this advisor cannot design is undecided. */
-@Scaled
 class ImpossibilityTheoremsTest {
 
   @Test
@@ -45,6 +43,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
+  @Integration
   void conflictsGoAwayWhenAnyOfTheirRequirementsDoes() throws Exception {
     String ledger = "slo: {write: {p99Ms: 40}}\n    durability: {rpoSeconds: {zone: 0, region: 0}";
     List<String[]> edits =
@@ -56,7 +55,7 @@ class ImpossibilityTheoremsTest {
             new String[] {"archive", "rpoSeconds: {region: 0}, ", ""},
             new String[] {"profile", "us-west: 50, eu-west: 50", "us-west: 50"});
     String text = Files.readString(Path.of("../../examples/infeasible/requirements.yaml"));
-    for (String[] edit : edits.subList(0, Cases.of(2, edits.size()))) {
+    for (String[] edit : edits) {
       assertThat(text).contains(edit[1]);
       Design design = Examples.decide(Examples.read(text.replace(edit[1], edit[2])));
       assertThat(design.conflicts())

@@ -10,9 +10,11 @@ import dev.synod.design.requirements.Requirements.Goal;
 import dev.synod.testing.Cases;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -24,18 +26,25 @@ import org.junit.jupiter.api.Test;
 @Scaled
 class RelaxationPropertyTest {
 
-  private static final int FILES = Cases.of(2, 4);
+  private static final List<String> GOALS = List.of("cost-per-month", "slo-margin", "complexity");
+
+  /** The seeds take the first goals in turn. */
+  private static final int FILES = Cases.of(1, 2) * GOALS.size();
 
   @Test
   void aRelaxedRequirementNeverWorsensADesign() throws Exception {
     int relaxed = 0;
+    Set<Goal> goals = new HashSet<>();
     for (int seed = 0; seed < FILES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      Wanted wanted = Wanted.draw(random);
-      DesignChoice before = choice(wanted);
-      if (!before.conflicts().isEmpty()) {
-        continue;
-      }
+      Wanted wanted;
+      DesignChoice before;
+      int attempts = 0;
+      do {
+        assertThat(attempts++).as("infeasible files of seed %d", seed).isLessThan(20);
+        wanted = Wanted.draw(random, seed % GOALS.size());
+        before = choice(wanted);
+      } while (!before.conflicts().isEmpty());
       for (Wanted less : wanted.relaxed()) {
         DesignChoice after = choice(less);
         String what = "seed %d%n%s%nrelaxed to%n%s".formatted(seed, wanted.yaml(), less.yaml());
@@ -45,9 +54,11 @@ class RelaxationPropertyTest {
             .as(what)
             .isLessThanOrEqualTo(score(before).worse(goal));
         relaxed++;
+        goals.add(goal);
       }
     }
     assertThat(relaxed).isGreaterThan(FILES);
+    assertThat(goals).hasSameSizeAs(GOALS);
   }
 
   private static DesignChoice choice(Wanted wanted) throws Exception {
@@ -74,7 +85,7 @@ class RelaxationPropertyTest {
       return levels;
     }
 
-    static Wanted draw(SplittableRandom random) {
+    static Wanted draw(SplittableRandom random, int first) {
       List<Map<String, Integer>> classes = new ArrayList<>();
       int count = 1 + random.nextInt(3);
       for (int i = 0; i < count; i++) {
@@ -87,9 +98,7 @@ class RelaxationPropertyTest {
         chosen.put("merges", random.nextInt(2));
         classes.add(chosen);
       }
-      List<String> goals = List.of("cost-per-month", "slo-margin", "complexity");
-      int first = random.nextInt(3);
-      String order = goals.get(first) + ", " + goals.get((first + 1) % 3);
+      String order = GOALS.get(first) + ", " + GOALS.get((first + 1) % GOALS.size());
       return new Wanted(1 + random.nextInt(3), 1 + random.nextInt(3), order, classes);
     }
 

@@ -14,6 +14,7 @@ import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -28,7 +29,7 @@ class EngineChoicePropertyTest {
       List.of("encounters", "sessionCache", "payments", "p99Ms", "timeline", "events");
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("synod.seeds", Cases.of(2, 4)));
+    return LongStream.range(0, Long.getLong("synod.seeds", Cases.of(1, 2) * RandomSystem.ROUND));
   }
 
   private static Design design(String yaml) throws Exception {
@@ -37,6 +38,7 @@ class EngineChoicePropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Integration
   void renamingChangesNothing(long seed) throws Exception {
     RandomSystem system = RandomSystem.draw(seed);
     List<String> names =
@@ -92,6 +94,7 @@ class EngineChoicePropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Integration
   void relaxingARequirementMakesNoDesignInfeasibleOrWorse(long seed) throws Exception {
     RandomSystem system = RandomSystem.draw(seed);
     if (design(system.yaml(PLAIN)).design().status() == Status.INFEASIBLE) {
@@ -104,13 +107,24 @@ class EngineChoicePropertyTest {
       if (before.conflicts().isEmpty()) {
         DesignChoice after = DesignChoice.of(Examples.read(relaxed.yaml(PLAIN)), Progress.NONE);
         // A design that had to give up the default of one node failure is cheaper, but no better.
-        if (tolerated(after) == tolerated(before)) {
+        if (tolerated(after) == tolerated(before) && !isWithdrawn(before, system, relaxed)) {
           assertThat(after.search().goals().order().compare(goals(after), goals(before)))
               .as(both)
               .isNotPositive();
         }
       }
     }
+  }
+
+  /**
+   * An engine with known losses of commits is offered only while a requirement needs its failover,
+   * so the search may do worse without that requirement.
+   */
+  private static boolean isWithdrawn(
+      DesignChoice before, RandomSystem system, RandomSystem relaxed) {
+    return system.needsFailover()
+        && !relaxed.needsFailover()
+        && before.selected().stream().anyMatch(each -> each.engine().onlyForFailover() != null);
   }
 
   private static int tolerated(DesignChoice choice) {

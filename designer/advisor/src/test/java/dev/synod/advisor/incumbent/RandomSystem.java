@@ -3,6 +3,7 @@ package dev.synod.advisor.incumbent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Random requirements of a team that runs some engines.
@@ -32,6 +33,9 @@ record RandomSystem(
           "Aurora PostgreSQL",
           "DynamoDB");
 
+  /** So many consecutive seeds reach every engine, every set of regions and every platform. */
+  static final int ROUND = ENGINES.size();
+
   /** The values of each requirement, the strictest first. */
   private static final List<List<String>> LEVELS =
       List.of(
@@ -50,6 +54,9 @@ record RandomSystem(
               "slo: {write: 18ms, availability: 99.99%}",
               "slo: {write: 100ms, availability: 99.9%}", "slo: {write: 2s}"));
 
+  /** The index of the values of {@code never} in {@link #LEVELS}. */
+  private static final int NEVER = 1;
+
   static RandomSystem draw(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<List<Integer>> classes = new ArrayList<>();
@@ -61,14 +68,15 @@ record RandomSystem(
               .toList());
     }
     List<String> have =
-        random
-            .ints(1 + random.nextInt(2), 0, ENGINES.size())
+        IntStream.concat(
+                IntStream.of((int) (seed % ENGINES.size())),
+                random.ints(random.nextInt(2), 0, ENGINES.size()))
             .distinct()
             .mapToObj(ENGINES::get)
             .toList();
     return new RandomSystem(
-        REGIONS.get(random.nextInt(REGIONS.size())),
-        PLATFORMS.get(random.nextInt(PLATFORMS.size())),
+        REGIONS.get((int) (seed % REGIONS.size())),
+        PLATFORMS.get((int) ((seed + seed / ROUND) % PLATFORMS.size())),
         have,
         classes);
   }
@@ -86,6 +94,11 @@ record RandomSystem(
       }
     }
     return all;
+  }
+
+  /** Whether the first data class must never be down. */
+  boolean needsFailover() {
+    return LEVELS.get(NEVER).get(levels.getFirst().get(NEVER)).contains("down");
   }
 
   String yaml(List<String> names) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Small problems of all kinds of states, invariants and operations. */
 final class RandomProblems {
@@ -64,10 +64,25 @@ final class RandomProblems {
     return together;
   }
 
-  private final Random random;
+  /** Every invariant, with the numbers of the parts that it needs. The seeds take them in turn. */
+  private static final List<Map.Entry<String, List<Integer>>> SUBJECTS = subjects();
 
-  RandomProblems(long seed) {
-    random = new Random(seed);
+  private static List<Map.Entry<String, List<Integer>>> subjects() {
+    List<Map.Entry<String, List<Integer>>> subjects = new ArrayList<>(TOGETHER.entrySet());
+    for (int part = 0; part < INVARIANTS.size(); part++) {
+      for (String invariant : INVARIANTS.get(part)) {
+        subjects.add(Map.entry(invariant, List.of(part)));
+      }
+    }
+    return subjects;
+  }
+
+  private final int seed;
+  private final SplittableRandom random;
+
+  RandomProblems(int seed) {
+    this.seed = seed;
+    random = new SplittableRandom(seed);
   }
 
   private String one(List<String> list) {
@@ -76,7 +91,8 @@ final class RandomProblems {
 
   /** A text that {@link Problems} reads. */
   String next() {
-    List<Integer> parts = new ArrayList<>();
+    Map.Entry<String, List<Integer>> subject = SUBJECTS.get(seed % SUBJECTS.size());
+    List<Integer> parts = new ArrayList<>(subject.getValue());
     int count = 1 + random.nextInt(2);
     while (parts.size() < count) {
       int part = random.nextInt(DECLARATIONS.size());
@@ -86,12 +102,10 @@ final class RandomProblems {
     }
     StringBuilder text = new StringBuilder();
     parts.forEach(part -> text.append(DECLARATIONS.get(part)).append('\n'));
-    text.append("invariant ").append(one(INVARIANTS.get(parts.getFirst()))).append('\n');
-    TOGETHER.forEach((invariant, both) -> {
-      if (random.nextInt(2) == 0 && parts.containsAll(both)) {
-        text.append("invariant ").append(invariant).append('\n');
-      }
-    });
+    if (subject.getValue().size() > 1) {
+      text.append("invariant ").append(one(INVARIANTS.get(parts.getFirst()))).append('\n');
+    }
+    text.append("invariant ").append(subject.getKey()).append('\n');
     boolean cascades = parts.contains(3) && parts.contains(5);
     int operations = 1 + random.nextInt(2);
     for (int i = 0; i < operations; i++) {
@@ -101,7 +115,8 @@ final class RandomProblems {
       if (random.nextInt(2) == 0) {
         text.append("; ").append(effect(parts));
       }
-      if (cascades && random.nextInt(3) == 0) {
+      // Few problems have both parts of a cascade, so the first round does not leave it to chance.
+      if (cascades && (seed < SUBJECTS.size() || random.nextInt(3) == 0)) {
         text.append("; cascading delete from e.value to t.f where e.value = a");
       }
       text.append('\n');

@@ -14,6 +14,7 @@ import dev.synod.design.architecture.Environment;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,11 +27,13 @@ class LatencyModelPropertyTest {
   private static final int SAMPLES = 400_000;
 
   @Test
+  @Integration
   void theShopsOrders() throws Exception {
     verify(Examples.design("shop"), 0, List.of("us-east-1", "us-west-2"));
   }
 
   @Test
+  @Integration
   void theShopsPaymentsWithFiveVoters() throws Exception {
     verify(Examples.design("shop"), 2, List.of("eu-central-1"));
   }
@@ -41,6 +44,7 @@ class LatencyModelPropertyTest {
   }
 
   @Test
+  @Integration
   void linksThatDifferByDirection() throws Exception {
     verify(withRaft("asymmetric"), 0, List.of("c"));
   }

@@ -3,6 +3,8 @@ package dev.synod.advisor.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,8 +89,9 @@ class QuorumExpressionTest {
   }
 
   @Test
+  @Scaled
   void randomExpressionsAreReadBack() {
-    for (int seed = 0; seed < 20_000; seed++) {
+    for (int seed = 0; seed < Cases.of(2_000, 20_000); seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(20, 4);
       assertThat(QuorumExpression.parse(expression.text()))
           .as("seed %d", seed)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.testing.Cases;
 import dev.synod.testing.Scaled;
 import java.util.Arrays;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.ojalgo.optimisation.Expression;
 import org.ojalgo.optimisation.ExpressionsBasedModel;
@@ -22,7 +22,7 @@ class SimplexPropertyTest {
   private record Program(double[][] rows, double[] right, int equations, double[] cost) {
 
     static Program random(long seed) {
-      Random random = new Random(seed);
+      SplittableRandom random = new SplittableRandom(seed);
       int variables = 1 + random.nextInt(8);
       int equations = random.nextInt(3);
       int count = equations + 1 + random.nextInt(7);
@@ -44,7 +44,7 @@ class SimplexPropertyTest {
       return new Program(rows, right, equations, cost);
     }
 
-    private static double number(Random random, boolean round) {
+    private static double number(SplittableRandom random, boolean round) {
       return round ? random.nextInt(5) - 2 : 2 * random.nextDouble() - 1;
     }
 

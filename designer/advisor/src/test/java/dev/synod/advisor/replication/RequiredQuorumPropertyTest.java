@@ -24,12 +24,13 @@ class RequiredQuorumPropertyTest {
     return of.get((int) draws.below(of.size()));
   }
 
-  private static Scheme scheme(Draws draws, List<Place> places) {
+  /** The seeds take the kinds of schemes in turn. */
+  private static Scheme scheme(int seed, Draws draws, List<Place> places) {
     int size = places.size();
     int one = 1 + (int) draws.below(size);
     int other = 1 + (int) draws.below(size);
 
-    return switch ((int) draws.below(6)) {
+    return switch (seed % 6) {
       case 0 -> new Scheme.Leaderless(one, other);
       case 1 -> new Scheme.Paxos(Math.max(one, size / 2 + 1));
       case 2 ->
@@ -132,7 +133,7 @@ class RequiredQuorumPropertyTest {
       Draws draws = new Draws(seed);
       Layout layout = Topologies.layout(draws, 5);
       List<Place> places = layout.nodes().stream().map(Layout.Node::place).toList();
-      ReplicaGroup configuration = new ReplicaGroup(scheme(draws, places), places);
+      ReplicaGroup configuration = new ReplicaGroup(scheme(seed, draws, places), places);
       Access operation = one(draws, List.of(Access.values()));
       Naive naive = new Naive(configuration, false, List.of(CLIENTS));
 
@@ -149,7 +150,7 @@ class RequiredQuorumPropertyTest {
       Draws draws = new Draws(seed);
       List<Place> places =
           Topologies.layout(draws, 5).nodes().stream().map(Layout.Node::place).toList();
-      ReplicaGroup configuration = new ReplicaGroup(scheme(draws, places), places);
+      ReplicaGroup configuration = new ReplicaGroup(scheme(seed, draws, places), places);
       List<List<String>> sides = sides(draws);
       Access operation = one(draws, List.of(Access.values()));
       Naive naive = new Naive(configuration, true, sides);

@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.design.clouds.MachineType;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Random;
@@ -21,9 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** On one engine, more load or more data never gets less capacity. */
 @Scaled
+@Integration
 class CapacityPropertyTest {
 
-  private static final int SEEDS = Integer.getInteger("synod.capacity.seeds", Cases.of(5, 16));
   private static final int STEPS = 3;
 
   /** The rounding error of the utilization in a design. */
@@ -32,28 +33,30 @@ class CapacityPropertyTest {
   private static final List<String> REGIONS = List.of("us-east-1", "us-central1", "eastus");
 
   /** An engine with the most load and data at the first step. */
-  private record Engine(String name, int reads, int gigabytes, String keys) {}
+  private record Engine(String name, String platform, int reads, int gigabytes, String keys) {}
 
   private static final List<Engine> ENGINES =
       List.of(
-          new Engine("PostgreSQL", 5_000, 2_000, ""),
-          new Engine("MySQL", 5_000, 2_000, ""),
-          new Engine("MongoDB", 20_000, 5_000, ""),
-          new Engine("Cassandra", 100_000, 20_000, ""),
-          new Engine("CockroachDB", 30_000, 10_000, ""),
-          new Engine("YugabyteDB", 30_000, 10_000, ""),
-          new Engine("Redis", 200_000, 100, ", expiresAfter: 1h"),
-          new Engine("etcd", 5_000, 1, ""));
+          new Engine("PostgreSQL", "machines", 5_000, 2_000, ""),
+          new Engine("PostgreSQL", "managed", 5_000, 2_000, ""),
+          new Engine("MySQL", "machines", 5_000, 2_000, ""),
+          new Engine("MongoDB", "machines", 20_000, 5_000, ""),
+          new Engine("Cassandra", "machines", 100_000, 20_000, ""),
+          new Engine("CockroachDB", "machines", 30_000, 10_000, ""),
+          new Engine("YugabyteDB", "machines", 30_000, 10_000, ""),
+          new Engine("Redis", "machines", 200_000, 100, ", expiresAfter: 1h"),
+          new Engine("Redis", "managed", 200_000, 100, ", expiresAfter: 1h"),
+          new Engine("etcd", "machines", 5_000, 1, ""));
 
-  private record System(Engine engine, String region, String platform, String staleness) {
+  private record System(Engine engine, String region, String staleness) {
 
+    /** The seeds take the engines and the clouds in turn. */
     static System draw(Random random, long seed) {
       Engine engine = ENGINES.get((int) (seed % ENGINES.size()));
-      boolean hasService = List.of("PostgreSQL", "Redis").contains(engine.name());
+
       return new System(
           engine,
-          REGIONS.get(random.nextInt(REGIONS.size())),
-          hasService && random.nextBoolean() ? "managed" : "machines",
+          REGIONS.get((int) (seed % REGIONS.size())),
           random.nextBoolean() ? ", staleness: 10s" : "");
     }
 
@@ -71,7 +74,7 @@ class CapacityPropertyTest {
                   """
                       .formatted(
                           region,
-                          platform,
+                          engine.platform(),
                           engine.name(),
                           reads,
                           writes,
@@ -83,7 +86,8 @@ class CapacityPropertyTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
+    int seeds = Cases.of(1, 2) * ENGINES.size();
+    return LongStream.range(0, Integer.getInteger("synod.capacity.seeds", seeds));
   }
 
   /** Between a thousandth of a limit and the limit, evenly on a logarithmic scale. */

@@ -39,6 +39,35 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <excludes>
+                <exclude>dev/synod/agent/Agent.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <!-- JDK 17 must be able to load the version check. No other class may refer to it, or the
+               first execution would compile it too. -->
+          <execution>
+            <id>java-17</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>17</release>
+              <implicit>none</implicit>
+              <includes>
+                <include>dev/synod/agent/Agent.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- Otherwise a second build would add ASM to a jar that already contains it. -->

@@ -331,6 +331,24 @@
                   <version>${spring-boot.version}</version>
                 </path>
               </annotationProcessorPaths>
+              <excludes>
+                <exclude>dev/synod/spring/SupportedJava.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <!-- JDK 17 must be able to load the version check. No other class may refer to it, or the
+               first execution would compile it too. -->
+          <execution>
+            <id>java-17</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>17</release>
+              <implicit>none</implicit>
+              <includes>
+                <include>dev/synod/spring/SupportedJava.java</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

@@ -163,6 +163,9 @@ final class StructureRules {
         // A passing simulation reports its coverage, and a test's output is where that is read.
         .and()
         .doNotHaveFullyQualifiedName(root + ".junit.Simulation")
+        // An agent that throws aborts the JVM, and logging is not configured when it starts.
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".agent.Agent")
         .should(ACCESS_STANDARD_STREAMS)
         .orShould()
         .callMethod(System.class, "exit", int.class)

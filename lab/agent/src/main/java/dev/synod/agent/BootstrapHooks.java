@@ -87,7 +87,9 @@ final class BootstrapHooks {
   private static List<String> files() throws IOException {
     File source;
     try {
-      source = new File(Agent.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      source =
+          new File(
+              BootstrapHooks.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException malformed) {
       throw new IOException("cannot locate the jar of the Synod agent", malformed);
     }
@@ -107,7 +109,7 @@ final class BootstrapHooks {
   }
 
   private static byte[] read(String file) throws IOException {
-    try (InputStream in = Agent.class.getResourceAsStream("/" + file)) {
+    try (InputStream in = BootstrapHooks.class.getResourceAsStream("/" + file)) {
       return Objects.requireNonNull(in, file).readAllBytes();
     }
   }

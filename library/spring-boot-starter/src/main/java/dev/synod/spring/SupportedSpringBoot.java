@@ -3,17 +3,15 @@ package dev.synod.spring;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.springframework.boot.SpringBootVersion;
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /** Fails the startup before Spring Boot 3.5, the oldest line that the starter is tested with. */
-final class SupportedSpringBoot
-    implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class SupportedSpringBoot {
 
   private static final Pattern UNSUPPORTED = Pattern.compile("([012]\\.\\d+|3\\.[0-4])(\\..*)?");
 
-  @Override
-  public void initialize(ConfigurableApplicationContext application) {
+  private SupportedSpringBoot() {}
+
+  static void require() {
     require(Objects.requireNonNullElse(SpringBootVersion.getVersion(), ""));
   }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Transactions over two databases of a server that ends a part only where it was prepared. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbCommitTest implements TransferContract<Connection> {
 
   private final MysqlServer server;

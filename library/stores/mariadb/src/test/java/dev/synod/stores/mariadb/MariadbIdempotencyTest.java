@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbIdempotencyTest implements SameTransactionContract {
 
   private final MysqlServer server;

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The store and the rows of the application in one transaction. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbJoinedTest implements StoreUnderTest {
 
   private final MysqlServer server;

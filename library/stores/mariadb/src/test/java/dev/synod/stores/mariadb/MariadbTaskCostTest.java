@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbTaskCostTest implements TaskStoreUnderTest {
   private static final int ROWS = Integer.getInteger("synod.tasks.rows", 8_192);
 

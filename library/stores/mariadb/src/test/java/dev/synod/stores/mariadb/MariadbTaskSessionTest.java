@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** InnoDB's locks and snapshots at REPEATABLE READ, through a pool with unusual settings. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbTaskSessionTest implements TaskStoreUnderTest {
   private final MysqlServer server;
   private TaskDatabase database;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("soak")
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbTasksSoakTest implements TaskWorkerContract {
   private final MysqlServer server;
   private TaskDatabase database;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
-@MethodSource("dev.synod.stores.mariadb.MysqlServer#ofEachDistribution")
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 class MariadbTasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
   private final MysqlServer server;
   private TaskDatabase database;

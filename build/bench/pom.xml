@@ -100,29 +100,11 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-store-redis</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-store-etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-store-etcd</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
       <artifactId>synod-store-zookeeper</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-zookeeper</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
@@ -253,12 +235,6 @@
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-kafka</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-kafka</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

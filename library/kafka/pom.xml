@@ -17,6 +17,7 @@
 
   <properties>
     <java.module>dev.synod.kafka</java.module>
+    <synod.tests.parallel>true</synod.tests.parallel>
   </properties>
 
   <dependencies>
@@ -67,21 +68,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- The broker, for the benchmarks. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -211,20 +211,6 @@
       <artifactId>synod-fixtures</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-mongodb</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-dynamodb</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>

@@ -44,22 +44,9 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-fixtures</artifactId>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Others start etcd for their tests and measurements as this module does. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -17,6 +17,7 @@
 
   <properties>
     <java.module>dev.synod.stores.postgres</java.module>
+    <synod.tests.parallel>true</synod.tests.parallel>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
 
   <properties>
     <java.module>dev.synod.stores.redis</java.module>
+    <synod.tests.parallel>true</synod.tests.parallel>
   </properties>
 
   <dependencies>
@@ -49,22 +50,9 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-fixtures</artifactId>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- The starter of the engine, for measurements. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,5 +1,6 @@
 package dev.synod.boot;
 
+import dev.synod.testing.Integration;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.springframework.boot.test.autoconfigure.orm.jpa.DataJpaTest;
@@ -12,6 +13,11 @@ final class Line {
   static final String VERSION = "3.5.";
 
   private Line() {}
+
+  /** The first tier runs these tests only on the newest line. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Integration
+  @interface Tier {}
 
   @Retention(RetentionPolicy.RUNTIME)
   @WebMvcTest

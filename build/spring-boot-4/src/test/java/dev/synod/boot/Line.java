@@ -13,6 +13,10 @@ final class Line {
 
   private Line() {}
 
+  /** The first tier runs these tests on this line. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Tier {}
+
   @Retention(RetentionPolicy.RUNTIME)
   @WebMvcTest
   @AutoConfigureMockMvc(addFilters = false)

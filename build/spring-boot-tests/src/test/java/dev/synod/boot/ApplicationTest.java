@@ -41,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "spring.kafka.producer.value-serializer=org.apache.kafka.common.serialization.LongSerializer",
       "synod.operations.role=OPERATOR"
     })
+@Line.Tier
 class ApplicationTest {
 
   @Value("${local.server.port}")

@@ -20,6 +20,7 @@ import org.springframework.test.context.TestPropertySource;
       "logging.level.root=error",
       "spring.main.banner-mode=off"
     })
+@Line.Tier
 class JpaSliceTest {
 
   @Autowired DistributedLock lock;

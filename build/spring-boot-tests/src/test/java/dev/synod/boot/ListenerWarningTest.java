@@ -38,6 +38,7 @@ import org.springframework.util.backoff.ExponentialBackOff;
 import org.springframework.util.backoff.FixedBackOff;
 
 /** The check of error handlers reads fields that differ by line. No container starts. */
+@Line.Tier
 class ListenerWarningTest {
 
   @EnableKafka

@@ -26,6 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "spring.kafka.producer.value-serializer=org.apache.kafka.common.serialization.LongSerializer"
     })
 @Simulated(seeds = 6)
+@Line.Tier
 class SimulatedTest {
 
   @Autowired Sagas<Shop.Order> orders;

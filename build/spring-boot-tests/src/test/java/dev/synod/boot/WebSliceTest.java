@@ -17,6 +17,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
       "logging.level.root=error",
       "spring.main.banner-mode=off"
     })
+@Line.Tier
 class WebSliceTest {
 
   @Autowired MockMvc mvc;

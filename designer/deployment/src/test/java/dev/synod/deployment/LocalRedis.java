@@ -3,9 +3,9 @@ package dev.synod.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.Program;
+import dev.synod.fixtures.RedisProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -13,14 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import redis.embedded.RedisServer;
 
 /** A real Redis server with a generated configuration, and the application's user as its client. */
 public final class LocalRedis {
 
-  private static final String VERSION = "7.0.15";
   private static final String PASSWORD = "secret";
 
   private final Loopback loopback = Loopback.of(List.of("redis-1"), 6379);
@@ -75,26 +72,9 @@ public final class LocalRedis {
             .filter(line -> !line.matches("(port|tls).*"))
             .toList());
     List<String> command =
-        new ArrayList<>(List.of(program(folder).toString(), settings.toString()));
+        new ArrayList<>(List.of(RedisProgram.embedded().toString(), settings.toString()));
     command.addAll(List.of("--bind", loopback.in("redis-1")));
     command.addAll(List.of(options));
     return Program.start(folder, Map.of(), command);
-  }
-
-  private Path program(Path folder) throws IOException {
-    Path program = folder.resolve("redis-server");
-    if (!Files.exists(program)) {
-      String system =
-          System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("mac")
-              ? "darwin"
-              : "linux";
-      String processor = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
-      String name = "/redis-server-%s-%s-%s".formatted(VERSION, system, processor);
-      try (InputStream stream = RedisServer.class.getResourceAsStream(name)) {
-        Files.copy(stream, program);
-      }
-      program.toFile().setExecutable(true);
-    }
-    return program;
   }
 }

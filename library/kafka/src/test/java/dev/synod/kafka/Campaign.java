@@ -1,5 +1,6 @@
 package dev.synod.kafka;
 
+import dev.synod.fixtures.KafkaBroker;
 import dev.synod.kafka.Member.Role;
 import dev.synod.kafka.Member.Work;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class Campaign implements AutoCloseable {
     }
   }
 
-  private final Broker broker;
+  private final KafkaBroker broker;
   private final int databasePort;
   private final Connection connection;
   private final Random random;
@@ -44,7 +45,7 @@ final class Campaign implements AutoCloseable {
   private int kills;
   private int pauses;
 
-  Campaign(Broker broker, int databasePort, Connection connection, long seed) {
+  Campaign(KafkaBroker broker, int databasePort, Connection connection, long seed) {
     this.broker = broker;
     this.databasePort = databasePort;
     this.connection = connection;
@@ -60,7 +61,12 @@ final class Campaign implements AutoCloseable {
       List<Target> targets = new ArrayList<>(List.of(Target.values()));
       Collections.shuffle(targets, random);
       awaitProgress();
-      pause(round % 4 == 3 ? broker.jvm() : pick(Role.WORKER, Work.RELAY).jvm());
+      if (round % 4 == 3) {
+        pause(broker.program()::pause, broker.program()::resume);
+      } else {
+        Jvm worker = pick(Role.WORKER, Work.RELAY).jvm();
+        pause(worker::pause, worker::resume);
+      }
       for (Target target : targets) {
         if (kills < wanted || !hits.containsKey(target)) {
           // The successor starts up in the meantime, and costs the kill no time.
@@ -92,7 +98,7 @@ final class Campaign implements AutoCloseable {
 
   private boolean kill(Target target) throws Exception {
     Member victim = pick(target.role, target.work);
-    boolean hit = victim.killDuring(target.work, victim.jvm());
+    boolean hit = victim.killDuring(target.work, victim.jvm().process().toHandle());
     members.get(target.role).remove(victim);
     start(target.role);
     return hit;
@@ -102,18 +108,18 @@ final class Campaign implements AutoCloseable {
   private boolean killBroker() throws Exception {
     awaitProgress();
     Member worker = pick(Role.WORKER, Work.RELAY);
-    boolean hit = worker.killDuring(Work.RELAY, broker.jvm());
-    broker.start();
+    boolean hit = worker.killDuring(Work.RELAY, broker.program().process());
+    broker.restart();
     return hit;
   }
 
   /** The pause is longer than a lease and than the producer's delivery timeout. */
-  private void pause(Jvm jvm) throws Exception {
-    jvm.pause();
+  private void pause(Runnable stop, Runnable resume) throws Exception {
+    stop.run();
     try {
       pass(MemberProgram.LEASE.multipliedBy(2).plusMillis(random.nextInt(1000)));
     } finally {
-      jvm.resume();
+      resume.run();
     }
     pauses++;
   }

@@ -3,6 +3,7 @@ package dev.synod.kafka;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,18 +39,22 @@ record Jvm(Process process) {
     process.onExit().join();
   }
 
-  void pause() throws Exception {
+  void pause() {
     signal("STOP");
   }
 
-  void resume() throws Exception {
+  void resume() {
     signal("CONT");
   }
 
-  private void signal(String name) throws Exception {
-    if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()
-        != 0) {
-      throw new AssertionError("could not send SIG" + name);
+  private void signal(String name) {
+    try {
+      Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
+      if (kill.onExit().join().exitValue() != 0) {
+        throw new AssertionError("could not send SIG" + name);
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
   }
 }

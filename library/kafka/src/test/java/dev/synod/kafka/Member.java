@@ -32,7 +32,7 @@ final class Member {
     CONSUME
   }
 
-  private record Ambush(Work work, Jvm victim, CompletableFuture<Boolean> hit) {}
+  private record Ambush(Work work, ProcessHandle victim, CompletableFuture<Boolean> hit) {}
 
   private final Jvm jvm;
   private final Thread reader;
@@ -63,7 +63,8 @@ final class Member {
             ambush.set(null);
             // Unread output could mean that the work has already ended.
             boolean current = !lines.ready();
-            set.victim().kill();
+            set.victim().destroyForcibly();
+            set.victim().onExit().join();
             set.hit().complete(current);
           }
         }
@@ -99,14 +100,14 @@ final class Member {
    *
    * @return whether such work was unfinished at the kill
    */
-  boolean killDuring(Work work, Jvm victim) throws Exception {
+  boolean killDuring(Work work, ProcessHandle victim) throws Exception {
     Ambush set = new Ambush(work, victim, new CompletableFuture<>());
     ambush.set(set);
     Await.until("a process begins " + work, () -> set.hit().isDone() || !reader.isAlive());
     if (!set.hit().isDone()) {
       throw new AssertionError("a process ended by itself");
     }
-    if (!victim.equals(jvm)) {
+    if (!victim.equals(jvm.process().toHandle())) {
       return set.hit().get();
     }
     reader.join(); // The output can still contain the end of the work.

@@ -3,12 +3,15 @@ package dev.synod.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.KafkaBroker;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -24,8 +27,10 @@ import org.junit.jupiter.api.Test;
  * Kills and pauses real processes. The system property {@code synod.crash.kills} sets the number of
  * kills, and {@code synod.crash.seed} selects another order of faults.
  */
+@Integration
+@UsesSharedServer
 class OutboxProcessFaultTest {
-  private static final Broker BROKER = Broker.shared();
+  private static final KafkaBroker BROKER = KafkaBroker.shared();
   private static final List<String> QUEUES = List.of("kafka", "ledger", "saga/order");
 
   @Test

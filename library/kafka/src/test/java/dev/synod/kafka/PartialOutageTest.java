@@ -3,6 +3,8 @@ package dev.synod.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.KafkaBroker;
+import dev.synod.fixtures.Program;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.Failure;
 import dev.synod.patterns.observation.Event;
@@ -11,6 +13,7 @@ import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,11 +39,12 @@ import org.junit.jupiter.api.Test;
  * them fails these tests, however fast the machine is.
  */
 @Scaled
+@Integration
 class PartialOutageTest {
   private static final int KEYS = Cases.of(300, 3000);
 
-  private static Broker healthy;
-  private static Broker failing;
+  private static KafkaBroker healthy;
+  private static KafkaBroker failing;
   private static Admin admin;
 
   private final MemoryTaskStore store = new MemoryTaskStore(new JvmHost());
@@ -68,7 +72,7 @@ class PartialOutageTest {
 
   @BeforeAll
   static void start() throws Exception {
-    List<Broker> pair = Broker.pair();
+    List<KafkaBroker> pair = KafkaBroker.pair();
     healthy = pair.getFirst();
     failing = pair.getLast();
     admin = healthy.admin();
@@ -77,16 +81,16 @@ class PartialOutageTest {
   @AfterAll
   static void stop() {
     admin.close();
-    failing.jvm().kill();
-    healthy.jvm().kill();
+    failing.program().kill();
+    healthy.program().kill();
   }
 
   private static void awaitBothBrokers() throws Exception {
     Await.until(
         "both brokers run",
         () -> {
-          Process second = failing.jvm().process();
-          assertThat(second.isAlive()).as("broker 2 is alive: %s", second).isTrue();
+          Program second = failing.program();
+          assertThat(second.isAlive()).as(() -> "broker 2 is alive: " + second.log()).isTrue();
           return admin.describeCluster().nodes().get().size() == 2;
         });
   }
@@ -191,8 +195,7 @@ class PartialOutageTest {
     open(256, topic("offline", 1, 2, 2), replicated);
 
     // After SIGTERM, the broker gives up its partitions.
-    failing.jvm().process().toHandle().destroy();
-    failing.jvm().process().waitFor();
+    failing.program().terminate();
     try {
       for (int keys : List.of(KEYS, 10)) {
         send("offline", 1, keys);
@@ -207,7 +210,7 @@ class PartialOutageTest {
       awaitFailure("'missing'", "check that it exists");
     } finally {
       admin.unregisterBroker(2).all().get();
-      failing.start();
+      failing.restart();
     }
 
     awaitBothBrokers();
@@ -219,7 +222,7 @@ class PartialOutageTest {
   void aHungLeaderOrFollowerHoldsUpOnlyItsPartitions() throws Exception {
     open(256, topic("led", 1, 2, 2), new NewTopic("followed", Map.of(0, List.of(1, 2))));
 
-    failing.jvm().pause();
+    failing.program().pause();
     try {
       send("followed", 0, 10);
       for (int keys : List.of(KEYS, 10)) {
@@ -231,7 +234,7 @@ class PartialOutageTest {
       awaitFailure("'led'", "broker 2 at " + failing.servers());
       awaitFailure("'followed'", "in-sync replicas [1, 2]");
     } finally {
-      failing.jvm().resume();
+      failing.program().resume();
     }
 
     assertAllArriveInOrder("led", "followed");
@@ -241,7 +244,7 @@ class PartialOutageTest {
   void aPartitionResumesWhenItLeavesAHungBroker() throws Exception {
     open(2, new NewTopic("moved", Map.of(0, List.of(2, 1))));
 
-    failing.jvm().pause();
+    failing.program().pause();
     // The shared client could send its request to the hung broker.
     try (Admin controller = healthy.controller()) {
       List<String> ids = send("moved", 0, 1);
@@ -253,7 +256,7 @@ class PartialOutageTest {
           .get();
       await(ids);
     } finally {
-      failing.jvm().resume();
+      failing.program().resume();
     }
 
     assertAllArriveInOrder("moved");

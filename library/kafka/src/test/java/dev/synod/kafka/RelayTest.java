@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.synod.fixtures.KafkaBroker;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.Failure;
 import dev.synod.patterns.observation.Event;
@@ -15,6 +17,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +42,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The relay, with a real broker. */
+@Integration
+@UsesSharedServer
 class RelayTest {
-  private static final Broker BROKER = Broker.shared();
+  private static final KafkaBroker BROKER = KafkaBroker.shared();
 
   private final MemoryTaskStore store = new MemoryTaskStore(new JvmHost());
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -223,7 +228,7 @@ class RelayTest {
     send("0", "outage", "key", "value");
     await(1, TaskState.COMPLETED);
 
-    BROKER.jvm().pause();
+    BROKER.program().pause();
     try {
       for (int id = 1; id < 20; id++) {
         send("" + id, "outage", "key", "value");
@@ -231,7 +236,7 @@ class RelayTest {
       awaitFailure("no broker at " + BROKER.servers() + " responds");
       assertThat(tasks(TaskState.COMPLETED)).hasSize(1);
     } finally {
-      BROKER.jvm().resume();
+      BROKER.program().resume();
     }
 
     await(20, TaskState.COMPLETED);
@@ -247,7 +252,7 @@ class RelayTest {
     send("before", "silent", "key", "value");
     await(1, TaskState.COMPLETED);
 
-    BROKER.jvm().pause();
+    BROKER.program().pause();
     try {
       send("during", "silent", "key", "value");
       await(1, TaskState.RUNNING);
@@ -255,7 +260,7 @@ class RelayTest {
       assertThat(queues.stop(Duration.ofMinutes(1))).as("no handler was interrupted").isTrue();
       assertThat(tasks(TaskState.WAITING)).extracting(StoredTask::attempts).containsExactly(0);
     } finally {
-      BROKER.jvm().resume();
+      BROKER.program().resume();
     }
 
     queues.start();

@@ -2,19 +2,19 @@ package dev.synod.bench.coordination;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
-import dev.synod.stores.etcd.EtcdCluster;
 import dev.synod.stores.etcd.EtcdStore;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
-import dev.synod.stores.redis.RedisEngine;
 import dev.synod.stores.redis.RedisStore;
-import dev.synod.stores.zookeeper.ZooKeeperEngine;
 import dev.synod.stores.zookeeper.ZooKeeperStore;
 import io.etcd.jetcd.Client;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ public final class CoordinationBenchmarks {
   }
 
   private void redis() throws Exception {
-    try (RedisEngine engine = RedisEngine.start();
+    try (RedisServer engine = RedisServer.start();
         RedisStore store =
             RedisStore.open(engine.uri(), dev.synod.stores.redis.Settings.in("bench"))) {
       title("Redis, without persistence");
@@ -184,7 +184,7 @@ public final class CoordinationBenchmarks {
   }
 
   private void zooKeeper() throws Exception {
-    try (ZooKeeperEngine engine = ZooKeeperEngine.start();
+    try (ZooKeeperServer engine = ZooKeeperServer.start();
         CuratorFramework client =
             CuratorFrameworkFactory.newClient(engine.address(), new RetryOneTime(1));
         ZooKeeperStore store =

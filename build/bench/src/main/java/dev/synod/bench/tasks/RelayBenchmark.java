@@ -3,7 +3,7 @@ package dev.synod.bench.tasks;
 import static dev.synod.bench.tasks.TaskBenchmarks.print;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.synod.kafka.Broker;
+import dev.synod.fixtures.KafkaBroker;
 import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.task.TaskQueues;
@@ -31,7 +31,7 @@ final class RelayBenchmark implements AutoCloseable {
   private static final long STALL_NANOS = Duration.ofSeconds(60).toNanos();
   private static final AtomicInteger TOPICS = new AtomicInteger();
 
-  private final Broker broker = Broker.shared();
+  private final KafkaBroker broker = KafkaBroker.shared();
   private final String topic = "orders-" + TOPICS.incrementAndGet();
   private final AtomicInteger events = new AtomicInteger();
   private final int keys;

@@ -3,6 +3,7 @@ package dev.synod.inspection.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
 import dev.synod.inspection.server.Finding;
 import dev.synod.inspection.server.Finding.Outcome;
@@ -15,8 +16,6 @@ import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.testing.RequiresTool;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class RedisInspectionTest {
 
   @TempDir private Path folder;
 
-  private final List<Process> servers = new ArrayList<>();
+  private final List<Program> servers = new ArrayList<>();
   private String url = "";
   private RedisConnection client;
 
@@ -50,15 +49,11 @@ class RedisInspectionTest {
   @AfterEach
   void stop() {
     client.close();
-    servers.forEach(Process::destroyForcibly);
-    servers.forEach(server -> server.onExit().join());
+    servers.forEach(Program::close);
   }
 
   private String server(String replica) throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = Ports.free();
     List<String> command =
         new ArrayList<>(
             List.of("redis-server", "--port", "" + port, "--bind", "127.0.0.1", "--save", ""));
@@ -66,20 +61,9 @@ class RedisInspectionTest {
     if (!replica.isEmpty()) {
       command.addAll(List.of("--replicaof", "127.0.0.1 " + URI.create(replica).getPort()));
     }
-    servers.add(
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("log").toFile())
-            .start());
-    String address = "redis://127.0.0.1:" + port;
-    for (int poll = 1; ; poll++) {
-      try (Inspection inspection = RedisInspection.open(address, "default", null)) {
-        return address;
-      } catch (InspectionException notYet) {
-        assertThat(poll).isLessThan(POLLS);
-        LockSupport.parkNanos(POLL_NANOS);
-      }
-    }
+    servers.add(Program.start(folder, command));
+    servers.getLast().awaitPort(port);
+    return "redis://127.0.0.1:" + port;
   }
 
   private Finding ask(Check<?> check) {

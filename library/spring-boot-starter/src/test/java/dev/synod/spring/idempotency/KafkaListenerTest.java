@@ -3,6 +3,7 @@ package dev.synod.spring.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.synod.fixtures.KafkaBroker;
 import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Saga;
@@ -10,6 +11,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Tracing;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Integration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
@@ -33,7 +35,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,7 +60,6 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.kafka.support.KafkaUtils;
-import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -68,10 +68,10 @@ import org.springframework.util.backoff.FixedBackOff;
 
 /** The idempotent consumer, on a real broker. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Integration
 class KafkaListenerTest {
 
-  private static final EmbeddedKafkaKraftBroker BROKER =
-      new EmbeddedKafkaKraftBroker(1, 1, "bookings", "events", "orders", "orders-dlt");
+  private static final KafkaBroker BROKER = KafkaBroker.shared();
   private static final List<String> MESSAGES = List.of("101", "101", "102", "101");
   private static final Set<String> FAILED = ConcurrentHashMap.newKeySet();
   private static final CountDownLatch CONSUMED = new CountDownLatch(3);
@@ -160,11 +160,7 @@ class KafkaListenerTest {
           new ConcurrentKafkaListenerContainerFactory<>();
       factory.setConsumerFactory(
           new DefaultKafkaConsumerFactory<>(
-              Map.of(
-                  "bootstrap.servers",
-                  BROKER.getBrokersAsString(),
-                  "auto.offset.reset",
-                  "earliest"),
+              Map.of("bootstrap.servers", BROKER.servers(), "auto.offset.reset", "earliest"),
               new StringDeserializer(),
               new StringDeserializer()));
       factory.getContainerProperties().setAckMode(mode);
@@ -183,18 +179,10 @@ class KafkaListenerTest {
   }
 
   @BeforeAll
-  static void startBroker() {
-    BROKER.brokerProperties(
-        Map.of(
-            "group.initial.rebalance.delay.ms", "0",
-            "offsets.topic.num.partitions", "1",
-            "log.cleaner.dedupe.buffer.size", "2097152"));
-    BROKER.afterPropertiesSet();
-  }
-
-  @AfterAll
-  static void stopBroker() {
-    BROKER.destroy();
+  static void createTopics() throws Exception {
+    for (String topic : List.of("bookings", "events", "orders", "orders-dlt")) {
+      BROKER.create(topic, 1, Map.of());
+    }
   }
 
   /** The last message is a duplicate, so the final offset shows that skipping does not stall. */
@@ -258,7 +246,7 @@ class KafkaListenerTest {
     @Bean
     ProducerFactory<String, String> producers() {
       return new DefaultKafkaProducerFactory<>(
-          Map.of("bootstrap.servers", BROKER.getBrokersAsString()),
+          Map.of("bootstrap.servers", BROKER.servers()),
           new StringSerializer(),
           new StringSerializer());
     }
@@ -330,8 +318,8 @@ class KafkaListenerTest {
   void theListenerInTheOutboxGuideOutlastsAnOutageAndKeepsInvalidRecords(@TempDir Path directory)
       throws Exception {
     Map<String, Object> config =
-        Map.of("bootstrap.servers", BROKER.getBrokersAsString(), "auto.offset.reset", "earliest");
-    try (GuideShop shop = new GuideShop(directory, BROKER.getBrokersAsString());
+        Map.of("bootstrap.servers", BROKER.servers(), "auto.offset.reset", "earliest");
+    try (GuideShop shop = new GuideShop(directory, BROKER.servers());
         var deadLetters =
             new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
       shop.execute("create table orders (customer text, item text)");
@@ -359,7 +347,7 @@ class KafkaListenerTest {
   private static void send(String topic, List<String> rooms) throws Exception {
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", BROKER.getBrokersAsString()),
+            Map.of("bootstrap.servers", BROKER.servers()),
             new StringSerializer(),
             new StringSerializer())) {
       for (String room : rooms) {

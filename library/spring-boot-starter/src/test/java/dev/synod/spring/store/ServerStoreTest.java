@@ -2,11 +2,11 @@ package dev.synod.spring.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.Dynalite;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
-import dev.synod.stores.dynamodb.Dynalite;
-import dev.synod.stores.mongodb.MongodbServer;
 import dev.synod.testing.RequiresTool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -12,6 +12,7 @@ import dev.synod.deployment.engine.mongodb.MongodbShell.Refused;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -67,7 +68,10 @@ class MongodbRegionsTest {
 
   private MongoClient start(String node) throws IOException {
     Path data = Files.createTempDirectory(directory, node);
-    servers.add(MongodbServer.start(data, loopback.in(node), "mongodb"));
+    servers.add(
+        Program.start(
+            data,
+            MongodbServer.command(data, "--bind_ip=" + loopback.in(node), "--replSet=mongodb")));
     MongoClient client = connect(node, "directConnection=true");
     servers
         .getLast()

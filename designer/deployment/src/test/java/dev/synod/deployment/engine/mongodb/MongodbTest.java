@@ -13,18 +13,16 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlReader;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.testing.RequiresTool;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,20 +54,11 @@ class MongodbTest {
             - {id: in-order, expr: placed -> paid, type: transition, ops: [advance]}
       """;
 
-  @TempDir private static Path directory;
+  private static final AtomicInteger DATABASES = new AtomicInteger();
 
-  private static MongodbServer server;
-
-  @BeforeAll
-  static void start() {
-    server = new MongodbServer(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
+  /** Opens a shell on a new database of a replica set, which transactions need. */
+  private static MongodbShell newShell() {
+    return new MongodbShell(MongodbServer.shared().client(), "shop" + DATABASES.incrementAndGet());
   }
 
   private static Sample.Files made(String id) {
@@ -98,7 +87,7 @@ class MongodbTest {
     }
 
     static Client of(String cluster, String data) {
-      Client client = new Client(server.shell(), made(cluster, data), cluster);
+      Client client = new Client(newShell(), made(cluster, data), cluster);
       client.shell.run(client.files.text(cluster + "/schema.js"));
       return client;
     }
@@ -204,8 +193,7 @@ class MongodbTest {
           """
               .formatted(set);
       assertThat(
-              server
-                  .shell()
+              newShell()
                   .run(
                       begin
                           + script.substring(0, script.indexOf("while ("))
@@ -226,12 +214,12 @@ class MongodbTest {
         """
             + made("mongodb").text("mongodb/healthy.js");
 
-    server.shell().run(script.formatted("SECONDARY", 1_723_763_171_000L));
+    newShell().run(script.formatted("SECONDARY", 1_723_763_171_000L));
     assertThatExceptionOfType(Refused.class)
-        .isThrownBy(() -> server.shell().run(script.formatted("SECONDARY", 1_723_763_073_000L)))
+        .isThrownBy(() -> newShell().run(script.formatted("SECONDARY", 1_723_763_073_000L)))
         .withMessageContaining("b:27017: SECONDARY, 100000 ms behind");
     assertThatExceptionOfType(Refused.class)
-        .isThrownBy(() -> server.shell().run(script.formatted("(not reachable/healthy)", 0L)))
+        .isThrownBy(() -> newShell().run(script.formatted("(not reachable/healthy)", 0L)))
         .withMessageContaining("not reachable");
   }
 

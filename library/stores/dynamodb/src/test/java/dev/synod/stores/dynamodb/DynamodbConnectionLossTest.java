@@ -3,6 +3,7 @@ package dev.synod.stores.dynamodb;
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @RequiresTool("dynalite")
 class DynamodbConnectionLossTest implements ConnectionLossContract {
 
-  private final Settings settings = Dynalite.newNamespace().withTimeout(Duration.ofSeconds(1));
+  private final Settings settings = StoreTable.newNamespace().withTimeout(Duration.ofSeconds(1));
   private final FaultyProxy proxy = FaultyProxy.to(Dynalite.port());
   private Optional<DynamodbStore> store = Optional.empty();
 
@@ -31,7 +32,7 @@ class DynamodbConnectionLossTest implements ConnectionLossContract {
 
   private boolean opens() {
     try {
-      store = Optional.of(DynamodbStore.open(Dynalite.client(proxy.port()), settings));
+      store = Optional.of(DynamodbStore.open(StoreTable.client(proxy.port()), settings));
     } catch (StoreException failure) {
       assertThat(failure.isTransient()).as(failure.getMessage()).isTrue();
     }

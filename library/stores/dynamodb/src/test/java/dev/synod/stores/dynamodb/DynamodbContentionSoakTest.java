@@ -1,5 +1,6 @@
 package dev.synod.stores.dynamodb;
 
+import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.ContentionContract;
 import dev.synod.patterns.conformance.RetryContract;
 import dev.synod.patterns.store.CoordinationStore;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 class DynamodbContentionSoakTest implements ContentionContract, RetryContract {
 
   private final Wire wire = new Wire(Dynalite.port());
-  private final DynamodbStore store = DynamodbStore.over(wire.client(), Dynalite.newNamespace());
+  private final DynamodbStore store = DynamodbStore.over(wire.client(), StoreTable.newNamespace());
 
   @AfterEach
   void close() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
@@ -39,7 +40,7 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 @RequiresTool("dynalite")
 class DynamodbRequestsTest implements StoreUnderTest {
 
-  private final Settings settings = Dynalite.newNamespace();
+  private final Settings settings = StoreTable.newNamespace();
   private final FaultyProxy proxy = FaultyProxy.to(Dynalite.port());
   private final Wire wire = new Wire(proxy.port());
   private DynamodbStore store;

@@ -1,5 +1,6 @@
 package dev.synod.stores.dynamodb;
 
+import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
@@ -28,7 +29,7 @@ class DynamodbStoreTest implements CoordinationStoreContract {
 
   @BeforeEach
   void open() {
-    store = DynamodbStore.over(wire.reset().client(), Dynalite.newNamespace());
+    store = DynamodbStore.over(wire.reset().client(), StoreTable.newNamespace());
   }
 
   @AfterEach

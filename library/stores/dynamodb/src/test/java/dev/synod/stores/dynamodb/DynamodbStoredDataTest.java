@@ -5,6 +5,7 @@ import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.from
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromN;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
+import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -36,7 +37,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 @RequiresTool("dynalite")
 class DynamodbStoredDataTest {
 
-  private static final Settings SETTINGS = Dynalite.newNamespace().withNamespace("stored");
+  private static final Settings SETTINGS = StoreTable.newNamespace().withNamespace("stored");
 
   private final Wire wire = new Wire(Dynalite.port());
 
@@ -55,7 +56,7 @@ class DynamodbStoredDataTest {
 
     @BeforeEach
     void restore() throws IOException {
-      Settings settings = Dynalite.newNamespace();
+      Settings settings = StoreTable.newNamespace();
       try (InputStream file = getClass().getResourceAsStream(recording())) {
         new String(file.readAllBytes(), StandardCharsets.UTF_8)
             .replace("namespace S stored", "namespace S " + settings.namespace())

@@ -31,7 +31,7 @@ final class Wire implements ExecutionInterceptor {
 
   Wire(int port) {
     this.client =
-        Dynalite.client(port)
+        StoreTable.client(port)
             .overrideConfiguration(all -> all.addExecutionInterceptor(this))
             .build();
     reset();

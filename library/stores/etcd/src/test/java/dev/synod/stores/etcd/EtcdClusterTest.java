@@ -15,6 +15,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation.Apply;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;

@@ -1,5 +1,6 @@
 package dev.synod.stores.etcd;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -40,6 +41,6 @@ class EtcdConnectionLossTest implements ConnectionLossContract {
 
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 }

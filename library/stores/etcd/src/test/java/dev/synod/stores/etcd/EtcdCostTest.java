@@ -2,6 +2,7 @@ package dev.synod.stores.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -43,7 +44,7 @@ class EtcdCostTest implements StoreUnderTest {
 
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 
   /** Calls that somebody waits for. */

@@ -3,6 +3,7 @@ package dev.synod.stores.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -39,7 +40,7 @@ class EtcdFailureTest implements StoreUnderTest {
 
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 
   @Test

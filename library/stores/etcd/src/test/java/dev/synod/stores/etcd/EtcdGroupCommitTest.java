@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Operation;
@@ -48,7 +49,7 @@ class EtcdGroupCommitTest implements StoreUnderTest {
 
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 
   private interface Task {

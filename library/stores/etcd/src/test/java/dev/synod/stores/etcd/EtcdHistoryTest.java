@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;

@@ -2,6 +2,7 @@ package dev.synod.stores.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;

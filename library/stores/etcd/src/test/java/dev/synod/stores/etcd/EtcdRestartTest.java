@@ -1,5 +1,6 @@
 package dev.synod.stores.etcd;
 
+import dev.synod.fixtures.EtcdCluster;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
@@ -35,7 +36,7 @@ class EtcdRestartTest implements RestartContract, StalledDiskContract {
 
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 
   @Override

@@ -2,11 +2,13 @@ package dev.synod.stores.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.EtcdCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** A store with a client of its own. */
 public final class EtcdSession implements AutoCloseable {
@@ -58,5 +60,10 @@ public final class EtcdSession implements AutoCloseable {
   public void close() {
     store.close();
     client.close();
+  }
+
+  /** Pauses between two polls, which would otherwise occupy a CPU for the second of a lease. */
+  static void pause() {
+    LockSupport.parkNanos(20_000_000);
   }
 }

@@ -38,7 +38,7 @@ class EtcdStoreTest implements CoordinationStoreContract {
   /** The server's time passes by itself. */
   @Override
   public void tick() {
-    EtcdCluster.pause();
+    EtcdSession.pause();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.synod.stores.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Integration;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example does what its first lines say; if the books never balance, it never goes on. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Integration
 class CheckoutExampleTest {
 
   private static final Path SOURCE = Path.of("../../../examples/checkout/Checkout.java");

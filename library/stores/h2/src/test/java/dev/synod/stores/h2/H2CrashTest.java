@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Entry;
+import dev.synod.testing.Integration;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that writes is killed, and what it acknowledged is looked for. */
+@Integration
 class H2CrashTest {
 
   private static final int CRASHES = 3;

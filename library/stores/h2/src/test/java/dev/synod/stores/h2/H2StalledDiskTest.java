@@ -5,6 +5,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(
     value = Durability.class,
     names = {"PROCESS_CRASH", "POWER_LOSS"})
+@Integration
 class H2StalledDiskTest implements StalledDiskContract {
 
   private final Durability durability;

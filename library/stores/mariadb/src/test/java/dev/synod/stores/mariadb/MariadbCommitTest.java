@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.commit.JdbcParticipant;
 import dev.synod.patterns.commit.Participant;
 import dev.synod.patterns.commit.ParticipantException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbCommitTest implements TransferContract<Connection> {
 
   private final MysqlServer server;

@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbConnectionLossTest implements ConnectionLossContract {
 
   private FaultyProxy proxy;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the calls cost, counted by the server; on the one connection of a pool. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbCostTest implements StoreUnderTest {
 
   private static final int CALLS = 100;

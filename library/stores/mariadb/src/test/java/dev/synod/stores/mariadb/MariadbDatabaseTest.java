@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -31,6 +32,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** The database, its users and its sessions, and what can be wrong with each. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbDatabaseTest implements StoreUnderTest {
 
   private final MysqlServer server = MysqlServer.shared();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.guard.FenceColumn;
 import dev.synod.patterns.guard.JdbcFence;
 import dev.synod.patterns.guard.StaleTokenException;
@@ -25,6 +26,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** The guards on JDBC, on a server whose collations and isolation are as they come. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbFenceTest {
 
   private final FenceColumn column = new FenceColumn("stock", "id", "fence", Observer.none());

@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.SameTransactionContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbIdempotencyTest implements SameTransactionContract {
 
   private final MysqlServer server;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskLease;
@@ -19,6 +20,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,8 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Migrations, named schemas, and the start of an instance beside running ones. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbMigrationTest {
 
   private static final String USER = "migrated_app";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * microsecond.
  */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbPropertyTest {
 
   private static final int STEPS = 500;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Another transaction is in the way, in just the wrong moment. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbRaceTest implements StoreUnderTest {
 
   private static final long NANOS_BETWEEN_POLLS = 1_000_000;

@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.crash.SagaKillContract;
 import dev.synod.patterns.crash.SagaSite;
 import dev.synod.testing.RequiresTool;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbSagaProcessFaultTest implements SagaKillContract {
 
   @BeforeAll

@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuardContract;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbStepGuardTest {
 
   @BeforeAll

@@ -2,6 +2,7 @@ package dev.synod.stores.mariadb;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @Scaled
+@UsesSharedServer
 class MariadbStoreTest implements CoordinationStoreContract {
 
   private final MysqlServer server;

@@ -1,6 +1,7 @@
 package dev.synod.stores.mariadb;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
@@ -28,6 +29,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Tables and procedures of the first format, with and without the script of this version. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@UsesSharedServer
 class MariadbStoredDataTest {
 
   private static final String DATABASE = "stored";

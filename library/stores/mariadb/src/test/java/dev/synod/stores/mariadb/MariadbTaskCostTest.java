@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbTaskCostTest implements TaskStoreUnderTest {
   private static final int ROWS = Integer.getInteger("synod.tasks.rows", 8_192);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.NewTask;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbTaskSessionTest implements TaskStoreUnderTest {
   private final MysqlServer server;
   private TaskDatabase database;

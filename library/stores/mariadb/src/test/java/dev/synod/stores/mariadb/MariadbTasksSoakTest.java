@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskWorkerContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.testing.RequiresTool;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbTasksSoakTest implements TaskWorkerContract {
   private final MysqlServer server;
   private TaskDatabase database;

@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
 class MariadbTasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
   private final MysqlServer server;
   private TaskDatabase database;

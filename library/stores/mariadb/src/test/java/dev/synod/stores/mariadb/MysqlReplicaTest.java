@@ -12,12 +12,14 @@ import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** MySQL with a semi-synchronous replica, whose settings and statements have other names. */
+@Integration
 class MysqlReplicaTest implements StoreUnderTest {
 
   private static final String[] GTIDS = {"--gtid-mode=on", "--enforce-gtid-consistency=on"};

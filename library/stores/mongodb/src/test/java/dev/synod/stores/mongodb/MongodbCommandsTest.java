@@ -3,7 +3,7 @@ package dev.synod.stores.mongodb;
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static dev.synod.patterns.conformance.StoreUnderTest.put;
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.ReadPreference;
@@ -13,6 +13,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -46,7 +47,7 @@ class MongodbCommandsTest implements OnMongodb, CommandListener {
 
   @BeforeEach
   void open() {
-    documents = MongodbServer.emptied(server.client());
+    documents = StoreCollection.emptied(server.client());
     other = MongodbStore.over(server.client(), SETTINGS);
     store =
         MongodbStore.open(

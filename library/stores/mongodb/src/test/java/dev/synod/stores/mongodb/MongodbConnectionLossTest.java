@@ -1,6 +1,7 @@
 package dev.synod.stores.mongodb;
 
 import com.mongodb.MongoClientSettings;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -19,9 +20,9 @@ class MongodbConnectionLossTest implements ConnectionLossContract, OnMongodb {
 
   @BeforeEach
   void open() {
-    MongodbServer.emptied(MongodbServer.shared().client());
+    StoreCollection.emptied(MongodbServer.shared().client());
     MongoClientSettings connection = MongodbServer.connection(proxy.port()).build();
-    Settings impatient = MongodbServer.SETTINGS.withTimeout(Duration.ofSeconds(1));
+    Settings impatient = StoreCollection.SETTINGS.withTimeout(Duration.ofSeconds(1));
     for (int attempt = 1; store == null; attempt++) {
       try {
         store = MongodbStore.open(connection, impatient);

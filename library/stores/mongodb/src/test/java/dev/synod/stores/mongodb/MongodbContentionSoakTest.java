@@ -1,5 +1,6 @@
 package dev.synod.stores.mongodb;
 
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.ContentionContract;
 import dev.synod.patterns.conformance.RetryContract;
 import dev.synod.patterns.store.CoordinationStore;
@@ -16,8 +17,8 @@ class MongodbContentionSoakTest implements ContentionContract, RetryContract, On
 
   @BeforeEach
   void open() {
-    MongodbServer.emptied(MongodbServer.shared().client());
-    store = MongodbStore.over(MongodbServer.shared().client(), MongodbServer.SETTINGS);
+    StoreCollection.emptied(MongodbServer.shared().client());
+    store = MongodbStore.over(MongodbServer.shared().client(), StoreCollection.SETTINGS);
   }
 
   @Override

@@ -2,12 +2,13 @@ package dev.synod.stores.mongodb;
 
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.put;
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
@@ -55,7 +56,7 @@ class MongodbFailOverSoakTest implements RestartContract, OnMongodb {
 
   @BeforeEach
   void open() {
-    MongodbServer.emptied(client);
+    StoreCollection.emptied(client);
     store = MongodbStore.over(client, SETTINGS);
   }
 
@@ -70,7 +71,7 @@ class MongodbFailOverSoakTest implements RestartContract, OnMongodb {
     MongodbServer old = primary();
     old.kill();
     primary();
-    old.launch();
+    old.restart();
   }
 
   private static MongodbServer primary() {

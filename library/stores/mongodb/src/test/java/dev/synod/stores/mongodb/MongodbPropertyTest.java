@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Mutation;
@@ -27,8 +28,8 @@ class MongodbPropertyTest {
   @Test
   void everyAnswerIsThatOfTheContract() {
     MongoClient client = MongodbServer.shared().client();
-    MongoCollection<Document> documents = MongodbServer.emptied(client);
-    try (MongodbStore store = MongodbStore.over(client, MongodbServer.SETTINGS)) {
+    MongoCollection<Document> documents = StoreCollection.emptied(client);
+    try (MongodbStore store = MongodbStore.over(client, StoreCollection.SETTINGS)) {
       Stored model = null;
       for (int step = 0; step < 300; step++) {
         model = step % 30 == 0 ? null : model;

@@ -1,7 +1,7 @@
 package dev.synod.stores.mongodb;
 
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -10,6 +10,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.model.Collation;
 import com.mongodb.client.model.CollationStrength;
 import com.mongodb.client.model.CreateCollectionOptions;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.RequiresTool;
@@ -38,7 +39,7 @@ class MongodbRejectionTest {
 
   @BeforeEach
   void empty() {
-    MongodbServer.emptied(server.client());
+    StoreCollection.emptied(server.client());
   }
 
   @AfterEach

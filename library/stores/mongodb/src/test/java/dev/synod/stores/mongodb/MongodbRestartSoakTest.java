@@ -1,5 +1,6 @@
 package dev.synod.stores.mongodb;
 
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.reference.Engine;
@@ -30,14 +31,14 @@ class MongodbRestartSoakTest implements CoordinationStoreContract, RestartContra
 
   @BeforeEach
   void open() {
-    MongodbServer.emptied(server.client());
-    store = MongodbStore.over(server.client(), MongodbServer.SETTINGS);
+    StoreCollection.emptied(server.client());
+    store = MongodbStore.over(server.client(), StoreCollection.SETTINGS);
   }
 
   @Override
   public void killAndRestart() {
     server.kill();
-    server.launch();
+    server.restart();
   }
 
   @Override

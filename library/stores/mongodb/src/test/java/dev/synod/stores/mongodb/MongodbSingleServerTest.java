@@ -2,13 +2,14 @@ package dev.synod.stores.mongodb;
 
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.mongodb.MongoCredential;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;

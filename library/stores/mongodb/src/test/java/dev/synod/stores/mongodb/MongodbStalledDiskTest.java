@@ -1,5 +1,6 @@
 package dev.synod.stores.mongodb;
 
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
@@ -39,8 +40,8 @@ class MongodbStalledDiskTest {
     @BeforeEach
     void open() {
       server = start();
-      MongodbServer.emptied(server.client());
-      store = MongodbStore.over(server.client(), MongodbServer.SETTINGS);
+      StoreCollection.emptied(server.client());
+      store = MongodbStore.over(server.client(), StoreCollection.SETTINGS);
     }
 
     @AfterEach
@@ -61,7 +62,7 @@ class MongodbStalledDiskTest {
     @Override
     public void killAndRestart() {
       server.kill();
-      server.launch();
+      server.restart();
     }
   }
 }

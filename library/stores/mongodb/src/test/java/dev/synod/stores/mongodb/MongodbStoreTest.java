@@ -1,12 +1,13 @@
 package dev.synod.stores.mongodb;
 
 import static dev.synod.patterns.conformance.StoreUnderTest.claim;
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.mongodb.client.MongoClient;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
@@ -25,7 +26,7 @@ class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
 
   @BeforeEach
   void open() {
-    MongodbServer.emptied(client);
+    StoreCollection.emptied(client);
     store = MongodbStore.over(client, SETTINGS);
   }
 

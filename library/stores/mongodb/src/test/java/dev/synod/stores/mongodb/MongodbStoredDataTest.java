@@ -1,10 +1,11 @@
 package dev.synod.stores.mongodb;
 
-import static dev.synod.stores.mongodb.MongodbServer.SETTINGS;
+import static dev.synod.stores.mongodb.StoreCollection.SETTINGS;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
+import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class MongodbStoredDataTest {
 
   private final MongoClient client = MongodbServer.shared().client();
-  private final MongoCollection<Document> documents = MongodbServer.emptied(client);
+  private final MongoCollection<Document> documents = StoreCollection.emptied(client);
 
   @Nested
   class Format1 implements StoredDataContract, StoredTransactionsContract, OnMongodb {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.commit.Branch;
 import dev.synod.patterns.commit.CommitException;
 import dev.synod.patterns.commit.CommitException.Outcome;
@@ -28,6 +29,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,6 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Transactions over two databases of a server that prepares. */
+@Integration
+@UsesSharedServer
 class PostgresCommitTest implements TransferContract<Connection> {
 
   private static final List<String> NAMES = List.of("orders", "stock");

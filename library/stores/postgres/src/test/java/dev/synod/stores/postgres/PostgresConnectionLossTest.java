@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@UsesSharedServer
 class PostgresConnectionLossTest implements ConnectionLossContract {
 
   private final FaultyProxy proxy = FaultyProxy.to(SharedEngine.engine().port());

@@ -21,6 +21,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Standbys: one that answers must not, and one that is waited for may be missing. */
+@Integration
 class PostgresFailOverTest implements StoreUnderTest {
 
   private static final PostgresOptions PATIENT = new PostgresOptions(Duration.ofMinutes(1), false);

@@ -1,5 +1,6 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.SameTransactionContract;
 import dev.synod.patterns.store.CoordinationStore;
 import java.sql.Connection;
@@ -7,6 +8,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@UsesSharedServer
 class PostgresIdempotencyTest implements SameTransactionContract {
 
   private final PostgresStore store =

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.SharedConnection;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The store and the rows of the application in one transaction. */
+@UsesSharedServer
 class PostgresJoinedTest implements StoreUnderTest {
 
   private final PostgresStore store =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.Bytes;
@@ -39,6 +40,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Migrations, named schemas, and the start of an instance beside running ones. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@UsesSharedServer
 class PostgresMigrationTest {
 
   private static final String USER = "migrated_app";

@@ -1,6 +1,7 @@
 package dev.synod.stores.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.OracleContract;
 import dev.synod.patterns.store.CoordinationStore;
 import org.junit.jupiter.api.AfterEach;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** In a schema of its own, whose function of the time of day reads a row. */
+@UsesSharedServer
 class PostgresOraclePropertyTest implements OracleContract {
 
   private final PGSimpleDataSource connections = connections();

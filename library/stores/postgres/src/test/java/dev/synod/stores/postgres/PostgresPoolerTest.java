@@ -5,6 +5,7 @@ import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pooler of transactions between the store and its server. */
 @RequiresTool("pgbouncer")
+@UsesSharedServer
 class PostgresPoolerTest {
 
   private static final int CLIENTS = 8;

@@ -1,11 +1,17 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.CrashContract;
 import dev.synod.patterns.crash.CrashSite;
 import dev.synod.patterns.crash.WorkerDatabase;
+import dev.synod.testing.Integration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 
+@Integration
 class PostgresProcessFaultTest implements CrashContract {
+
+  @AutoClose private static final PostgresServer SERVER = StoreDatabase.start();
 
   private record Site(int port) implements CrashSite {
 
@@ -27,7 +33,7 @@ class PostgresProcessFaultTest implements CrashContract {
 
   @Override
   public CrashSite killed(int lane) {
-    return new Site(SharedEngine.engine().port());
+    return new Site(SERVER.port());
   }
 
   @Override

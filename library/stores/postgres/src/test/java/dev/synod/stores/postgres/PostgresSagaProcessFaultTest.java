@@ -1,16 +1,22 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.SagaKillContract;
 import dev.synod.patterns.crash.SagaSite;
+import dev.synod.testing.Integration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
+@Integration
 class PostgresSagaProcessFaultTest implements SagaKillContract {
+
+  @AutoClose private static final PostgresServer SERVER = StoreDatabase.start();
 
   @BeforeAll
   static void create() {
     for (String database : List.of(PostgresSagaWorker.WAREHOUSE, PostgresSagaWorker.BANK)) {
-      StoreDatabase.execute(SharedEngine.engine().dataSource(), "create database " + database);
+      StoreDatabase.execute(SERVER.dataSource(), "create database " + database);
     }
   }
 
@@ -29,7 +35,7 @@ class PostgresSagaProcessFaultTest implements SagaKillContract {
 
   @Override
   public SagaSite site() {
-    StoreDatabase.clear(SharedEngine.engine());
-    return new Site(SharedEngine.engine().port());
+    StoreDatabase.clear(SERVER);
+    return new Site(SERVER.port());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
@@ -26,6 +27,7 @@ import org.postgresql.replication.PGReplicationConnection;
 import org.postgresql.replication.PGReplicationStream;
 
 /** The store says of itself what the settings of its server allow. */
+@UsesSharedServer
 class PostgresSettingsTest {
 
   private final PGSimpleDataSource connections = SharedEngine.engine().dataSource();

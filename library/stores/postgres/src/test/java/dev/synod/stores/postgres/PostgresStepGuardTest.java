@@ -1,10 +1,12 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuardContract;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
 
+@UsesSharedServer
 class PostgresStepGuardTest {
 
   private static Connection connection(int isolation) throws SQLException {

@@ -1,11 +1,13 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@UsesSharedServer
 class PostgresStoreTest implements CoordinationStoreContract {
 
   private final PostgresStore store =

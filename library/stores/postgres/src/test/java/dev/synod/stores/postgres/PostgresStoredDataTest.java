@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tables and functions of the first format, with and without the script of this version. */
+@UsesSharedServer
 class PostgresStoredDataTest {
 
   private static final String SCHEMA = "stored";

@@ -1,6 +1,7 @@
 package dev.synod.stores.postgres;
 
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskDurabilityContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
@@ -13,6 +14,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** PostgreSQL shows a commit before it is durable if its session has asked for that. */
 @RequiresTool("strace")
+@UsesSharedServer
 class PostgresTaskDurabilityTest implements TaskDurabilityContract {
   private final PostgresServer engine = StoreDatabase.start();
   private final PostgresTasks store = open("on");

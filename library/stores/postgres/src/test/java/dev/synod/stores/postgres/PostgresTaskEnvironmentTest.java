@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
@@ -18,6 +19,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Task queues with the pools, poolers and failures that applications have. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@UsesSharedServer
 class PostgresTaskEnvironmentTest {
 
   @BeforeEach
@@ -196,6 +199,7 @@ class PostgresTaskEnvironmentTest {
   }
 
   @Test
+  @Integration
   void aPreparedTaskAndTheOrderOfTokensSurviveACrash() throws Exception {
     try (PostgresServer engine = StoreDatabase.start("max_prepared_transactions=1")) {
       DataSource database = engine.dataSource();

@@ -5,6 +5,7 @@ import static dev.synod.stores.postgres.TaskDatabase.exercise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
@@ -32,6 +33,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Migrations, privileges and named schemas of the task table. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@UsesSharedServer
 class PostgresTaskMigrationTest {
   private static final String CURRENT = "classpath:db/synod/tasks/postgresql";
   private static final Path MIGRATION =

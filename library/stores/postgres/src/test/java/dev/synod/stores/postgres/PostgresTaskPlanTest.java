@@ -4,6 +4,7 @@ import static dev.synod.stores.postgres.TaskDatabase.exercise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.stores.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cost of calls must not depend on the statistics that their plans were made with. */
+@UsesSharedServer
 class PostgresTaskPlanTest {
   private static final String QUEUE = "planned";
   private static final Schema SCHEMA = Schema.named("task_plans");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.QueueStatistics;
@@ -16,6 +17,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Handlers that halt a real JVM, or hang with a pooled connection. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Integration
+@UsesSharedServer
 class PostgresTaskProcessFaultTest {
   private static final List<String> QUEUES = List.of("import", "mail");
 

@@ -11,6 +11,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Integration;
 import java.io.ByteArrayOutputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -25,10 +26,12 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tokens and the order of keys when an open store continues on a copy of its database. */
+@Isolated("It captures the log of all task stores.")
 class PostgresTaskSequenceTest implements TaskStoreUnderTest {
   private PGSimpleDataSource application;
   private PostgresTasks store;
@@ -74,6 +77,7 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   void tokensRiseAfterThePromotionOfALaggingStandby() throws Exception {
     try (PostgresServer primary = StoreDatabase.start();
         PostgresServer standby = primary.standby("standby")) {

@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
@@ -12,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@UsesSharedServer
 class PostgresTasksTest implements TaskStoreContract {
   private final PostgresTasks store = open();
 

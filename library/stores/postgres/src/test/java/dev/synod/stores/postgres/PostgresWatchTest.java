@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Hints come again after their connection was lost, and from a database of any encoding. */
+@UsesSharedServer
 class PostgresWatchTest implements StoreUnderTest {
 
   private static final PostgresOptions OPTIONS =

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.store.Capabilities;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the store promises, from what the server says; and what it does not take. */
+@Integration
 class CapabilitiesTest {
 
   private static final String SOUND =
@@ -31,7 +34,7 @@ class CapabilitiesTest {
 
   @Test
   void aServerSaysItselfWhatItPromises() {
-    try (RedisEngine engine = RedisEngine.startForced();
+    try (RedisServer engine = RedisServer.startForced();
         RedisStore store = RedisStore.open(engine.uri(), Settings.in("capabilities"))) {
       Capabilities found = store.capabilities();
       assertThat(found.replication()).isEqualTo(Replication.SINGLE_NODE);

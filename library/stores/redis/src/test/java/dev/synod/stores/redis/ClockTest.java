@@ -5,10 +5,13 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.Test;
  * Revisions do not go back when the server's clock does. Instead of setting a clock back, what the
  * store has kept is set to what a clock that is a century ahead would have left.
  */
+@Integration
+@UsesSharedServer
 class ClockTest {
 
   private static final long AHEAD = 4_900_000_000_000_000L;
@@ -28,7 +33,7 @@ class ClockTest {
 
   @Test
   void theLastRevisionAndThenTheFloorHold() {
-    RedisEngine engine = RedisEngine.shared();
+    RedisServer engine = RedisServer.shared();
     try (RedisStore store = RedisStore.open(engine.uri(), Settings.in("clock"))) {
       Operation claim = Operation.claim("key", nonce(1), Bytes.utf8("x"), LONG, Duration.ZERO);
       Entry held = applied(store, claim);

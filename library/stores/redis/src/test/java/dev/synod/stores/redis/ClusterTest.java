@@ -4,11 +4,14 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.Ports;
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
+import dev.synod.testing.Integration;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.StatusOutput;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The suite of all stores in a cluster of two servers, which have half of the slots each. */
+@Integration
 class ClusterTest implements CoordinationStoreContract {
 
   private static final int SLOTS = 16_384;
@@ -34,15 +38,15 @@ class ClusterTest implements CoordinationStoreContract {
   private static final long NANOS_BETWEEN_LOOKS = 100_000;
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
-  private static RedisEngine low;
-  private static RedisEngine high;
+  private static RedisServer low;
+  private static RedisServer high;
 
   private RedisStore store;
 
   @BeforeAll
   static void start() {
-    int bus = RedisEngine.freePort();
-    low = member(RedisEngine.freePort());
+    int bus = Ports.free();
+    low = member(Ports.free());
     high = member(bus);
     low.operate(commands -> commands.clusterAddSlots(slots(0, SLOTS / 2)));
     high.operate(commands -> commands.clusterAddSlots(slots(SLOTS / 2, SLOTS)));
@@ -55,8 +59,8 @@ class ClusterTest implements CoordinationStoreContract {
     return IntStream.range(from, end).toArray();
   }
 
-  private static RedisEngine member(int bus) {
-    return RedisEngine.start("--cluster-enabled", "yes", "--cluster-port", Integer.toString(bus));
+  private static RedisServer member(int bus) {
+    return RedisServer.start("--cluster-enabled", "yes", "--cluster-port", Integer.toString(bus));
   }
 
   /** Lettuce's own does not know that the servers may speak on another port than usual. */
@@ -67,7 +71,7 @@ class ClusterTest implements CoordinationStoreContract {
         new CommandArgs<>(StringCodec.UTF8).add("MEET").add("127.0.0.1").add(port).add(bus));
   }
 
-  private static void awaitCluster(RedisEngine engine) {
+  private static void awaitCluster(RedisServer engine) {
     String found =
         engine.operate(commands -> {
           String info = commands.clusterInfo();

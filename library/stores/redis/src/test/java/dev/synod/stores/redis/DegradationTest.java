@@ -6,12 +6,14 @@ import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Integration;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
@@ -26,14 +28,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A server that does not do what it is asked to. */
+@Integration
 class DegradationTest {
 
-  private RedisEngine engine;
+  private RedisServer engine;
   private RedisStore store;
 
   @BeforeEach
   void open() {
-    engine = RedisEngine.start();
+    engine = RedisServer.start();
     store =
         RedisStore.open(engine.uri(), Settings.in("degraded").withTimeout(Duration.ofSeconds(10)));
   }
@@ -66,7 +69,7 @@ class DegradationTest {
   @Test
   void aMasterThatBecameAReplicaAnswersNothing() {
     Entry held = applied(claim("key", 1));
-    try (RedisEngine other = RedisEngine.start()) {
+    try (RedisServer other = RedisServer.start()) {
       engine.operate(commands -> commands.replicaof("127.0.0.1", other.port()));
 
       unknown(claim("free", 2), "READONLY");
@@ -169,7 +172,8 @@ class DegradationTest {
             .withAuthentication("orders_app", "change-me".toCharArray())
             .build();
 
-    try (RedisStore restricted = RedisStore.open(uri, Settings.in("orders"))) {
+    Settings patient = Settings.in("orders").withTimeout(Duration.ofSeconds(10));
+    try (RedisStore restricted = RedisStore.open(uri, patient)) {
       assertThat(restricted.apply(claim("key", 1))).isInstanceOf(Result.Applied.class);
       assertThat(restricted.cleanUp(1)).isZero();
       restricted.watch("", key -> {}).close();

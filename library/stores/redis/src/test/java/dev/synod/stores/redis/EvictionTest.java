@@ -4,9 +4,11 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that makes room for new keys by forgetting old ones. */
+@Integration
 class EvictionTest {
 
   private static final int LOCKS = 100;
@@ -26,11 +29,11 @@ class EvictionTest {
   private static final String LONG_VALUE = "x".repeat(10_000);
   private static final int HOUR = 3_600;
 
-  private static RedisEngine engine;
+  private static RedisServer engine;
 
   @BeforeAll
   static void start() {
-    engine = RedisEngine.start("--maxmemory", "5mb");
+    engine = RedisServer.start("--maxmemory", "5mb");
   }
 
   @AfterAll

@@ -4,11 +4,13 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import dev.synod.testing.Integration;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A master that dies before its replica has all that it acknowledged. */
+@Integration
 class FailOverTest {
 
   private static final int MOST_POLLS = 100_000;
@@ -25,15 +28,15 @@ class FailOverTest {
   /** What most recipes for Redis do: the token is the one before it and one. */
   private static final String COUNTER = "return redis.call('INCR', KEYS[1])";
 
-  private RedisEngine master;
+  private RedisServer master;
   private FaultyProxy between;
-  private RedisEngine replica;
+  private RedisServer replica;
 
   @BeforeEach
   void open() {
-    master = RedisEngine.start("--repl-diskless-sync-delay", "0");
+    master = RedisServer.start("--repl-diskless-sync-delay", "0");
     between = FaultyProxy.to(master.port());
-    replica = RedisEngine.start("--replicaof", "127.0.0.1 " + between.port());
+    replica = RedisServer.start("--replicaof", "127.0.0.1 " + between.port());
     // A replica that is online gets nothing until it has answered for the first time.
     await(
         master,
@@ -51,7 +54,7 @@ class FailOverTest {
   }
 
   private static void await(
-      RedisEngine engine, Function<RedisCommands<String, String>, Boolean> condition) {
+      RedisServer engine, Function<RedisCommands<String, String>, Boolean> condition) {
     boolean found =
         engine.operate(commands -> {
           boolean holds = false;
@@ -63,7 +66,7 @@ class FailOverTest {
     assertThat(found).isTrue();
   }
 
-  private static RedisStore store(RedisEngine engine) {
+  private static RedisStore store(RedisServer engine) {
     return RedisStore.open(engine.uri(), Settings.in("failover"));
   }
 

@@ -1,13 +1,18 @@
 package dev.synod.stores.redis;
 
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@Integration
+@UsesSharedServer
 class RedisConnectionLossTest implements ConnectionLossContract {
 
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
@@ -18,10 +23,10 @@ class RedisConnectionLossTest implements ConnectionLossContract {
 
   @BeforeEach
   void open() {
-    proxy = FaultyProxy.to(RedisEngine.shared().port());
+    proxy = FaultyProxy.to(RedisServer.shared().port());
     store =
         RedisStore.open(
-            RedisEngine.uri(proxy.port()),
+            RedisServer.uri(proxy.port()),
             Settings.in("loss/" + NAMESPACES.incrementAndGet()).withTimeout(PATIENCE));
   }
 

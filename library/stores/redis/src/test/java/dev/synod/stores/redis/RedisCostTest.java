@@ -5,9 +5,11 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import dev.synod.testing.Integration;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.time.Duration;
 import java.util.List;
@@ -16,16 +18,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What operations cost, by the server's own counters: commands that arrived from outside. */
+@Integration
 class RedisCostTest {
 
   private static final String COUNTER = "total_reads_processed";
 
-  private RedisEngine engine;
+  private RedisServer engine;
   private RedisStore store;
 
   @BeforeEach
   void open() {
-    engine = RedisEngine.startForced();
+    engine = RedisServer.startForced();
     store = RedisStore.open(engine.uri(), Settings.in("cost").withTimeout(Duration.ofMinutes(1)));
     warmUp();
   }

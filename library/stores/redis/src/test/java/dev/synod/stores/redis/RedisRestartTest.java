@@ -1,21 +1,24 @@
 package dev.synod.stores.redis;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@Integration
 class RedisRestartTest implements RestartContract, StalledDiskContract {
 
-  private RedisEngine engine;
+  private RedisServer engine;
   private RedisStore store;
 
   @BeforeEach
   void open() {
-    engine = RedisEngine.startForced();
+    engine = RedisServer.startForced();
     store =
         RedisStore.open(engine.uri(), Settings.in("restart").withTimeout(Duration.ofMinutes(1)));
   }

@@ -1,14 +1,19 @@
 package dev.synod.stores.redis;
 
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@Integration
+@UsesSharedServer
 class RedisStoreTest implements CoordinationStoreContract {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -21,7 +26,7 @@ class RedisStoreTest implements CoordinationStoreContract {
   void open() {
     store =
         RedisStore.open(
-            RedisEngine.shared().uri(),
+            RedisServer.shared().uri(),
             Settings.in("conformance/" + NAMESPACES.incrementAndGet()).withTimeout(PATIENCE));
   }
 

@@ -1,9 +1,12 @@
 package dev.synod.stores.redis;
 
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import io.lettuce.core.RestoreArgs;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys of the first format, one a line with what the server's DUMP says of it. */
+@Integration
+@UsesSharedServer
 class RedisStoredDataTest {
 
   private static final Settings SETTINGS = Settings.in("stored");
@@ -55,9 +60,9 @@ class RedisStoredDataTest {
     void open() throws IOException {
       try (InputStream file = RedisStoredDataTest.class.getResourceAsStream(recording())) {
         byte[] text = Objects.requireNonNull(file).readAllBytes();
-        RedisEngine.shared().operate(c -> restore(c, new String(text, StandardCharsets.UTF_8)));
+        RedisServer.shared().operate(c -> restore(c, new String(text, StandardCharsets.UTF_8)));
       }
-      store = RedisStore.open(RedisEngine.shared().uri(), SETTINGS);
+      store = RedisStore.open(RedisServer.shared().uri(), SETTINGS);
     }
 
     private static long restore(RedisCommands<String, String> commands, String dump) {
@@ -100,7 +105,7 @@ class RedisStoredDataTest {
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {
-    try (RedisEngine engine = RedisEngine.start();
+    try (RedisServer engine = RedisServer.start();
         RedisStore store = RedisStore.open(engine.uri(), SETTINGS)) {
       StoredData.write(store);
       Files.write(Path.of("target", "format.txt"), engine.operate(RedisStoredDataTest::dump));

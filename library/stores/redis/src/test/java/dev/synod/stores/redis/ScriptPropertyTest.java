@@ -2,6 +2,8 @@ package dev.synod.stores.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.RedisServer;
+import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
@@ -12,6 +14,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.Stored;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Leases are so long that none ends, so both judge alike; that they end is for the suite of all
  * stores. Revisions are numbers of the one store and of the other.
  */
+@Integration
+@UsesSharedServer
 class ScriptPropertyTest {
 
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
@@ -50,7 +55,7 @@ class ScriptPropertyTest {
   void open() {
     store =
         RedisStore.open(
-            RedisEngine.shared().uri(),
+            RedisServer.shared().uri(),
             Settings.in("property/" + NAMESPACES.incrementAndGet())
                 .withTimeout(Duration.ofMinutes(1)));
     revisions.put(0L, 0L);

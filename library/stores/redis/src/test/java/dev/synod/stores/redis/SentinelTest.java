@@ -4,12 +4,14 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.RedisServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import dev.synod.testing.Integration;
 import io.lettuce.core.RedisURI;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -17,22 +19,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A sentinel that puts the replica into the place of a master that was killed. */
+@Integration
 class SentinelTest implements StoreUnderTest {
 
   private static final String NAME = "orders";
   private static final int MOST_LOOKS = 10_000;
 
-  private RedisEngine master;
-  private RedisEngine replica;
-  private RedisEngine sentinel;
+  private RedisServer master;
+  private RedisServer replica;
+  private RedisServer sentinel;
   private RedisStore store;
 
   @BeforeEach
   void open() {
-    master = RedisEngine.start("--repl-diskless-sync-delay", "0");
-    replica = RedisEngine.start("--replicaof", "127.0.0.1 " + master.port());
+    master = RedisServer.start("--repl-diskless-sync-delay", "0");
+    replica = RedisServer.start("--replicaof", "127.0.0.1 " + master.port());
     look(() -> says(master, "replication", "state=online"));
-    sentinel = RedisEngine.startSentinel(NAME, master);
+    sentinel = RedisServer.startSentinel(NAME, master);
     look(() -> says(sentinel, "sentinel", "slaves=1"));
     store =
         RedisStore.open(
@@ -51,7 +54,7 @@ class SentinelTest implements StoreUnderTest {
     master.close();
   }
 
-  private static boolean says(RedisEngine engine, String section, String what) {
+  private static boolean says(RedisServer engine, String section, String what) {
     return engine.operate(commands -> commands.info(section)).contains(what);
   }
 

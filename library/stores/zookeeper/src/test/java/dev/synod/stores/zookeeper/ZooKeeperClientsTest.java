@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
@@ -18,6 +19,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.store.Watch;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two clients, each with what it remembers, and what that must not lead to. */
+@Integration
 class ZooKeeperClientsTest implements StoreUnderTest {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
@@ -44,8 +47,8 @@ class ZooKeeperClientsTest implements StoreUnderTest {
   @BeforeEach
   void open() {
     settings = Settings.at("/clients/" + ROOTS.incrementAndGet());
-    store = ZooKeeperStore.open(ZooKeeperEngine.shared().address(), settings);
-    other = ZooKeeperStore.open(ZooKeeperEngine.shared().address(), settings);
+    store = ZooKeeperStore.open(ZooKeeperServer.shared().address(), settings);
+    other = ZooKeeperStore.open(ZooKeeperServer.shared().address(), settings);
   }
 
   @AfterEach
@@ -158,7 +161,7 @@ class ZooKeeperClientsTest implements StoreUnderTest {
   void theApplicationsClientStaysOpenAndItsNamespaceIsKept() throws Exception {
     try (CuratorFramework client =
         CuratorFrameworkFactory.builder()
-            .connectString(ZooKeeperEngine.shared().address())
+            .connectString(ZooKeeperServer.shared().address())
             .namespace("mine")
             .retryPolicy((count, elapsed, sleeper) -> false)
             .build()) {
@@ -179,7 +182,7 @@ class ZooKeeperClientsTest implements StoreUnderTest {
     Queue<String> hints = new ConcurrentLinkedQueue<>();
     try (CuratorFramework client =
         CuratorFrameworkFactory.newClient(
-            ZooKeeperEngine.shared().address(), (count, elapsed, sleeper) -> false)) {
+            ZooKeeperServer.shared().address(), (count, elapsed, sleeper) -> false)) {
       client.start();
       store.close();
       store = ZooKeeperStore.over(client, settings);
@@ -207,7 +210,7 @@ class ZooKeeperClientsTest implements StoreUnderTest {
     ZnodePaths znodes = new ZnodePaths(settings.root());
     try (CuratorFramework client =
         CuratorFrameworkFactory.newClient(
-            ZooKeeperEngine.shared().address(), (count, elapsed, sleeper) -> false)) {
+            ZooKeeperServer.shared().address(), (count, elapsed, sleeper) -> false)) {
       client.start();
       client.setData().forPath(znodes.entry("key"), new byte[] {1, 2, 3});
       assertThatExceptionOfType(StoreException.class)

@@ -1,13 +1,17 @@
 package dev.synod.stores.zookeeper;
 
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
+@Integration
 class ZooKeeperConnectionLossTest implements ConnectionLossContract {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
@@ -16,9 +20,16 @@ class ZooKeeperConnectionLossTest implements ConnectionLossContract {
   private FaultyProxy proxy;
   private ZooKeeperStore store;
 
+  /** The first session loads the classes of the client and the server, which can take seconds. */
+  @BeforeAll
+  static void warmUp() {
+    Settings patient = Settings.at("/loss/warm").withTimeout(Duration.ofMinutes(1));
+    ZooKeeperStore.open(ZooKeeperServer.shared().address(), patient).close();
+  }
+
   @BeforeEach
   void open() {
-    proxy = FaultyProxy.to(ZooKeeperEngine.shared().port());
+    proxy = FaultyProxy.to(ZooKeeperServer.shared().port());
     String address = "127.0.0.1:" + proxy.port();
     // The client waits a second before it returns to the only server that it knows.
     store =

@@ -5,10 +5,12 @@ import static dev.synod.patterns.conformance.StoreUnderTest.claim;
 import static dev.synod.patterns.conformance.StoreUnderTest.nonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.ZooKeeperServer;
+import dev.synod.fixtures.ZooKeeperServer.Counters;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
-import dev.synod.stores.zookeeper.ZooKeeperEngine.Counters;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,13 +25,14 @@ import org.junit.jupiter.api.Test;
  * each other take one round trip together; that they do is what the manual says, and the counters
  * cannot.
  */
+@Integration
 class ZooKeeperCostTest {
 
   private static final int THE_QUESTION = 1;
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
 
-  private final ZooKeeperEngine engine = ZooKeeperEngine.shared();
+  private final ZooKeeperServer engine = ZooKeeperServer.shared();
   private ZooKeeperStore store;
   private ZooKeeperStore other;
   private final List<CuratorFramework> clients = new ArrayList<>();

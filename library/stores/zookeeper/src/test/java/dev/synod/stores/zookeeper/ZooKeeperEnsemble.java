@@ -1,8 +1,6 @@
 package dev.synod.stores.zookeeper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import dev.synod.fixtures.ZooKeeperServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,39 +11,20 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
   private static final String NONE = "nobody leads";
 
-  private final List<ZooKeeperEngine> servers;
+  private final List<ZooKeeperServer> servers;
 
-  private ZooKeeperEnsemble(List<ZooKeeperEngine> servers) {
+  private ZooKeeperEnsemble(List<ZooKeeperServer> servers) {
     this.servers = servers;
   }
 
   /** Starts so many empty servers, and waits until all answer. */
   public static ZooKeeperEnsemble start(int count) {
-    List<ZooKeeperEngine> started = new ArrayList<>();
-    ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(started);
-    try {
-      List<String> lines = new ArrayList<>();
-      for (int number = 1; number <= count; number++) {
-        lines.add(
-            "server.%d=127.0.0.1:%d:%d"
-                .formatted(number, ZooKeeperEngine.freePort(), ZooKeeperEngine.freePort()));
-      }
-      for (int number = 1; number <= count; number++) {
-        started.add(ZooKeeperEngine.member(number, lines));
-      }
-      started.forEach(ZooKeeperEngine::awaitAnswer);
-    } catch (IOException | IllegalStateException failure) {
-      ensemble.close();
-      throw failure instanceof IOException unchecked
-          ? new UncheckedIOException(unchecked)
-          : new IllegalStateException(failure);
-    }
-    return ensemble;
+    return new ZooKeeperEnsemble(ZooKeeperServer.ensemble(count));
   }
 
   /** For a client to connect to any of them. */
   public String addresses() {
-    return servers.stream().map(ZooKeeperEngine::address).collect(Collectors.joining(","));
+    return servers.stream().map(ZooKeeperServer::address).collect(Collectors.joining(","));
   }
 
   /** For a client to connect to one of them, counted from 0. */
@@ -74,6 +53,6 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
   @Override
   public void close() {
-    servers.forEach(ZooKeeperEngine::close);
+    servers.forEach(ZooKeeperServer::close);
   }
 }

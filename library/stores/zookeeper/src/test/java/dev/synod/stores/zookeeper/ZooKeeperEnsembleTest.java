@@ -24,6 +24,7 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Three servers: reads through any of them, and leaders that are killed while clients claim. */
+@Integration
 class ZooKeeperEnsembleTest {
 
   private static final int SERVERS = 3;

@@ -2,6 +2,7 @@ package dev.synod.stores.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
@@ -11,6 +12,7 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * are the same but for the revisions, which rise in the same order. A lease is either long or has
  * ended when the next operation comes; in memory time passes only for that.
  */
+@Integration
 class ZooKeeperOraclePropertyTest {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
@@ -60,7 +63,7 @@ class ZooKeeperOraclePropertyTest {
   @BeforeEach
   void open() {
     Settings settings = Settings.at("/oracle/" + ROOTS.incrementAndGet());
-    String address = ZooKeeperEngine.shared().address();
+    String address = ZooKeeperServer.shared().address();
     clients =
         List.of(ZooKeeperStore.open(address, settings), ZooKeeperStore.open(address, settings));
     reader = ZooKeeperStore.open(address, settings);

@@ -1,20 +1,23 @@
 package dev.synod.stores.zookeeper;
 
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
+@Integration
 class ZooKeeperRestartTest implements RestartContract, StalledDiskContract {
 
-  private ZooKeeperEngine engine;
+  private ZooKeeperServer engine;
   private ZooKeeperStore store;
 
   @BeforeEach
   void open() {
-    engine = ZooKeeperEngine.start();
+    engine = ZooKeeperServer.start();
     store = ZooKeeperStore.open(engine.address(), Settings.at("/synod"));
   }
 

@@ -2,11 +2,13 @@ package dev.synod.stores.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.fixtures.ZooKeeperServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Integration
 class ZooKeeperStoreTest implements CoordinationStoreContract {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();
@@ -31,7 +34,7 @@ class ZooKeeperStoreTest implements CoordinationStoreContract {
   static void connect() {
     client =
         CuratorFrameworkFactory.newClient(
-            ZooKeeperEngine.shared().address(), (count, elapsed, sleeper) -> false);
+            ZooKeeperServer.shared().address(), (count, elapsed, sleeper) -> false);
     client.start();
   }
 

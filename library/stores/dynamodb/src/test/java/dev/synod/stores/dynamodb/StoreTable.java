@@ -1,10 +1,6 @@
 package dev.synod.stores.dynamodb;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.synod.fixtures.Dynalite;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,42 +11,12 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
-/** An open implementation of DynamoDB on loopback, for all tests. It ends with their process. */
-public final class Dynalite {
-
-  private static final String SCRIPT =
-      "dynalite --host 127.0.0.1 --port \"$1\" --createTableMs 0 & exec >&-; read -r line; kill $!";
+/** The store's table on the emulator, and the clients of the tests. */
+final class StoreTable {
 
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
-  private static Process process;
-  private static final int PORT = start();
 
-  private Dynalite() {}
-
-  private static int start() {
-    try {
-      int port;
-      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        port = free.getLocalPort();
-      }
-      process =
-          new ProcessBuilder("sh", "-c", SCRIPT, "sh", "" + port)
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start();
-      BufferedReader output = process.inputReader();
-      if (output.readLine() == null) {
-        throw new IOException("dynalite has ended");
-      }
-      return port;
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-  }
-
-  /** Where it listens. */
-  public static int port() {
-    return PORT;
-  }
+  private StoreTable() {}
 
   /** With all that the SDK would otherwise look for in its environment. */
   static DynamoDbClientBuilder client(int port) {
@@ -63,7 +29,7 @@ public final class Dynalite {
   }
 
   private static final class Shared {
-    static final DynamoDbClient CLIENT = client(PORT).build();
+    static final DynamoDbClient CLIENT = client(Dynalite.port()).build();
     static final Settings TABLE = Settings.in("synod").withTimeout(Duration.ofMinutes(1));
 
     static {

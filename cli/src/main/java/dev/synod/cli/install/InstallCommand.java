@@ -80,7 +80,7 @@ public final class InstallCommand implements Callable<Integer> {
   public Integer call() {
     rejectServerOptions();
     Project project = new Project(directory);
-    String home = environment.get("HOME");
+    String home = environment.getOrDefault("USERPROFILE", environment.get("HOME"));
     if (home != null && !home.isEmpty() && Launcher.isSame(Path.of(home), project.root())) {
       // The same paths in the home directory hold the settings for all of the user's projects.
       throw new BadInputException(

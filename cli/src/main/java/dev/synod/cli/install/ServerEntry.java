@@ -85,7 +85,7 @@ final class ServerEntry {
     String command = string("command");
     boolean plain =
         command.equals(launcher.file().toString())
-            || command.matches("([^$=]*[/\\\\])?" + Launcher.NAME);
+            || command.matches("([^$=]*[/\\\\])?" + Launcher.NAME + "(\\.cmd)?");
     return (json.find(path("command")) != null && !plain)
         || (json.find(path("args")) != null && !startsServer());
   }
@@ -95,7 +95,7 @@ final class ServerEntry {
     String command = string("command");
     try {
       Path file = project.resolve(command).normalize();
-      return command.contains("/")
+      return Launcher.isPath(command)
           && file.startsWith(project.normalize())
           && Files.isRegularFile(file)
           && !Launcher.isSame(file, launcher.file());

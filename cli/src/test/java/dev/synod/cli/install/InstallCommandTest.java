@@ -406,6 +406,25 @@ class InstallCommandTest {
   }
 
   @Test
+  void onWindowsTheCommandIsTheBatchFile() throws IOException {
+    install(CLAUDE);
+    environment.put("OS", "Windows_NT");
+    assertRejected("bin\\synod.cmd of the zip file");
+
+    // Git Bash runs the shell script, which is beside the batch file.
+    Path batch = program("bin/synod.cmd");
+    environment.remove("PATH");
+    assertThat(install()).contains("not portable");
+    assertThat(read(".mcp.json")).contains("\"" + batch + "\"");
+
+    environment.put("SYNOD_LAUNCHER", batch.toString());
+    environment.put("Path", "\"" + batch.getParent() + "\"");
+    assertThat(install()).doesNotContain("not portable");
+    assertThat(read(".mcp.json")).contains("\"command\": \"synod.cmd\"");
+    assertThat(install()).contains("No files to change.");
+  }
+
+  @Test
   void theCommandLineReportsOneErrorWithStatus2() {
     assertThat(Synod.run("mcp", "install", project.resolve("none").toString()))
         .isEqualTo(

@@ -1,34 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Without a parent: whoever imports it gets these versions and no others. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <groupId>dev.synod</groupId>
+  <parent>
+    <groupId>dev.synod</groupId>
+    <artifactId>synod</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
   <artifactId>synod-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Synod: versions</name>
   <description>Bill of materials for the Synod libraries.</description>
-  <url>https://synod.dev</url>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-  </licenses>
-  <developers>
-    <developer>
-      <name>The developers of Synod</name>
-      <url>https://synod.dev</url>
-    </developer>
-  </developers>
-  <scm>
-    <connection>scm:git:https://synod.dev/synod.git</connection>
-    <url>https://synod.dev/synod.git</url>
-  </scm>
 
   <dependencyManagement>
     <dependencies>
@@ -124,4 +111,21 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <plugins>
+      <!-- The published BOM has no parent, and inherits nothing: a project that imports it gets these
+           versions and no others. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <dependencyManagement>extended_interpolate</dependencyManagement>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -21,6 +21,20 @@
   </properties>
 
   <dependencies>
+    <!-- The tests of the packages need its published POM. -->
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-core</artifactId>
@@ -188,6 +202,7 @@
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <!-- Where a new project's build finds what this one has fetched. -->
             <synod.maven.repository>${settings.localRepository}</synod.maven.repository>
+            <synod.version>${project.version}</synod.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -198,6 +213,7 @@
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <synod.maven.repository>${settings.localRepository}</synod.maven.repository>
+            <synod.version>${project.version}</synod.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

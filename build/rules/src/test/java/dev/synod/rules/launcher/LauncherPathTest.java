@@ -64,7 +64,7 @@ class LauncherPathTest {
     Path lib = Files.createDirectories(home.resolve("lib"));
     Path script = Files.createDirectories(home.resolve("bin")).resolve("synod");
     Path sources = project.root().resolve("build/launcher");
-    for (String file : List.of("find-jdk", "launch")) {
+    for (String file : List.of("find-jdk", "java-options", "launch")) {
       Files.copy(sources.resolve(file), lib.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
     project.script(script, Files.readString(sources.resolve("packaged-synod")));

@@ -157,6 +157,7 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
         List.of(
             "synod",
             "build/launcher/find-jdk",
+            "build/launcher/java-options",
             "build/launcher/launch",
             "build/launcher/maven",
             "build/launcher/package",

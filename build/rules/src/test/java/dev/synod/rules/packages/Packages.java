@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The packages made of the jars that the build has just made.
  *
- * @param project the root of the sources
- * @param folder where the packages are
+ * @param directory a directory outside the sources, in which the packages are built and installed
  */
-record Packages(Path project, Path folder) {
+record Packages(Path directory) {
 
   /** JVM options for Maven and other programs that end before optimized code pays. */
   private static final String SHORT_RUN =
@@ -25,18 +25,32 @@ record Packages(Path project, Path folder) {
   /** How a program ended, and all that it printed. */
   record Run(int status, String output) {}
 
-  /** Makes them in a folder. */
-  static Packages make(Path folder) throws IOException, InterruptedException {
-    Path project = sources();
-    Path program = project.resolve("build/launcher/Packages.java");
-    List<String> command = new ArrayList<>(List.of(java()));
-    command.addAll(List.of(SHORT_RUN.split(" ", -1)));
-    command.addAll(List.of(program.toString(), project.toString(), folder.toString()));
-    Run run = run(folder, command);
+  /** Builds them as the last step of {@code ./synod package} does. */
+  static Packages make(Path directory) throws IOException, InterruptedException {
+    Run run =
+        maven(
+            sources(),
+            "-f",
+            "build/distribution/pom.xml",
+            "-Dsynod.build.directory=" + System.getProperty("synod.build.directory", "target"),
+            "-Drevision=" + version(),
+            "-Dsynod.distribution.directory=" + directory,
+            "package");
     if (run.status != 0) {
-      throw new IOException(run.output);
+      throw new IOException("the packages need the jars of ./mvnw verify:\n" + run.output);
     }
-    return new Packages(project, folder);
+    return new Packages(directory);
+  }
+
+  /** Copies the build without the sources. Its modules make empty jars, which takes seconds. */
+  static void copyPoms(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(sources(), 4)) {
+      for (Path pom : files.filter(file -> file.endsWith("pom.xml")).toList()) {
+        Path copy = folder.resolve(sources().relativize(pom));
+        Files.createDirectories(copy.getParent());
+        Files.copy(pom, copy);
+      }
+    }
   }
 
   /** The root of the sources. */
@@ -48,25 +62,54 @@ record Packages(Path project, Path folder) {
     return folder;
   }
 
-  Path repository() {
-    return folder.resolve("repository");
+  /** What {@code ./synod package} copies to {@code out/packages}. */
+  Path folder() {
+    return directory.resolve("packages");
   }
 
-  String version() throws IOException {
-    return found("build/bom/pom.xml", "<version>(.*)</version>");
+  Path repository() {
+    return folder().resolve("repository");
+  }
+
+  /** The unpacked zip file. */
+  synchronized Path installed() throws IOException, InterruptedException {
+    Path parent = Files.createDirectories(directory.resolve("my programs"));
+    Path home = parent.resolve("synod-" + version());
+    if (!Files.exists(home)) {
+      Path zip = folder().resolve(home.getFileName() + ".zip");
+      Run run = run(parent, List.of("unzip", "-q", zip.toString()));
+      if (run.status != 0) {
+        throw new IOException(run.output);
+      }
+    }
+    return home;
+  }
+
+  static String version() {
+    return System.getProperty("synod.version");
   }
 
   /** The version of a Maven plugin that the build uses, so that it is on this machine. */
-  String plugin(String name) throws IOException {
-    return found("pom.xml", "<artifactId>" + name + "</artifactId>\\s*<version>(.*)</version>");
-  }
-
-  private String found(String file, String pattern) throws IOException {
-    Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(project.resolve(file)));
+  static String plugin(String name) throws IOException {
+    Matcher matcher =
+        Pattern.compile("<artifactId>" + name + "</artifactId>\\s*<version>(.*)</version>")
+            .matcher(Files.readString(sources().resolve("pom.xml")));
     if (!matcher.find()) {
-      throw new IOException(file + ": found no " + pattern);
+      throw new IOException("pom.xml has no version of " + name);
     }
     return matcher.group(1);
+  }
+
+  /** Runs the Maven wrapper in a folder, with the downloads of the running build. */
+  static Run maven(Path folder, String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(wrapper(), "-B", "-q"));
+    command.add("-Dmaven.repo.local=" + System.getProperty("synod.maven.repository"));
+    command.addAll(List.of(arguments));
+    return run(folder, command);
+  }
+
+  static String wrapper() {
+    return sources().resolve("mvnw").toString();
   }
 
   /** The program that runs this test, too. */

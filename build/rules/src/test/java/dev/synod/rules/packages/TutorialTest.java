@@ -1,7 +1,6 @@
 package dev.synod.rules.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.rules.packages.Packages.Run;
 import dev.synod.testing.RequiresTool;
@@ -16,24 +15,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows docs/start/tutorial.md: creates its files, runs its commands and compares their output.
  * Only {@code ./synod package} is replaced, by packaging the jars of the running build.
  */
+@ExtendWith(SharedPackages.class)
 class TutorialTest {
 
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^```(\\w+)(?: title=(\\S+))?\n(.*?)^```$");
 
-  private static final String SERVE = "mvn spring-boot:test-run\n";
+  private static final String SERVE = "mvnw spring-boot:test-run\n";
 
   /** Stands for the reader's second terminal. Job control gives the service a process group. */
   private static final String SERVE_IN_BACKGROUND =
       """
       set -m
-      mvn spring-boot:test-run >service.log 2>&1 &
+      mvnw spring-boot:test-run >service.log 2>&1 &
       service=$!
       trap 'kill -- -$service || cat service.log' EXIT
       until grep -qs 'Started ' service.log; do kill -0 $service; sleep 1; done
@@ -41,12 +42,15 @@ class TutorialTest {
 
   @TempDir private Path directory;
 
+  private final Packages packages;
+
+  TutorialTest(Packages packages) {
+    this.packages = packages;
+  }
+
   @Test
-  @RequiresTool({"mvn", "unzip", "curl", "bash"})
+  @RequiresTool({"unzip", "curl", "bash"})
   void theCommandsLeadToARunningServiceAndPrintWhatThePageShows() throws Exception {
-    assumeTrue(
-        Files.isDirectory(Path.of("../../cli/target/lib")),
-        "the jars exist only after Maven's package phase");
     List<MatchResult> blocks =
         BLOCK
             .matcher(Files.readString(Packages.sources().resolve("docs/start/tutorial.md")))
@@ -65,9 +69,11 @@ class TutorialTest {
     String port = Integer.toString(freePort());
     String steps = blocks.stream().map(TutorialTest::commands).collect(Collectors.joining());
     assertThat(steps).contains("./synod package\n", SERVE);
+    // The reader's default JDK may be too old, so Maven must get the one that Synod finds.
     return """
+    export SYNOD_JAVA_HOME="$JAVA_HOME" JAVA_HOME=/an/old/jdk
     export SERVER_PORT=%s JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=1'
-    mvn() { command mvn --batch-mode '-Dmaven.repo.local=%s' "$@"; }
+    mvnw() { command mvnw --batch-mode '-Dmaven.repo.local=%s' "$@"; }
     """
             .formatted(port, localRepositoryWithoutSynod())
         + steps
@@ -94,12 +100,12 @@ class TutorialTest {
 
   /** Creates what the reader's clone contains after {@code ./synod package}. */
   private Path packagedClone() throws IOException, InterruptedException {
-    Path clone = directory.resolve("synod");
-    Packages packages = Packages.make(Files.createDirectories(clone.resolve("out/packages")));
-    String name = "synod-" + packages.version();
-    Path zip = packages.folder().resolve(name + ".zip");
-    assertThat(Packages.run(clone, List.of("unzip", "-q", zip.toString())).status()).isZero();
-    Files.createSymbolicLink(clone.resolve("synod"), clone.resolve(name + "/bin/synod"));
+    Path clone = Files.createDirectories(directory.resolve("synod/out")).getParent();
+    Files.createSymbolicLink(clone.resolve("out/packages"), packages.folder());
+    Files.createSymbolicLink(clone.resolve("synod"), packages.installed().resolve("bin/synod"));
+    for (String name : List.of("mvnw", ".mvn", "build")) {
+      Files.createSymbolicLink(clone.resolve(name), Packages.sources().resolve(name));
+    }
     return clone;
   }
 

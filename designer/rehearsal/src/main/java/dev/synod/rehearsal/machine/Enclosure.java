@@ -151,7 +151,8 @@ public final class Enclosure {
   static void requireLinuxRoot(String system, Supplier<String> userId) {
     String elsewhere =
         "in a Linux VM (Lima or Multipass), or in a CI job on a Linux VM, such as ubuntu-latest on"
-            + " GitHub Actions. docs/review/rehearse-configuration.md has the steps for both";
+            + " GitHub Actions. For the steps, see docs/review/rehearse-configuration.md in the"
+            + " directory of Synod";
     if (!system.equals("Linux")) {
       throw new MachineException(
           "rehearsals need Linux, but this system is %s. Run the command %s"

@@ -1,0 +1,144 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.synod</groupId>
+    <artifactId>synod</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <!-- This project is not a module of its parent. It packages the files that an earlier build has left
+       in the modules, so ./synod package and the tests can both run it, and other builds do not. -->
+  <artifactId>synod-distribution</artifactId>
+  <packaging>pom</packaging>
+  <name>Synod: distribution</name>
+  <description>The zip file of the command, and a Maven repository with the libraries.</description>
+
+  <properties>
+    <synod.root>${project.basedir}/../..</synod.root>
+    <synod.distribution.directory>${project.basedir}/target</synod.distribution.directory>
+    <synod.packages>${project.build.directory}/packages</synod.packages>
+  </properties>
+
+  <build>
+    <directory>${synod.distribution.directory}</directory>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- The deploy plugin would put the time into the names of a snapshot and into its metadata. -->
+          <execution>
+            <id>repository</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${synod.packages}" />
+                <copy todir="${synod.packages}/repository/dev/synod" overwrite="true">
+                  <!-- The libraries of the BOM, and the modules that they depend on. -->
+                  <multirootfileset
+                      basedirs="../bom,../../core,../../library,../../lab/agent,../../lab/checker,../../lab/junit,../../lab/report,../../lab/simulator">
+                    <include name="**/${synod.build.directory}/synod-*-${project.version}.pom" />
+                    <include name="**/${synod.build.directory}/synod-*-${project.version}.jar" />
+                    <include name="**/${synod.build.directory}/synod-*-${project.version}-sources.jar" />
+                    <include name="**/${synod.build.directory}/synod-*-${project.version}-javadoc.jar" />
+                    <include name="**/${synod.build.directory}/synod-*-${project.version}-cyclonedx.json" />
+                    <exclude name="**/synod-bom-*.json" />
+                    <exclude name="**/src/**" />
+                  </multirootfileset>
+                  <chainedmapper>
+                    <flattenmapper />
+                    <regexpmapper from="^(.+)-\Q${project.version}\E[-.].+$" to="\1/${project.version}/\0" />
+                  </chainedmapper>
+                </copy>
+                <fileset id="published" dir="${synod.packages}/repository" includes="**/*.pom,**/*.jar,**/*.json" />
+                <checksum algorithm="MD5" fileext=".md5" forceoverwrite="true">
+                  <fileset refid="published" />
+                </checksum>
+                <checksum algorithm="SHA-1" fileext=".sha1" forceoverwrite="true">
+                  <fileset refid="published" />
+                </checksum>
+                <checksum algorithm="SHA-256" fileext=".sha256" forceoverwrite="true">
+                  <fileset refid="published" />
+                </checksum>
+              </target>
+            </configuration>
+          </execution>
+          <!-- The files that differ between the sources and the zip file. -->
+          <execution>
+            <id>adapt</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="adapted" location="${project.build.directory}/adapted" />
+                <delete dir="${adapted}" />
+                <copy todir="${adapted}">
+                  <fileset dir="${synod.root}" includes="CHANGELOG.md,docs/**,.claude-plugin/**" />
+                  <fileset dir="${synod.root}" includes="examples/**" excludes="**/target/**,**/out/**,**/*.log,**/*.class,**/*.iml" />
+                  <fileset dir="${synod.root}/assistants" />
+                </copy>
+                <!-- The zip file has no sources, so a link to one of them becomes its path in the repository. -->
+                <replaceregexp encoding="UTF-8" flags="g" replace="\1 (`\2` in the source repository)"
+                    match="\[([^\]]+)\]\((?:\.\./)+((?:(?:assistants|build|cli|core|designer|lab|library)(?=[/)])|CONTRIBUTING\.md)[^)#]*)[^)]*\)">
+                  <fileset dir="${adapted}" includes="docs/**/*.md,examples/**/*.md" />
+                </replaceregexp>
+                <!-- The scripts of the examples build the libraries, which the zip file already has. -->
+                <copy todir="${adapted}/examples" overwrite="true" enablemultiplemappings="true">
+                  <fileset file="src/run-example" />
+                  <compositemapper>
+                    <mergemapper to="backpressure/run" />
+                    <mergemapper to="checkout/run" />
+                    <mergemapper to="faulty-shop/run" />
+                    <mergemapper to="library-bugs/run" />
+                    <mergemapper to="order-service/run" />
+                    <mergemapper to="overload/run" />
+                  </compositemapper>
+                </copy>
+                <!-- The zip file is a Claude Code plugin that starts its own command, and its own marketplace. -->
+                <replace file="${adapted}/.claude-plugin/plugin.json" encoding="UTF-8" failOnNoReplacements="true"
+                    token="&quot;name&quot;: &quot;synod&quot;,"
+                    value="&quot;name&quot;: &quot;synod&quot;, &quot;version&quot;: &quot;${project.version}&quot;," />
+                <replace file="${adapted}/.mcp.json" encoding="UTF-8" failOnNoReplacements="true"
+                    token="&quot;command&quot;: &quot;" value="&quot;command&quot;: &quot;${CLAUDE_PLUGIN_ROOT}/bin/" />
+                <replace file="${adapted}/.claude-plugin/marketplace.json" encoding="UTF-8" failOnNoReplacements="true"
+                    token="./assistants" value="./" />
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/zip.xml</descriptor>
+              </descriptors>
+              <finalName>synod-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <outputDirectory>${synod.packages}</outputDirectory>
+              <recompressZippedFiles>false</recompressZippedFiles>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,125 @@
+package dev.synod.rules.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.rules.packages.Packages.Run;
+import dev.synod.testing.RequiresTool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The zip file has everything that its README and the manual refer to. */
+@RequiresTool({"sh", "unzip"})
+@ExtendWith(SharedPackages.class)
+class ZipFileTest {
+
+  private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)\\s:#]+)(?:#[^)]*)?\\)");
+  private static final Pattern EXAMPLE = Pattern.compile("(?<![\\w/-])(examples/[\\w./-]*\\w)");
+  private static final Pattern COMMAND = Pattern.compile("(?m)^bin/synod (.*?) +#");
+
+  @TempDir private Path folder;
+
+  private final Path home;
+
+  ZipFileTest(Packages packages) throws IOException, InterruptedException {
+    home = packages.installed();
+  }
+
+  @Test
+  void theCommandsOfTheReadmeRunOutsideTheSources() throws Exception {
+    List<String> commands = found(COMMAND, Files.readString(home.resolve("README.md")));
+    assertThat(commands).hasSize(3);
+    assertThat(Packages.sources().resolve("README.md"))
+        .content()
+        .contains("./synod " + commands.getFirst());
+
+    Run design = synod(commands.get(0) + " --seeds 1");
+    assertThat(design.output()).contains("Feasible: ", "No violations in ");
+    assertThat(design.status()).isZero();
+    assertThat(folder.resolve("out/report.html")).isNotEmptyFile();
+    Run review = synod(commands.get(1));
+    assertThat(review.output()).contains("ledger");
+    assertThat(review.status()).isZero();
+    Run check = synod(commands.get(2));
+    assertThat(check.output()).contains("VIOLATED");
+    assertThat(check.status()).isEqualTo(1);
+  }
+
+  private Run synod(String arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(home.resolve("bin/synod").toString()));
+    for (String argument : arguments.split(" ", -1)) {
+      command.add(argument.startsWith("examples/") ? home.resolve(argument).toString() : argument);
+    }
+    return Packages.run(folder, command);
+  }
+
+  @Test
+  void everyLinkLeadsToAFileOfTheZip() throws IOException {
+    List<Path> targets = new ArrayList<>();
+    for (Path page : pages()) {
+      String prose = CODE.matcher(Files.readString(page)).replaceAll("");
+      found(LINK, prose).forEach(link -> targets.add(page.resolveSibling(link)));
+    }
+
+    assertThat(targets).hasSizeGreaterThan(200).filteredOn(Files::notExists).isEmpty();
+  }
+
+  @Test
+  void everyExampleThatAPageMentionsIsInTheZip() throws IOException {
+    List<String> examples = new ArrayList<>();
+    for (Path page : pages()) {
+      examples.addAll(found(EXAMPLE, Files.readString(page)));
+    }
+
+    assertThat(examples)
+        .contains("examples/existing-system", "examples/checkout/run")
+        .filteredOn(example -> !example.contains("/target") && !Files.exists(home.resolve(example)))
+        .isEmpty();
+  }
+
+  @Test
+  void theScriptsOfTheExamplesNeedNoSourcesOrSaySo() throws Exception {
+    try (Stream<Path> examples = Files.list(home.resolve("examples"))) {
+      assertThat(examples.map(example -> example.resolve("run")).filter(Files::exists))
+          .isNotEmpty()
+          .allSatisfy(script ->
+              assertThat(script)
+                  .isExecutable()
+                  .hasSameBinaryContentAs(home.resolve("examples/checkout/run")));
+    }
+    Run checkout = Packages.run(folder, List.of(home + "/examples/checkout/run", "1"));
+    Run shop = Packages.run(folder, List.of(home + "/examples/faulty-shop/run"));
+
+    assertThat(checkout.status()).as(checkout.output()).isZero();
+    assertThat(folder.resolve("out/checkout")).isNotEmptyDirectory();
+    assertThat(shop.output()).contains("in a clone").hasLineCount(1);
+    assertThat(shop.status()).isEqualTo(2);
+  }
+
+  @Test
+  void eachLauncherHasTheLineEndingsOfItsSystem() {
+    assertThat(home.resolve("bin/synod")).content().doesNotContain("\r");
+    assertThat(home.resolve("bin/synod.cmd"))
+        .content()
+        .contains("\\java-options")
+        .doesNotContainPattern("(?<!\r)\n");
+  }
+
+  private List<Path> pages() throws IOException {
+    try (Stream<Path> files = Files.walk(home)) {
+      return files.filter(file -> file.toString().endsWith(".md")).toList();
+    }
+  }
+
+  private static List<String> found(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+  }
+}

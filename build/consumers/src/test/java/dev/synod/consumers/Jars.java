@@ -43,6 +43,7 @@ final class Jars {
       dependencies.append(dependency("dev.synod", "synod-" + module, version));
     }
     dependencies.append(dependency("org.ow2.asm", "asm", version("asm")));
+    dependencies.append(dependency("org.jspecify", "jspecify", version("jspecify")));
     publish(directory, "synod-junit", version, dependencies.toString());
     return directory;
   }

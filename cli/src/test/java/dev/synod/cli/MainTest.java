@@ -7,6 +7,7 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.testing.RequiresTool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,6 +75,7 @@ class MainTest {
   }
 
   @Test
+  @RequiresTool("bash")
   void bashCompletesTheOptionsOfACommand() throws Exception {
     Process bash =
         new ProcessBuilder("bash").redirectError(ProcessBuilder.Redirect.DISCARD).start();

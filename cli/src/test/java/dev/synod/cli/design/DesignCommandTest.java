@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class DesignCommandTest {
 
   /** The shop's other classes are replicated like these. Carts get a tenth of their load. */
   @Test
+  @Integration
   void aClassOfEachKindOfTheShopMatchesThePrediction() throws IOException {
     Path shop = Path.of(Synod.example("shop"));
     String table = "data/aws-2020-06-05.tsv";
@@ -129,6 +131,7 @@ class DesignCommandTest {
 
   /** PostgreSQL ships its log from its disk, and the other region reads there. */
   @Test
+  @Integration
   void primaryWithRemoteStandbyMatchesThePrediction() throws IOException {
     Path near = folder.resolve("near.yaml");
     Files.writeString(

@@ -22,6 +22,7 @@ import dev.synod.design.requirements.DataClass.Durability;
 import dev.synod.design.requirements.DataClass.PerDomain;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,8 +30,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random requirements on every engine, held against the files that are generated for them. */
 class ImplementationPropertyTest {
@@ -155,10 +159,12 @@ class ImplementationPropertyTest {
   }
 
   @Test
+  @Integration
   void everyRequirementIsImplementedOrLeftToTheApplicationAndEveryCitedLineIsNeeded()
       throws DocumentException {
     Set<Product> products = EnumSet.noneOf(Product.class);
     Set<By> outcomes = EnumSet.noneOf(By.class);
+    StringBuilder checked = new StringBuilder();
     SoftAssertions softly = new SoftAssertions();
     for (int seed = 0; seed < SEEDS; seed++) {
       String document = document(seed);
@@ -167,13 +173,52 @@ class ImplementationPropertyTest {
               "random.yaml", document.getBytes(StandardCharsets.UTF_8), name -> new byte[0]);
       Design advised = Advisor.advise(requirements, "test", Progress.NONE, 0);
       if (advised.design().status() != Design.Status.INFEASIBLE && !advised.classes().isEmpty()) {
+        checked.append(document);
         Case each = new Case("seed " + seed, requirements, advised, softly);
         each.check().implementation().forEach(entry -> outcomes.add(entry.by()));
         advised.deployments().forEach(one -> products.add(Configuration.of(one).product()));
       }
     }
     softly.assertThat(products).containsExactly(Product.values());
+    softly
+        .assertThat(
+            Stream.of(REGIONAL, OTHERS)
+                .flatMap(List::stream)
+                .filter(text -> checked.indexOf(text) < 0))
+        .as("requirements that no feasible design had")
+        .isEmpty();
     softly.assertThat(outcomes).containsExactly(By.FILES, By.APPLICATION);
+    softly.assertAll();
+  }
+
+  static Stream<String> rulesAndDurability() {
+    return Stream.concat(
+        RULES.stream().map("invariants: [{id: rule, ops: [put], %s}],"::formatted),
+        DURABILITY.stream());
+  }
+
+  /** The random documents draw some of these only for engines that cannot meet them. */
+  @ParameterizedTest
+  @MethodSource("rulesAndDurability")
+  void eachKindOfRuleAndDurabilityIsTracedOnTheEngineThatSuitsIt(String requirement)
+      throws DocumentException {
+    String document =
+        """
+        system: app
+        regions: [eu-west-1]
+        dataClasses:
+          - {id: items, %s
+             ops: [{id: get, kind: read, rate: 50}, {id: put, kind: write, rate: 5}]}
+        """
+            .formatted(requirement);
+    Requirements requirements =
+        RequirementsReader.read(
+            "app.yaml", document.getBytes(StandardCharsets.UTF_8), name -> new byte[0]);
+    Design advised = Advisor.advise(requirements, "test", Progress.NONE, 0);
+    SoftAssertions softly = new SoftAssertions();
+
+    new Case(requirement, requirements, advised, softly).check();
+
     softly.assertAll();
   }
 

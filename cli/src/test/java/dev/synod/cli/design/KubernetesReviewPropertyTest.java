@@ -8,12 +8,20 @@ import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The review shares no rules with the advisor, so it checks the manifests independently. */
 class KubernetesReviewPropertyTest {
+
+  // The seeds take these in turn. The lists have coprime sizes, so 60 seeds try every combination.
+  private static final List<String> REGIONS =
+      List.of("{id: us-east-1, zones: [a, b, c, d, f]}", "eu-west-1", "europe-west1", "westeurope");
+  private static final List<String> RPOS = List.of("0", "5", "0", "1h", "0");
+  private static final List<String> OTHERS =
+      List.of("storageGb: 400", "staleness: {maxMs: 30s}", "consistency: linearizable");
 
   private static String any(SplittableRandom random, String... choices) {
     return choices[random.nextInt(choices.length)];
@@ -26,24 +34,11 @@ class KubernetesReviewPropertyTest {
     for (int seed = 0; seed < Cases.of(5, 60); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
 
-      String region =
-          any(
-              random,
-              "{id: us-east-1, zones: [a, b, c, d, f]}",
-              "eu-west-1",
-              "europe-west1",
-              "westeurope");
-      String rpo = any(random, "0", "0", "5", "1h");
+      String region = REGIONS.get(seed % REGIONS.size());
+      String rpo = RPOS.get(seed % RPOS.size());
       String data =
           "durability: {nodeFailures: 1, rpoSeconds: {zone: %s}, rtoSeconds: {zone: %s}}, %s"
-              .formatted(
-                  rpo,
-                  any(random, "60", "300", "8h"),
-                  any(
-                      random,
-                      "storageGb: 400",
-                      "staleness: {maxMs: 30s}",
-                      "consistency: linearizable"));
+              .formatted(rpo, any(random, "60", "300", "8h"), OTHERS.get(seed % OTHERS.size()));
       KubernetesDesign design =
           KubernetesDesign.of(
               directory,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * explanation.
  */
 @Scaled
+@Integration
 class NumericRangesPropertyTest {
 
   private static final List<String> ENGINES =
@@ -75,14 +77,17 @@ class NumericRangesPropertyTest {
     assertThat(outcome.status()).as(outcome.toString()).isZero();
   }
 
+  /** The seeds take the engines in turn. */
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("synod.ranges.seeds", Cases.of(3, 400)));
+    return IntStream.range(
+        0, Integer.getInteger("synod.ranges.seeds", Cases.of(ENGINES.size(), 400)));
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void validNumbersAreNeitherAnInternalErrorNorBadInput(int seed) throws IOException {
-    String requirements = new Numbers(new SplittableRandom(seed)).requirements();
+    String requirements =
+        new Numbers(new SplittableRandom(seed)).requirements(ENGINES.get(seed % ENGINES.size()));
 
     Outcome outcome = design(requirements, seed % 8 == 7);
 
@@ -94,7 +99,7 @@ class NumericRangesPropertyTest {
 
   private record Numbers(SplittableRandom random) {
 
-    String requirements() {
+    String requirements(String engine) {
       return """
       {system: catalog, regions: [eu-west-1], engines: {have: [%s]}, %s
        nodes: {%s},
@@ -104,7 +109,7 @@ class NumericRangesPropertyTest {
          {id: save, kind: %s, %s}]}]}
       """
           .formatted(
-              ENGINES.get(random.nextInt(ENGINES.size())),
+              engine,
               sometimes("peakFactor: %s,", 1, 100) + sometimes("clockDriftPpm: %s,", 1, 1e5),
               sometimes("readsPerSecond: %s,", 100, 1e9)
                   + sometimes("writesPerSecond: %s,", 100, 1e9)

@@ -15,6 +15,7 @@ import dev.synod.core.evidence.SpaceTime;
 import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
+import dev.synod.testing.Integration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -105,6 +106,7 @@ class SimulationTextTest {
   }
 
   @Test
+  @Integration
   void mixedReadsKeepTheirClaimsAndShowTheLatencyOfTheFreshOnes(@TempDir Path directory)
       throws IOException {
     Path file =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ class StorefrontTest {
   }
 
   @Test
+  @Integration
   void itHasARecoveryRegionACacheAndEventsAndNoGuaranteeIsViolated() {
     assertThat(prove(Synod.example("storefront")).out().replaceAll("\\s+", " "))
         .startsWith("Feasible: Amazon RDS for PostgreSQL")

@@ -6,6 +6,7 @@ import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.Synod;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
 import dev.synod.cli.terminal.CommandName;
+import dev.synod.testing.Integration;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
@@ -263,6 +264,7 @@ class AssistantQuestionsTest {
 
   @ParameterizedTest
   @MethodSource("questions")
+  @Integration
   void questionIsAnsweredWithWhatTheToolsSay(Question question) {
     String known = question.text() + texts;
     for (Call call : question.calls()) {

@@ -8,6 +8,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
 import dev.synod.cli.terminal.CommandName;
 import dev.synod.prover.pattern.Scenarios;
+import dev.synod.testing.Integration;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
@@ -116,6 +117,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Integration
   void toolsWorkOverStdio() throws Exception {
     Streams streams = new Streams();
     try (McpSyncClient client = client(streams)) {

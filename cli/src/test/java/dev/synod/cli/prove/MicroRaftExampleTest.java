@@ -7,6 +7,7 @@ import dev.synod.cli.Synod.Outcome;
 import dev.synod.core.evidence.Counterexample;
 import dev.synod.prover.proof.CounterexampleSearch;
 import dev.synod.prover.run.Run;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class MicroRaftExampleTest {
   }
 
   @Test
+  @Integration
   void writesStopAfterElectionsWithAFullLog() {
     assertThat(violation(FULL_LOG, 4))
         .contains(
@@ -77,11 +79,13 @@ class MicroRaftExampleTest {
   }
 
   @Test
+  @Integration
   void preVotesNeverElectALeaderIfTheMostRecentLogHasTheLowestTerm() {
     assertThat(violation(PRE_VOTE, 1351)).contains("leader null", "Rejecting PreVoteRequest");
   }
 
   @Test
+  @Integration
   void leaderCountsAnAcknowledgmentFromAnEarlierTerm() {
     assertThat(violation(STALE_RESPONSE, 127)).contains("Cannot decrement next index");
   }

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,6 +23,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ProvePatternTest {
+
+  /** The results of campaigns that several tests read, by their arguments. */
+  private static final Map<String, Outcome> CAMPAIGNS = new HashMap<>();
 
   @TempDir private Path folder;
 
@@ -77,7 +82,7 @@ class ProvePatternTest {
     "idempotency, one-effect-by-key, one-effect",
   })
   void violationsOnAnAsynchronousStoreHaveAWitness(String pattern, String kept, String broken) {
-    Outcome outcome = prove(pattern + " --store async --seeds 100");
+    Outcome outcome = onAnAsynchronousStore(pattern);
 
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.out())
@@ -86,11 +91,15 @@ class ProvePatternTest {
         .containsPattern("replay: ./synod prove " + pattern + " --store async --seed \\d+\n");
   }
 
+  private Outcome onAnAsynchronousStore(String pattern) {
+    return CAMPAIGNS.computeIfAbsent(pattern + " --store async --seeds 100", this::prove);
+  }
+
   /** The command of a violation, as it is printed. */
   private String replay() {
     Matcher command =
         Pattern.compile("replay: \\./synod prove (.*)")
-            .matcher(prove("lock --store async --seeds 100").out());
+            .matcher(onAnAsynchronousStore("lock").out());
     assertThat(command.find()).isTrue();
     return command.group(1);
   }

@@ -3,6 +3,7 @@ package dev.synod.cli.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Main;
+import dev.synod.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ record CommandRun(int status, String output, String advised) {
 
   /** Runs the command in a directory, with arguments as they are typed in a shell. */
   static CommandRun of(Path folder, String arguments) throws IOException {
+    Tier.requireIntegration("sh");
     ProcessBuilder builder =
         new ProcessBuilder(
                 "sh",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ class DesignReviewPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Integration
   void aFeasibleDesignViolatesNoRequirement(int seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
     String engine = ENGINES.get(seed % ENGINES.size());

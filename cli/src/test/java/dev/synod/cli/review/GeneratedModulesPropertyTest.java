@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Synod reviews its own output. A seed selects a cloud and makes one design for each of its
- * engines. They share a plan, because starting a provider takes most of the time.
+ * Synod reviews its own output. The seeds take the clouds in turn, and each makes one design for
+ * every engine of its cloud. They share a plan, because starting a provider takes most of the time.
  */
 @Scaled
 @RequiresTool("tofu")
@@ -34,7 +34,7 @@ class GeneratedModulesPropertyTest {
   @TempDir private Path directory;
 
   static IntStream seeds() {
-    return IntStream.range(0, Cases.of(1, 12));
+    return IntStream.range(0, Cases.of(1, 4) * Cloud.values().length);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -19,6 +19,10 @@
     <java.module>dev.synod.deployment</java.module>
     <spring-boot.version>4.2.0</spring-boot.version>
     <cassandra.version>5.0.9</cassandra.version>
+    <!-- The tests mostly wait for servers and for OpenTofu. -->
+    <synod.tests.parallel>true</synod.tests.parallel>
+    <synod.tests.classes>4</synod.tests.classes>
+    <synod.tests.most-classes>4</synod.tests.most-classes>
   </properties>
 
   <dependencies>
@@ -46,16 +50,6 @@
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-patterns</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-postgres</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-kafka</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The engines that the generated files are tried with. -->
@@ -104,25 +98,6 @@
       <artifactId>rhino</artifactId>
       <version>1.9.0</version>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Only kafka-topics.sh is needed, which runs on the broker's libraries. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Spring Boot reads the generated application.yaml. Of its modules for clients, only the
          configuration metadata is needed. -->
@@ -251,7 +226,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Module rehearsal tries its clients with the same design and programs. -->
+      <!-- The tests of later modules use the same designs and programs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -15,6 +15,7 @@ import dev.synod.design.document.YamlReader;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ class BuildFilesTest {
         "etcd",
         "zookeeper"
       })
+  @RequiresTool("sh")
   void everyEngineHasStepsChecksAndAStatementForEachOperation(String id, @TempDir Path folder)
       throws IOException, DocumentException {
     Sample.Files files = sample(id).files();

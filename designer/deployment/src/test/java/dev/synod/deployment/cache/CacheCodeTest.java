@@ -18,6 +18,7 @@ import dev.synod.design.requirements.CacheEntries;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The generated class on a real Redis server with the generated configuration. */
+@Integration
 class CacheCodeTest {
 
   private static final DataClass PRODUCTS =

@@ -10,10 +10,10 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.StorageTier;
 import dev.synod.design.document.Resources;
+import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * AWS API on this computer.
  */
 @RequiresTool({"tofu", "moto_server", "aws"})
+@Order(1) // The longest classes start first.
 class AwsModulesTest {
 
   private static final String HOME = "eu-west-1";
@@ -46,10 +48,7 @@ class AwsModulesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = Ports.free();
     String server = Workstation.installed("moto_server").toString();
     moto =
         Program.start(

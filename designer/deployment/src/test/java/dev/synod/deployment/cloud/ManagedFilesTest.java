@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Deployment.Provisioned;
 import dev.synod.design.architecture.Deployment.Throughput;
 import dev.synod.design.architecture.Design.Subject;
 import dev.synod.design.architecture.Implementation.By;
+import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -118,6 +119,7 @@ class ManagedFilesTest {
   }
 
   @Test
+  @RequiresTool("sh")
   void createExplainsWhatIsMissing() {
     Workstation workstation = new Workstation(directory);
     workstation.write("db", RDS.files());
@@ -135,6 +137,7 @@ class ManagedFilesTest {
   }
 
   @Test
+  @RequiresTool("sh")
   void azureRestoresInTheNetworkOfTheTargetRegion() {
     ManagedSample azure =
         ManagedSample.of("azure-postgresql", "17", "Standard_D2ds_v5", "westeurope");
@@ -155,6 +158,7 @@ class ManagedFilesTest {
   }
 
   @Test
+  @RequiresTool("sh")
   void cloudSqlRestoresTheNewestBackupOfItsOwnInstance() {
     ManagedSample sql =
         ManagedSample.of("cloud-sql-postgresql", "17", "db-custom-2-8192", "europe-west1");
@@ -183,6 +187,7 @@ class ManagedFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"back-up.sh", "restore.sh", "restore-region.sh", "promote.sh"})
+  @RequiresTool("sh")
   void cloudSqlScriptsOutlastTheTimeoutOfGcloudAndReportAFailedOperation(String script) {
     ManagedSample home =
         ManagedSample.of("cloud-sql-postgresql", "17", "db-custom-2-8192", "europe-west1");

@@ -3,6 +3,7 @@ package dev.synod.deployment.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.cloud.Workstation.Result;
+import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Scripts with the arguments of release 4b79ef9e, on programs that only record their calls. {@link
  * AwsModulesTest} runs them with the real AWS CLI.
  */
+@RequiresTool("sh")
 class NoEnvironmentTest {
 
   @TempDir private Path directory;

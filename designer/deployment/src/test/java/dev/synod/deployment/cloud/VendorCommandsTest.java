@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Recovery.Method;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands of engines that no repository has, against the options that their makers document. */
+@RequiresTool("bash")
 class VendorCommandsTest {
 
   private static final Map<String, Set<String>> DOCUMENTED =

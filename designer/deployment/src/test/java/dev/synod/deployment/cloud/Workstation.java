@@ -2,6 +2,7 @@ package dev.synod.deployment.cloud;
 
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.template.BuildFile;
+import dev.synod.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,6 +119,7 @@ public record Workstation(Path directory) {
   }
 
   public Result run(String command) {
+    Tier.requireIntegration("sh");
     ProcessBuilder builder =
         new ProcessBuilder(List.of("sh", "-ec", command))
             .directory(directory.toFile())

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class DataDisksTest {
   }
 
   @Test
+  @RequiresTool("sh")
   void severalDisksAreStripedAndMounted() throws IOException {
     mount("one two");
 
@@ -68,12 +70,14 @@ class DataDisksTest {
   }
 
   @Test
+  @RequiresTool("sh")
   void aDiskInUseIsNotFormatted() {
     assertThatThrownBy(() -> mount("one used")).hasMessageContaining("used has a file system");
     assertThat(folder.resolve("calls")).isEmptyFile();
   }
 
   @Test
+  @RequiresTool("sh")
   void existingDataIsNotHiddenByAMount() throws IOException {
     Files.createDirectories(folder.resolve("data/commitlog"));
 

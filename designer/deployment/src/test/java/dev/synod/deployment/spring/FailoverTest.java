@@ -35,11 +35,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pool with the generated properties, on a real primary and a standby. */
 @RequiresTool("pg_ctlcluster")
+@Order(2) // The longest classes start first.
 class FailoverTest {
 
   private static final Duration RTO = Duration.ofSeconds(30);

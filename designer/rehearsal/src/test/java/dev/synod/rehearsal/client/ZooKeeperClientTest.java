@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Loopback;
 import dev.synod.fixtures.Program;
 import dev.synod.rehearsal.instructions.Operations.Statement;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three servers with the settings of a design, but for those of certificates. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Integration
 class ZooKeeperClientTest {
 
   private static final int SESSION_MILLIS = 6_000;

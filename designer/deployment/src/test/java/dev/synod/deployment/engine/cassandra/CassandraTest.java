@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import dev.synod.deployment.BuildFiles;
+import dev.synod.deployment.Clients;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
@@ -20,6 +21,7 @@ import dev.synod.design.requirements.DataClass.InvariantType;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,12 +34,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with the files of a design accepts each statement at the level that the design names. */
+@Order(2) // The longest classes start first.
 class CassandraTest {
 
   private static final Pattern LEVEL = Pattern.compile("consistency level (\\w+)");
@@ -102,6 +105,7 @@ class CassandraTest {
   }
 
   @Test
+  @Integration
   void aNodeKeepsTheInvariantsByItsConditions() throws IOException, DocumentException {
     List<DataClass> data = new ArrayList<>(Sample.REQUIREMENTS.dataClasses());
     data.add(members());
@@ -125,7 +129,7 @@ class CassandraTest {
       assertExpires(shop, session);
       assertSpansOfTimeAreRead(shop);
       assertCompactsByTime(session);
-      IntStream.range(0, 4).parallel().forEach(client -> changeMembers(shop, new Random(client)));
+      Clients.run(4, client -> changeMembers(shop, new Random(client)));
       MEMBERS.forEach(member -> change(shop, "save", member, member + "@home"));
       assertAddressesHaveOneOwner(session);
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,9 +50,7 @@ class CosmosdbTest {
 
   @BeforeAll
   static void setUp() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      address = "http://127.0.0.1:" + free.getLocalPort();
-    }
+    address = "http://127.0.0.1:" + Ports.free();
     String port = address.replaceAll(".*:", "");
     server =
         Program.start(

@@ -22,11 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The generated scripts for the loss of a region run on three servers. */
 @RequiresTool("mongod")
+@Order(2) // The longest classes start first.
 class MongodbRegionsTest {
 
   private static final List<String> NODES = List.of("mongodb-1", "mongodb-2", "mongodb-3");

@@ -3,6 +3,7 @@ package dev.synod.deployment.engine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.deployment.BuildFiles;
+import dev.synod.deployment.Clients;
 import dev.synod.deployment.LocalRedis;
 import dev.synod.deployment.QueueAndRanking;
 import dev.synod.deployment.Sample;
@@ -13,6 +14,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void scriptsKeepInvariants() throws IOException {
     Sample.Files files = sample().files();
     try (Program server = start(files)) {
@@ -87,6 +89,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void eachJobIsTakenOnceByWhoeverComesFirst() throws Exception {
     Sample.Files files = sample().files(QueueAndRanking.DATA);
     try (Program server = start(files)) {
@@ -106,6 +109,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void theBestComeFirst() throws IOException {
     Sample.Files files = sample().files(QueueAndRanking.DATA);
     try (Program server = start(files)) {
@@ -122,6 +126,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void aRankingStaysInOneHashSlotOfACluster() throws IOException {
     Sample.Files cache =
         Sample.oneServer("elasticache", "Amazon ElastiCache", "8.0").files(QueueAndRanking.DATA);
@@ -140,6 +145,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void eachWriteBeginsTheTimeAnewAfterWhichAValueExpires() throws IOException {
     Sample.Files files = sample().files(QueueAndRanking.EXPIRING);
     try (Program server = start(files)) {
@@ -153,6 +159,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void whatAScriptHasWrittenIsThereAfterACrash() throws IOException {
     Sample.Files files = sample().files();
     try (Program server = start(files)) {
@@ -195,6 +202,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void anAddressHasOneOwnerWhateverClientsDoAtOnce() throws IOException, DocumentException {
     List<DataClass> data =
         RequirementsReader.read(
@@ -204,7 +212,7 @@ class RedisTest {
         new Sample.Files(BuildFiles.of(sample().design(data), Sample.requirements(data)));
     try (Program server = start(files)) {
       server.await("it answers", () -> ask("PING").equals("PONG"));
-      IntStream.range(0, 4).parallel().forEach(client -> changeMembers(files, new Random(client)));
+      Clients.run(4, client -> changeMembers(files, new Random(client)));
 
       Map<String, String> owners = new TreeMap<>();
       for (String member : MEMBER_KEYS) {
@@ -267,6 +275,7 @@ class RedisTest {
   }
 
   @Test
+  @Integration
   void anOverwriteNeedsTheColumnsAsTheyWereRead() throws IOException {
     Sample.Files files =
         sample().files(MEMBERS.replace("    invariants:", "    never: [lost]\n    invariants:"));

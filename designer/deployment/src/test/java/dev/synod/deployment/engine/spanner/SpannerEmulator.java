@@ -3,9 +3,9 @@ package dev.synod.deployment.engine.spanner;
 import static dev.synod.deployment.text.JsonText.object;
 
 import dev.synod.deployment.text.JsonText;
+import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -65,21 +65,15 @@ final class SpannerEmulator implements AutoCloseable {
     Assumptions.assumeTrue(
         Files.isExecutable(FOLDER.resolve("gateway_main")),
         "needs google-cloud-cli-spanner-emulator");
-    int port = freePort();
+    int port = Ports.free();
     List<String> command =
         List.of(
             FOLDER.resolve("gateway_main").toString(),
             "-hostname=127.0.0.1",
             "-grpc_binary=" + FOLDER.resolve("emulator_main"),
-            "-grpc_port=" + freePort(),
+            "-grpc_port=" + Ports.free(),
             "-http_port=" + port);
     return new SpannerEmulator(port, Program.start(folder, Map.of(), command));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return free.getLocalPort();
-    }
   }
 
   private String send(String method, String path, Map<String, Object> body) {

@@ -92,7 +92,7 @@ class PostgresqlCodeTest {
         RecordCodec.with(Design.class, sample.design(), "transactions", List.of(CHECKOUT));
     List<BuildFile> java = new ArrayList<>(ApplicationFiles.sagas(design));
     java.addAll(files.all());
-    server = PostgresServer.unforced().newDatabase();
+    server = PostgresServer.durable().newDatabase();
     assertThat(GeneratedJava.complaints(directory, java)).isEmpty();
     classes =
         new URLClassLoader(

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Lists commands and options under headings. Whatever no group names comes last. */
 final class GroupedHelp {
 
-  private record Group(String heading, String names) {
+  record Group(String heading, String names) {
 
     List<String> members() {
       return List.of(names.split(" ", -1));
@@ -26,7 +26,7 @@ final class GroupedHelp {
           new Group("Inspect running databases", "review measure"),
           new Group("Manage library state", "saga task request transaction"));
 
-  private static final List<Group> PROVE_OPTIONS =
+  static final List<Group> PROVE_OPTIONS =
       List.of(
           new Group("Any target", "--seeds --first-seed --faults --workers --baseline --json -o"),
           new Group("Replaying one run", "--seed --keep --chance"),

@@ -91,13 +91,26 @@ class ReferencePageTest {
                     .sorted(Comparator.comparing(option -> option.longestName().replace("-", ""))))
             .filter(argument -> !argument.hidden())
             .map(argument ->
-                "| %s | %s |\n".formatted(label(argument, help), prose(argument.description())))
+                "| %s | %s%s |\n"
+                    .formatted(
+                        label(argument, help), group(argument), prose(argument.description())))
             .collect(joining());
     return "\n## %s\n\n%s\n"
             .formatted(spec.qualifiedName(), prose(spec.usageMessage().description()))
         + block(help.synopsis(0))
         + (rows.isEmpty() ? "" : "\n| Argument | Description |\n|---|---|\n" + rows)
         + block(help.footer());
+  }
+
+  /** The heading in the help of {@code prove}, which says to which targets an option applies. */
+  private static String group(ArgSpec argument) {
+    CommandSpec command = argument.command();
+    return GroupedHelp.PROVE_OPTIONS.stream()
+        .filter(group -> command.name().equals("prove"))
+        .filter(
+            group -> group.members().stream().map(command::findOption).anyMatch(argument::equals))
+        .map(group -> "*" + group.heading() + ".* ")
+        .collect(joining());
   }
 
   private static String label(ArgSpec argument, Help help) {

@@ -31,6 +31,7 @@ class VersionsPageTest {
           H2                  | pom.xml                      | <h2.version>
           H2                  | build/spring-boot-3/pom.xml  | <h2.version>
           ZooKeeper           | pom.xml                      | <zookeeper.version>
+          Cassandra           | designer/deployment/pom.xml  | <cassandra.version>
           Kafka               | pom.xml                      | <kafka.version>
           PostgreSQL JDBC     | pom.xml                      | <postgresql.version>
           MariaDB Connector/J | pom.xml                      | <mariadb.version>

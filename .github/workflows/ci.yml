@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  linux:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     strategy:
@@ -21,19 +21,49 @@ jobs:
       image: debian:bookworm
       options: --privileged
     steps:
-      - name: Install Maven
-        run: |
-          apt-get update
-          apt-get install --yes --no-install-recommends bzip2 ca-certificates git maven procps
+      - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates git procps
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+        with:
+          java: ${{ matrix.java }}
+      - run: .ci/run
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          name: reports-linux-${{ matrix.java }}
+          path: '**/target/**/*-reports/'
+
+  # These two jobs have not been run yet, so a failure does not block a change.
+  other-systems:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: '21'
           cache: maven
-      # The tests install MongoDB and MySQL with it.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - name: Package
+        shell: bash
+        run: |
+          ./synod package
+          unzip -q out/packages/synod-*.zip -d out/unpacked
+          mv out/unpacked/synod-* out/synod
+      - name: Design with the zip file
+        if: runner.os == 'macOS'
+        working-directory: out/synod
+        run: bin/synod design examples/storefront/requirements.yaml
+      - name: Design with the zip file
+        if: runner.os == 'Windows'
+        working-directory: out/synod
+        shell: cmd
+        run: bin\synod.cmd design examples\storefront\requirements.yaml
       - name: Test
-        run: SYNOD_JAVA_HOME="$JAVA_HOME" .ci/run
+        if: ${{ !cancelled() }}
+        run: ./mvnw --batch-mode --threads 1C --fail-at-end -DskipITs verify

@@ -119,7 +119,8 @@ class TestCommandTest {
   /** Those that tests of cloud services and rehearsals need. */
   private static final String OTHER_TOOLS =
       "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping strace"
-          + " promtool mysql mongod docker-compose gradle kube-apiserver tofu moto_server";
+          + " promtool mysql mongod docker-compose gradle kube-apiserver tofu moto_server"
+          + " curl openssl unzip";
 
   @Test
   void allMissingToolsOfTheTestsAreInstalledAtOnceAndNoServiceIsLeftRunning() throws IOException {
@@ -129,7 +130,8 @@ class TestCommandTest {
 
     String packages =
         "etcd-server etcd-client mariadb-server-core pgbouncer mariadb-client-core awscli nodejs"
-            + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping strace";
+            + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping strace"
+            + " curl openssl unzip";
     assertThat(run.errors())
         .startsWith("synod: installing with apt-get: " + packages + "\n")
         .endsWith("synod: stopping and disabling the new service redis-server\n");

@@ -11,6 +11,7 @@ import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.run.Run;
 import dev.synod.simulator.fault.FaultMix;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What holds of every protocol that is listed. */
@@ -60,6 +62,27 @@ class FamiliesTest {
     }
   }
 
+  private static List<Arguments> variants() {
+    List<Arguments> variants = new ArrayList<>();
+    for (Family family : all()) {
+      family
+          .variants()
+          .forEach((option, values) ->
+              values.forEach(value -> variants.add(Arguments.of(family.name(), option, value))));
+    }
+    return variants;
+  }
+
+  /** The few seeds of the suite would draw only some of the variants. */
+  @ParameterizedTest
+  @MethodSource("variants")
+  void eachVariantKeepsWhatItPromises(String name, String option, String value) {
+    Settings settings = new Settings(new TreeMap<>(Map.of(option, value)));
+    Family family = Families.named(name).orElseThrow();
+
+    assertNothingBreaks(new SwarmScenario(family, 5, FaultMix.all(), settings, null), 1);
+  }
+
   private static List<Family> all() {
     return Families.all();
   }
@@ -82,6 +105,13 @@ class FamiliesTest {
   }
 
   private static void assertHolds(SwarmScenario scenario, int seeds) {
+    Totals totals = assertNothingBreaks(scenario, seeds);
+
+    assertThat(totals.sum().operations()).isGreaterThan(50L * seeds);
+    assertThat(totals.availability()).isGreaterThan(0.8);
+  }
+
+  private static Totals assertNothingBreaks(SwarmScenario scenario, int seeds) {
     Totals totals =
         Campaign.run(
             scenario,
@@ -93,8 +123,8 @@ class FamiliesTest {
     assertThat(totals.failure()).as("%s", totals).isNull();
     assertThat(totals.sum().done()).isEqualTo(seeds);
     assertThat(totals.sum().undecided()).isZero();
-    assertThat(totals.sum().operations()).isGreaterThan(50L * seeds);
-    assertThat(totals.availability()).isGreaterThan(0.8);
+    assertThat(totals.sum().operations()).isPositive();
+    return totals;
   }
 
   @ParameterizedTest

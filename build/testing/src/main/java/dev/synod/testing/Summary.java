@@ -73,10 +73,9 @@ final class Summary {
   }
 
   private static boolean isReport(Path file) {
-    return file.toString()
-        .replace('\\', '/')
-        .matches(
-            ".*/target/(analysis/)?(surefire|failsafe)-reports/(TEST-[^/]*|failsafe-summary)\\.xml");
+    String directory = ".*/target/(analysis/)?(surefire|failsafe)-reports/";
+    String name = "(TEST-[^/]*|failsafe-summary)\\.xml";
+    return file.toString().replace('\\', '/').matches(directory + name);
   }
 
   private void read(Path report) {

@@ -13,6 +13,9 @@
  * <p>Continuous integration has to install the tools. Recorded data are not part of the project,
  * since some may not be published.
  *
+ * <p>{@link dev.synod.testing.Integration} moves a test out of the first tier, and {@link
+ * dev.synod.testing.Tier} enforces that for fixtures.
+ *
  * <p>{@link dev.synod.testing.GuideCode} compiles and runs the code of a guide. {@link
  * dev.synod.testing.InMemoryCompiler} returns the compiler's errors, for tests of code that must
  * not compile. {@link dev.synod.testing.AnotherJvm} runs a program in a process of its own.

@@ -97,6 +97,7 @@ class TestCommandTest {
   /** Pretends to be root on Debian, where the packages given can be had. */
   private void pretendDebian(String available) throws IOException {
     project.maven("exit 0");
+    project.environment().put("JAVA17_HOME", project.jdk("17").toString());
     project.script(project.tools().resolve("id"), "echo 0");
     for (String tool : List.of("service", "update-rc.d")) {
       project.script(project.tools().resolve(tool), "echo " + tool + " $* >>packages.log");

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks an integration test: one that starts a server other than an embedded database, controls
- * processes, or repeats a feature on a further engine or framework version. Failsafe runs it in
- * {@code ./synod test --all}, and {@code ./synod test} leaves it out. {@link RequiresTool} implies
- * this annotation.
+ * processes, or repeats a feature on further engines, framework versions or mutants. Failsafe runs
+ * it in {@code ./synod test --all}, and {@code ./synod test} leaves it out. {@link RequiresTool}
+ * implies this annotation.
  */
 @Documented
 @Inherited

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -367,9 +367,8 @@ class EngineFactsTest {
     }
   }
 
-  /** MySQL takes several seconds to create its data directory. */
   @Nested
-  @Tag("soak")
+  @Integration
   class OnMysql extends InnoDb {
     @Override
     MysqlServer start(String... options) {

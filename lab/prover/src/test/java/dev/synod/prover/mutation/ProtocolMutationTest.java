@@ -9,6 +9,7 @@ import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
+import dev.synod.testing.Integration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,6 +53,7 @@ class ProtocolMutationTest {
     return List.copyOf(first.values());
   }
 
+  @Integration
   @ParameterizedTest
   @MethodSource("oneMutantForEachGuarantee")
   void aMutantOfEachGuaranteeIsCaught(Family family, Mutant mutant) {

@@ -13,6 +13,7 @@ import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.simulator.Violation;
+import dev.synod.testing.Integration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -31,6 +32,7 @@ class RaftMutationTest {
   }
 
   /** In one test, on all cores: a compilation takes a fifth of a second. */
+  @Integration
   @Test
   void theEditsOfEveryMutantApplyAndItCompiles() {
     Deployment three =
@@ -68,6 +70,7 @@ class RaftMutationTest {
   }
 
   /** The mutants that die soon; all others take {@code ./synod prove raft --mutations}. */
+  @Integration
   @ParameterizedTest
   @CsvSource({
     "votes-twice, 2000",

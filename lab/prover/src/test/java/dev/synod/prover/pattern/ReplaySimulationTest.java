@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prover.campaign.PatternRun;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ class ReplaySimulationTest {
   }
 
   /** One process runs all patterns, since its start takes longer than most runs. */
+  @Integration
   @Test
   void aSeedGivesTheSameRunInAnotherProcess() throws IOException, InterruptedException {
     List<String> options = List.of("-Djdk.virtualThreadScheduler.parallelism=1");

@@ -12,6 +12,7 @@ import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -122,6 +123,7 @@ abstract class CloneContract {
     }
   }
 
+  @Integration
   @Test
   @Scaled
   void aKillAtAnyMomentLosesNoRows() throws Exception {

@@ -1,8 +1,10 @@
 package dev.synod.junit.simulation.database;
 
 import dev.synod.fixtures.MysqlServer;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.Assumptions;
 
+@Integration
 class MysqlSimulationTest extends MysqlContract {
 
   @Override

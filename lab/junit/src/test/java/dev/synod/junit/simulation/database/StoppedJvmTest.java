@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,6 +22,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** {@link MysqlContract} has the same for MySQL and MariaDB, whose servers it starts anyway. */
 @ExtendWith(InPlace.class)
+@Integration
 class StoppedJvmTest {
   private static final String LEFTOVERS = "synod.jdbc.leftovers";
   private static final String ITEM =

@@ -33,6 +33,19 @@ jobs:
           name: reports-linux-${{ matrix.java }}
           path: '**/target/**/*-reports/'
 
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - run: micromamba create --yes --name site --override-channels --channel conda-forge mkdocs-material=9.7.6 nodejs
+      - run: micromamba run --name site build/site/build
+      - uses: actions/upload-artifact@v6
+        with:
+          name: site
+          path: out/site
+
   # These two jobs have not been run yet, so a failure does not block a change.
   other-systems:
     runs-on: ${{ matrix.os }}

@@ -1,4 +1,4 @@
-name: Prepare a Debian container
+name: Prepare a Linux runner
 description: Installs a JDK and micromamba, with which ./synod test installs the programs that Debian lacks.
 
 inputs:

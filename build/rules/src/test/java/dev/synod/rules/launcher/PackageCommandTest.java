@@ -86,6 +86,14 @@ class PackageCommandTest {
   }
 
   @Test
+  void whatAnEarlierBuildLeftIsNotPackaged() throws IOException {
+    project.write("cli/target/classes/deleted.md", "stale");
+    project.maven("find cli -type f; exit 1");
+
+    assertThat(project.run("package").errors()).contains("Main.java").doesNotContain("deleted.md");
+  }
+
+  @Test
   void aReleaseWithoutSourcesSaysWhatIsMissing() throws IOException {
     Run run = project.run("package", "--version", "1.0.0");
 

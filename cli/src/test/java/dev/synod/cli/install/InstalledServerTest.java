@@ -3,6 +3,7 @@ package dev.synod.cli.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Main;
+import dev.synod.testing.RequiresTool;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a client finds after an installation, by the command or as a plugin. */
+@RequiresTool("sh")
 class InstalledServerTest {
 
   @TempDir private Path folder;

@@ -90,6 +90,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <scope>test</scope>

@@ -14,7 +14,7 @@ final class Line {
 
   private Line() {}
 
-  /** The first tier runs these tests only on the newest line. */
+  /** The first tier runs annotated tests only on the newest line. */
   @Retention(RetentionPolicy.RUNTIME)
   @Integration
   @interface Tier {}

@@ -13,7 +13,7 @@ final class Line {
 
   private Line() {}
 
-  /** The first tier runs these tests on this line. */
+  /** The first tier runs annotated tests on this line. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Tier {}
 

@@ -10,6 +10,7 @@ import dev.synod.junit.spring.Simulated;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "spring.kafka.producer.value-serializer=org.apache.kafka.common.serialization.LongSerializer"
     })
 @Simulated(seeds = 6)
-@Line.Tier
+@Integration
 class SimulatedTest {
 
   @Autowired Sagas<Shop.Order> orders;

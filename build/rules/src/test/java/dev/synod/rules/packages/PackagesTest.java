@@ -206,10 +206,14 @@ import java.security.MessageDigest;
             "-Dsynod.sources=https://example.org/synod.git",
             "-pl",
             ":" + String.join(",:", artifacts),
+            "-am",
             "flatten:flatten");
 
     assertThat(run.status()).as(run.output()).isZero();
-    List<Path> poms = files(folder, "-1.2.3.pom");
+    List<Path> poms =
+        files(folder, "-1.2.3.pom").stream()
+            .filter(pom -> artifacts.contains(pom.toFile().getName().replace("-1.2.3.pom", "")))
+            .toList();
     assertThat(poms).hasSameSizeAs(artifacts).hasSizeGreaterThan(12);
     for (Path pom : poms) {
       assertThat(pom)
@@ -278,6 +282,9 @@ import java.security.MessageDigest;
             "-Drevision=1.2.3",
             "-Dmaven.test.skip=true",
             "-Dmaven.install.skip=true",
+            // A deployment leaves metadata in the local repository.
+            "-Dmaven.repo.local=" + folder.resolve("maven"),
+            "-Dmaven.repo.local.tail=" + System.getProperty("synod.maven.repository"),
             "-DaltDeploymentRepository=test::" + deployed.toUri(),
             "-pl",
             "build/bom,core",

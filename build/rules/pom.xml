@@ -222,27 +222,6 @@
 
   <profiles>
     <profile>
-      <id>analysis</id>
-      <build>
-        <plugins>
-          <!-- One process for all sources of the project, since starting it takes most of the time. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <id>bench</id>
       <dependencies>
         <dependency>

@@ -114,7 +114,10 @@ public final class RehearseCommand implements Callable<Integer> {
       return enclosed(PlanRehearsal.read(source, existing.migration, existing, terminal)::run);
     }
     only = only.isEmpty() ? RehearsalPlan.ALL : only;
-    return enclosed(this::rehearse);
+    // A design that cannot be rehearsed is rejected before the user is sent to find root
+    // privileges.
+    Design design = new RehearsalFolder(folder).design();
+    return enclosed(work -> rehearse(design, work));
   }
 
   /** A missing path counts as a file if it is named like one, so that the error refers to it. */
@@ -155,9 +158,8 @@ public final class RehearseCommand implements Callable<Integer> {
     }
   }
 
-  private int rehearse(Path work) throws DocumentException {
+  private int rehearse(Design design, Path work) throws DocumentException {
     RehearsalFolder source = new RehearsalFolder(folder);
-    Design design = source.design();
     Design databases = ReadCache.removedFrom(design);
     Design small = smaller(databases);
     terminal.error(

@@ -324,7 +324,8 @@
             </goals>
             <configuration>
               <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
-              <groups>agent,agent-too</groups>
+              <!-- Failsafe repeats the tests with the tag agent-too. -->
+              <groups>agent</groups>
               <reportNameSuffix>agent</reportNameSuffix>
             </configuration>
           </execution>
@@ -349,6 +350,7 @@
             <configuration>
               <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
               <groups>agent,agent-too</groups>
+              <excludedGroups>agent &amp; !(${synod.tests.integration}),${synod.tests.excluded}</excludedGroups>
               <reportNameSuffix>agent</reportNameSuffix>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -141,6 +142,7 @@ class MainTest {
     assertNarrow(Synod.runOn(NARROW, command, file, "-o", out()));
   }
 
+  @Integration
   @Test
   void evidenceFitsANarrowTerminalToo() throws IOException {
     String idle = Synod.idleExample(folder);

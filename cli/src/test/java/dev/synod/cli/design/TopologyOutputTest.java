@@ -19,6 +19,7 @@ import dev.synod.pages.architecture.ArchitectureDiagram;
 import dev.synod.pages.design.DesignSummary;
 import dev.synod.pages.design.TopologyWords;
 import dev.synod.proof.DesignProof;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,7 @@ class TopologyOutputTest {
     assertThat(regionalFailover(design)).isInstanceOf(Verdict.Holds.class);
   }
 
+  @Integration
   @Test
   void anRpoBelowTheNetworkDelayIsViolated() throws DocumentException {
     Design design = design(SECOND_REGION);

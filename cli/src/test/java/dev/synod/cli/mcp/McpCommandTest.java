@@ -200,6 +200,7 @@ class McpCommandTest {
     assertThat(after.structuredContent()).extracting("readResilience").isEqualTo(1);
   }
 
+  @Integration
   @Test
   void eachPatternIsProven() throws Exception {
     try (Listening listening = server().listen(0);

@@ -20,6 +20,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Objects;
@@ -114,6 +115,7 @@ class InvariantsSimulationTest {
     return LongStream.range(firstSeed, seeds).mapToObj(scenario::spec).map(Run::of);
   }
 
+  @Integration
   @ParameterizedTest(name = "{0}")
   @MethodSource("soundDesigns")
   void allKindsHoldWhereWritesHaveOneOrderAndStay(String name, ClassDesign sound) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.synod.junit.spring.Simulated;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class ShopTest {
     assertThat(results.get("unsafeRetry")).contains(shown);
   }
 
+  @Integration
   @Test
   void theRepairedShopPasses() {
     assertThat(run(Briefly.class).values()).hasSize(REPAIRS).containsOnly("passed");

@@ -12,6 +12,8 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The polynomial checks beside the definitions. */
+@Scaled
 class ModelsPropertyTest {
 
-  private static final int CASES = 8_000;
+  private static final int CASES = Cases.of(3_000, 8_000);
 
   static final List<RegisterCheck> CHECKS =
       List.of(

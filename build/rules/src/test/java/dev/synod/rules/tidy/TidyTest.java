@@ -2,6 +2,7 @@ package dev.synod.rules.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The sources of Synod are tidy. */
+@Integration
 class TidyTest {
   private static SourceTree tree;
 

@@ -2,6 +2,7 @@ package dev.synod.examples.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Integration;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Integration
 class SharedDatabaseTest {
 
   private static final String MUCH =

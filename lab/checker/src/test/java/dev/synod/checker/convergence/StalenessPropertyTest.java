@@ -10,14 +10,17 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class StalenessPropertyTest {
 
-  private static final int CASES = 40_000;
+  private static final int CASES = Cases.of(10_000, 40_000);
 
   @Test
   void aReadIsAsOldAsItIsInTheOrderOfTheWritesThatMakesItYoungest() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class SimulatedTest {
     faultsAreFound("asynchronousWorkIsLost", "crashes");
   }
 
+  @Integration
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -95,12 +97,14 @@ class SimulatedTest {
     assertThat(output.getOut()).containsPattern("including all \\d+ without faults");
   }
 
+  @Integration
   @Test
   @WithAgent
   void aCrashedThreadOfTheApplicationDoesNotTouchMocks() {
     Launch.passes(BankCases.class, "crashRunsNoFinallyInAnyThread");
   }
 
+  @Integration
   @Test
   @WithAgent
   @ExtendWith(OutputCaptureExtension.class)

@@ -8,6 +8,7 @@ import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.Test;
 
 class SagaSimulationTest {
@@ -33,6 +34,7 @@ class SagaSimulationTest {
   }
 
   /** A restart loses progress that was not forced, and whoever takes over undoes all the same. */
+  @Integration
   @Test
   void onOneServerThatForgetsItsLastWritesEveryPromiseHolds() {
     PatternScenario scenario = SagaScenario.on(StoreModel.SINGLE);
@@ -42,6 +44,7 @@ class SagaSimulationTest {
     assertThat(totals.faults()).containsKey(PatternFault.LOST_WRITE.label());
   }
 
+  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsWhatHasToBeUndone() {
     PatternScenario scenario = SagaScenario.on(StoreModel.ASYNC);

@@ -62,7 +62,8 @@ class PostgresCommitTest implements TransferContract<Connection> {
 
   @BeforeAll
   static void start() {
-    engine = StoreDatabase.start("max_prepared_transactions=20");
+    // A failed test may leave prepared transactions, whose locks would block the next for ever.
+    engine = StoreDatabase.start("max_prepared_transactions=20", "lock_timeout=1min");
     NAMES.forEach(name -> StoreDatabase.execute(engine.dataSource(), "create database " + name));
     POOLS.put("postgres", SharedEngine.pool(engine.dataSource()));
     for (String name : NAMES) {

@@ -206,6 +206,10 @@ class PostgresStandbysTest {
 
   private static Outcome lossAfter(PostgresServer server, String... statements) {
     server.execute("postgres", statements);
+    return loss(server);
+  }
+
+  private static Outcome loss(PostgresServer server) {
     return findings(server).get(ReplicationChecks.NO_SYNCHRONOUS.cause()).outcome();
   }
 
@@ -225,7 +229,7 @@ class PostgresStandbysTest {
         set.formatted("system", "local"),
         "select pg_reload_conf()");
     primary.await(() -> primary.value("postgres", "show synchronous_commit").equals("local"));
-    assertThat(lossAfter(primary)).isEqualTo(Outcome.FOUND);
+    assertThat(loss(primary)).isEqualTo(Outcome.FOUND);
     assertThat(replicas(primary)).isEqualTo(new Replicas(false, 2, 0));
     assertThat(lossAfter(primary, set.formatted("role postgres", "on"))).isEqualTo(Outcome.UNKNOWN);
   }

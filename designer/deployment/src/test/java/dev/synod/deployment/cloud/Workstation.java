@@ -55,7 +55,7 @@ public record Workstation(Path directory) {
     return workstation;
   }
 
-  /** Returns the last such program on the PATH, where {@code ./synod test} puts its own. */
+  /** Returns the last such program on the PATH, where {@code ./synod test --all} adds its own. */
   static Path installed(String program) {
     return List.of(System.getenv("PATH").split(File.pathSeparator, -1)).reversed().stream()
         .map(each -> Path.of(each, program))

@@ -9,8 +9,6 @@ import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import dev.synod.testing.Cases;
-import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -20,10 +18,9 @@ import org.junit.jupiter.api.Test;
  * The search by itself, without what makes it fast and leaves it little to do: it finds an order
  * exactly where there is one.
  */
-@Scaled
 class ScheduleSearchPropertyTest {
 
-  private static final int HISTORIES = Cases.of(1_250, 2_500);
+  private static final int HISTORIES = 2_500;
   private static final List<Isolation> LEVELS =
       List.of(
           Isolation.PREFIX,

@@ -23,7 +23,7 @@ final class SupportedJava implements ApplicationContextInitializer<ConfigurableA
     SupportedSpringBoot.require();
   }
 
-  private static final class TooOldException extends RuntimeException {
+  static final class TooOldException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     TooOldException(int java) {

@@ -72,6 +72,17 @@ class TestCommandTest {
   }
 
   @Test
+  void aSecondRunWaitsUntilTheFirstHasReadItsReports() throws Exception {
+    project.maven("echo begin >>maven.log; sleep 1; echo end >>maven.log");
+    Path launcher = project.root().resolve("synod");
+    var one = project.start(project.root(), launcher, "test");
+    var other = project.start(project.root(), launcher, "test");
+
+    assertThat(List.of(one.get().status(), other.get().status())).containsOnly(0);
+    assertThat(project.builds()).containsExactly("begin", "end", "begin", "end");
+  }
+
+  @Test
   void contradictoryOrIncompleteOptionsAreOneClearError() throws IOException {
     assertThat(project.run("test", "--all", "--soak"))
         .isEqualTo(new Run(2, "", "synod: test: --all and --soak cannot be combined\n"));

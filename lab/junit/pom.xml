@@ -17,6 +17,8 @@
 
   <properties>
     <java.module>dev.synod.junit</java.module>
+    <!-- The tests that Surefire runs with the agent. Failsafe repeats those with the tag agent-too. -->
+    <synod.tests.agent>agent</synod.tests.agent>
     <!-- The versions that Spring Boot selects, in place of the project's own. -->
     <jackson.version>3.1.8</jackson.version>
     <micrometer.version>1.18.0</micrometer.version>
@@ -324,8 +326,7 @@
             </goals>
             <configuration>
               <argLine>${synod.tests.jvm} "-javaagent:${dev.synod:synod-agent:jar}"</argLine>
-              <!-- Failsafe repeats the tests with the tag agent-too. -->
-              <groups>agent</groups>
+              <groups>${synod.tests.agent}</groups>
               <reportNameSuffix>agent</reportNameSuffix>
             </configuration>
           </execution>
@@ -358,4 +359,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- With -Dtest=Name, Failsafe does not run. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.tests.agent>agent,agent-too</synod.tests.agent>
+      </properties>
+    </profile>
+  </profiles>
 </project>

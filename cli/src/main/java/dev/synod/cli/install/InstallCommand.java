@@ -80,8 +80,7 @@ public final class InstallCommand implements Callable<Integer> {
   public Integer call() {
     rejectServerOptions();
     Project project = new Project(directory);
-    String home = environment.getOrDefault("USERPROFILE", environment.get("HOME"));
-    if (home != null && !home.isEmpty() && Launcher.isSame(Path.of(home), project.root())) {
+    if (isHome(project, "HOME") || isHome(project, "USERPROFILE")) {
       // The same paths in the home directory hold the settings for all of the user's projects.
       throw new BadInputException(
           project.root() + ": found the home directory, expected the directory of a project");
@@ -97,6 +96,11 @@ public final class InstallCommand implements Callable<Integer> {
     changes.forEach((client, files) -> print(client.title + clients.get(client), files));
     summarize(changes);
     return ExitStatus.DONE;
+  }
+
+  private boolean isHome(Project project, String variable) {
+    String home = environment.get(variable);
+    return home != null && !home.isEmpty() && Launcher.isSame(Path.of(home), project.root());
   }
 
   /** Options between "mcp" and "install" would otherwise be ignored. */

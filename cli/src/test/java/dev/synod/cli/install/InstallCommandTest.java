@@ -342,6 +342,8 @@ class InstallCommandTest {
     assertRejected(".vscode/mcp.json: not a regular file", "--client=vscode");
     environment.put("HOME", project.toString());
     assertRejected("found the home directory");
+    environment.put("USERPROFILE", "");
+    assertRejected("found the home directory");
   }
 
   @Test

@@ -1,0 +1,80 @@
+package dev.synod.junit.hunt.result;
+
+import dev.synod.core.api.Internal;
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run that is unlike every serial order of its calls.
+ *
+ * @param summary a sentence about how it differs
+ * @param doubt for a question, a sentence about why the difference may be harmless; otherwise empty
+ * @param trace the shortest run that was found, as a table with a column for each request
+ * @param anomaly null if none of the common ones was recognized
+ * @param places the application's code that takes part, beginning with the most likely cause
+ * @param test null if the trial cannot be written as a test
+ */
+@Internal
+public record Alarm(
+    Certainty certainty,
+    Symptom symptom,
+    String summary,
+    String doubt,
+    List<Change> changes,
+    String trace,
+    @Nullable Anomaly anomaly,
+    List<Place> places,
+    @Nullable Source test)
+    implements Serializable {
+
+  /** How sure the hunt is that this is a fault. Only a finding fails the command. */
+  public enum Certainty {
+    FINDING,
+    QUESTION,
+    NOTE
+  }
+
+  /** What differs, from the most serious to the least. */
+  public enum Symptom {
+    ROWS,
+    EFFECTS,
+    DEADLOCK,
+    RESPONSES,
+    /** A request fails, and leaves nothing. */
+    ERROR
+  }
+
+  /**
+   * A difference from the nearest serial order.
+   *
+   * @param subject a table, a request or the target of an effect
+   * @param row the key of the row; empty for other subjects
+   * @param column a column or a field; empty if the subject or the row differs as a whole
+   */
+  public record Change(String subject, String row, String column, String observed, String serial)
+      implements Serializable {}
+
+  /**
+   * A common kind of fault.
+   *
+   * @param story what the requests did
+   */
+  public record Anomaly(String title, String story, String fix) implements Serializable {}
+
+  /**
+   * A simulated test that fails in the same way.
+   *
+   * @param type the qualified name of its class
+   * @param beside the qualified name of the recorded test, in whose source directory it belongs
+   * @param todo what the user must complete before it runs, such as a password; usually empty
+   */
+  public record Source(String type, String beside, String text, List<String> todo)
+      implements Serializable {}
+
+  /** Copies the lists. */
+  public Alarm {
+    changes = List.copyOf(changes);
+    places = List.copyOf(places);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.synod.junit.hunt.result;
+
+import dev.synod.core.api.Internal;
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One fact of a hunt. No entry contains a recorded token or password. */
+@Internal
+public sealed interface Entry extends Serializable {
+
+  /** The operations that an application declares. Several contexts may declare the same ones. */
+  record Declared(List<Operation> operations) implements Entry {}
+
+  /**
+   * A test has called an operation.
+   *
+   * @param test as in {@link Trial#tests}
+   */
+  record Called(Operation.Kind kind, String operation, Use use, String test) implements Entry {}
+
+  /** What a recorded call did, from the most useful to the least. */
+  enum Use {
+    /** It succeeded, and wrote rows or had an effect on another system. */
+    WROTE,
+    /** It succeeded, and only read. */
+    READ,
+    /** The application refused it, or failed. */
+    REFUSED,
+    /** It reached neither a database nor another system, as when its service is a mock. */
+    IDLE
+  }
+
+  /**
+   * A test has ended.
+   *
+   * @param failure one line about why it failed; null if it passed
+   */
+  record TestEnded(String test, @Nullable String failure) implements Entry {}
+
+  /**
+   * The database of a context.
+   *
+   * @param byHibernate whether Hibernate generated the schema, so that it may lack constraints
+   * @param doubts sentences about how it may differ from the production database
+   */
+  record Schema(String engine, boolean byHibernate, List<String> doubts) implements Entry {}
+
+  /** Trials that will be made if the budget allows. Each ends in one of the next two entries. */
+  record Planned(List<Trial> trials) implements Entry {}
+
+  /**
+   * A trial has ended.
+   *
+   * @param caveats what its simulation did not check
+   * @param alarms empty if all runs were like a serial order
+   */
+  record Tried(Trial trial, long runs, List<String> caveats, List<Alarm> alarms) implements Entry {}
+
+  /** A planned trial could not be made. */
+  record NotTried(Trial trial, String reason) implements Entry {}
+
+  /**
+   * Something other than a trial was left out.
+   *
+   * @param subject the name of an operation, or of a test class
+   */
+  record Omitted(String subject, String reason) implements Entry {}
+
+  /** The JVM has made all trials that it will make. */
+  record Finished() implements Entry {}
+}

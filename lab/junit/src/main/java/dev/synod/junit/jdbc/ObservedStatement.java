@@ -1,0 +1,15 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.core.api.Internal;
+import java.util.Set;
+
+/**
+ * A statement that a real thread is about to execute. Tables are named in lower case and without
+ * their schemas, and include those behind views, routines and triggers.
+ *
+ * @param sql as the application sent it
+ * @param reads the tables that it may read or lock
+ * @param writes the tables that it may change
+ */
+@Internal
+public record ObservedStatement(String sql, Set<String> reads, Set<String> writes) {}

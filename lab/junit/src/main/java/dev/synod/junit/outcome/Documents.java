@@ -1,0 +1,162 @@
+package dev.synod.junit.outcome;
+
+import java.math.BigDecimal;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Reads JSON (RFC 8259) and URL-encoded forms. The checker's reader does not fit, because it keeps
+ * only integers.
+ */
+final class Documents {
+
+  private static final int MAX_DEPTH = 200;
+  private static final Pattern FORM_FIELD = Pattern.compile("[\\w.%\\[\\]-]+=[^\\s=&]*");
+  private static final Pattern NUMBER =
+      Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][-+]?\\d{1,3})?");
+
+  private final String text;
+  private int at;
+
+  private Documents(String text) {
+    this.text = text;
+  }
+
+  static Value parse(String text) {
+    try {
+      Value json = json(text);
+      return json instanceof Value.Text && isForm(text) ? form(text) : json;
+    } catch (IllegalArgumentException badEscape) {
+      return new Value.Text(text);
+    }
+  }
+
+  /** Reads a JSON object or array, and returns anything else as text. */
+  static Value json(String text) {
+    Documents reader = new Documents(text);
+    reader.take('\uFEFF');
+    if (reader.peek() != '{' && reader.peek() != '[') {
+      return new Value.Text(text);
+    }
+    try {
+      Value value = reader.value(0);
+      reader.peek();
+      return reader.at == text.length() ? value : new Value.Text(text);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException notJson) {
+      return new Value.Text(text);
+    }
+  }
+
+  private static boolean isForm(String text) {
+    // Base64 with one padding character would otherwise be a field without a value.
+    if (text.indexOf('=') == text.length() - 1) {
+      return false;
+    }
+    for (String field : text.split("&", -1)) {
+      if (!FORM_FIELD.matcher(field).matches()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Value form(String text) {
+    Map<String, List<Value>> all = new TreeMap<>();
+    for (String field : text.split("&", -1)) {
+      int equals = field.indexOf('=');
+      all.computeIfAbsent(decode(field.substring(0, equals)), name -> new ArrayList<>())
+          .add(new Value.Text(decode(field.substring(equals + 1))));
+    }
+    Map<String, Value> fields = new TreeMap<>();
+    all.forEach((name, values) ->
+        fields.put(name, values.size() == 1 ? values.getFirst() : new Value.Items(values)));
+    return new Value.Fields(fields);
+  }
+
+  private static String decode(String text) {
+    return URLDecoder.decode(text, StandardCharsets.UTF_8);
+  }
+
+  private Value value(int depth) {
+    require(depth < MAX_DEPTH);
+    if (take('{')) {
+      Map<String, Value> fields = new TreeMap<>();
+      while (!take('}')) {
+        require((fields.isEmpty() || take(',')) && take('"'));
+        String name = string();
+        require(take(':'));
+        fields.put(name, value(depth + 1));
+      }
+      return new Value.Fields(fields);
+    }
+    if (take('[')) {
+      List<Value> items = new ArrayList<>();
+      while (!take(']')) {
+        require(items.isEmpty() || take(','));
+        items.add(value(depth + 1));
+      }
+      return new Value.Items(items);
+    }
+    return take('"') ? new Value.Text(string()) : atom();
+  }
+
+  private Value atom() {
+    int start = at;
+    while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
+      at++;
+    }
+    String token = text.substring(start, at);
+    return switch (token) {
+      case "null" -> Value.NULL;
+      case "true" -> new Value.Truth(true);
+      case "false" -> new Value.Truth(false);
+      default -> {
+        require(NUMBER.matcher(token).matches());
+        yield new Value.Decimal(new BigDecimal(token));
+      }
+    };
+  }
+
+  private String string() {
+    StringBuilder string = new StringBuilder();
+    for (char next = text.charAt(at++); next != '"'; next = text.charAt(at++)) {
+      if (next != '\\') {
+        string.append(next);
+      } else if (text.charAt(at) == 'u') {
+        string.append((char) Integer.parseInt(text, at + 1, at + 5, 16));
+        at += 5;
+      } else {
+        int escape = "\"\\/bfnrt".indexOf(text.charAt(at++));
+        require(escape >= 0);
+        string.append("\"\\/\b\f\n\r\t".charAt(escape));
+      }
+    }
+    return string.toString();
+  }
+
+  private char peek() {
+    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
+      at++;
+    }
+    return at < text.length() ? text.charAt(at) : '\0';
+  }
+
+  private boolean take(char expected) {
+    boolean found = peek() == expected;
+    if (found) {
+      at++;
+    }
+    return found;
+  }
+
+  private static void require(boolean condition) {
+    if (!condition) {
+      throw new IllegalArgumentException("not JSON");
+    }
+  }
+}

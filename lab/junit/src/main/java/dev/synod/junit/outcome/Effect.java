@@ -1,0 +1,24 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that a run did outside its databases.
+ *
+ * @param target what received it, such as {@code POST http://payments/charges/7} or a topic
+ * @param key the idempotency key or the message's key
+ * @param repeatable whether a repetition is harmless, so that equal effects count as one
+ */
+@Internal
+public record Effect(
+    Kind kind, String target, @Nullable String key, boolean repeatable, Value payload) {
+
+  /** The way in which an effect left the application. */
+  public enum Kind {
+    HTTP,
+    MESSAGE,
+    MAIL,
+    CALL
+  }
+}

@@ -1,0 +1,23 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Everything that the requests of a run left behind.
+ *
+ * @param before the rows before the first request
+ * @param after the rows after the last request
+ * @param replies the replies by the name of the request
+ */
+@Internal
+public record Outcome(Rows before, Rows after, Map<String, Reply> replies, List<Effect> effects) {
+
+  public Outcome {
+    replies = Collections.unmodifiableMap(new LinkedHashMap<>(replies));
+    effects = List.copyOf(effects);
+  }
+}

@@ -1,0 +1,180 @@
+package dev.synod.junit.outcome;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.net.http.HttpResponse;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the results and exceptions of requests. */
+final class Responses {
+
+  /** Other headers describe the transport, or repeat the body as an ETag does. */
+  private static final List<String> HEADERS = List.of("location", "x-total-count");
+
+  private static final List<String> INFRASTRUCTURE =
+      List.of(
+          "org.springframework.dao.",
+          "org.springframework.orm.",
+          "org.springframework.jdbc.",
+          "org.springframework.transaction.",
+          "org.springframework.web.client.",
+          "org.springframework.kafka.",
+          "org.springframework.amqp.",
+          "org.springframework.jms.",
+          "org.springframework.mail.",
+          "org.hibernate.",
+          "feign.",
+          "dev.synod.junit.fault.");
+
+  private Responses() {}
+
+  static Reply read(@Nullable Object result) {
+    try {
+      return switch (result) {
+        case null -> returned(null);
+        case Reply reply -> reply;
+        case HttpResponse<?> response -> {
+          Map<String, String> headers = new TreeMap<>();
+          HEADERS.forEach(n -> response.headers().firstValue(n).ifPresent(v -> headers.put(n, v)));
+          yield http(response.statusCode(), headers, response.body());
+        }
+        default -> spring(result);
+      };
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read the response of a request", e);
+    }
+  }
+
+  private static Reply spring(Object result) throws ReflectiveOperationException {
+    if (is(result, "test.web.servlet.ResultActions")) {
+      return read(Members.call(result, "andReturn"));
+    }
+    if (is(result, "test.web.servlet.assertj.MvcTestResult")) {
+      return Members.call(result, "getUnresolvedException") instanceof Throwable exception
+          ? thrown(exception)
+          : read(Members.call(result, "getMvcResult"));
+    }
+    if (is(result, "test.web.servlet.MvcResult")) {
+      return read(Members.call(result, "getResponse"));
+    }
+    if (is(result, "mock.web.MockHttpServletResponse")) {
+      return http(
+          number(Members.call(result, "getStatus")),
+          headers(result, "getHeader"),
+          Members.call(result, "getContentAsByteArray"));
+    }
+    if (is(result, "http.ResponseEntity")) {
+      return http(
+          status(result),
+          headers(Members.call(result, "getHeaders"), "getFirst"),
+          Members.call(result, "getBody"));
+    }
+    return returned(result);
+  }
+
+  private static boolean is(Object object, String springType) {
+    return Members.supertype(object, "org.springframework." + springType) != null;
+  }
+
+  private static int number(@Nullable Object value) {
+    return value instanceof Integer number ? number : 0;
+  }
+
+  private static int status(Object owner) throws ReflectiveOperationException {
+    return number(Members.call(Members.call(owner, "getStatusCode"), "value"));
+  }
+
+  private static Map<String, String> headers(@Nullable Object owner, String getter)
+      throws ReflectiveOperationException {
+    Map<String, String> headers = new TreeMap<>();
+    for (String name : HEADERS) {
+      if (Members.call(owner, getter, name) instanceof String value) {
+        headers.put(name, value);
+      }
+    }
+    return headers;
+  }
+
+  private static Reply returned(@Nullable Object result) {
+    return new Reply(Reply.Kind.SUCCEEDED, 0, Map.of(), body(result), null);
+  }
+
+  static Reply http(int status, Map<String, String> headers, @Nullable Object body) {
+    Map<String, String> kept = new TreeMap<>();
+    headers.forEach((name, value) -> kept.put(name.toLowerCase(Locale.ROOT), value));
+    kept.keySet().retainAll(HEADERS);
+    Reply.Kind kind =
+        status < 400 ? Reply.Kind.SUCCEEDED : status < 500 ? Reply.Kind.REFUSED : Reply.Kind.FAILED;
+    return new Reply(kind, status, kept, body(body), null);
+  }
+
+  private static Value body(@Nullable Object body) {
+    Value value = Value.of(body);
+    if (value instanceof Value.Text text) {
+      return text.value().isEmpty() ? Value.NULL : Value.parse(text.value());
+    }
+    return value;
+  }
+
+  static Reply thrown(Throwable exception) {
+    List<Throwable> chain = new ArrayList<>();
+    for (Throwable t = exception; t != null && chain.size() < 20; t = t.getCause()) {
+      if (!chain.isEmpty() || t.getCause() == null || !isWrapper(t)) {
+        chain.add(t);
+      }
+    }
+    Throwable thrown = chain.getFirst();
+    boolean failed = isDefect(thrown) || chain.stream().anyMatch(Responses::isInfrastructure);
+    if (is(thrown, "web.ErrorResponse") || is(thrown, "web.client.RestClientResponseException")) {
+      try {
+        failed = status(thrown) >= 500;
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot read the status of " + thrown.getClass(), e);
+      }
+    }
+    return new Reply(
+        failed ? Reply.Kind.FAILED : Reply.Kind.REFUSED,
+        0,
+        Map.of(),
+        Value.of(thrown.getMessage()),
+        thrown.getClass().getName());
+  }
+
+  private static boolean isWrapper(Throwable thrown) {
+    return thrown instanceof ExecutionException
+        || thrown instanceof CompletionException
+        || thrown instanceof InvocationTargetException
+        || thrown instanceof UndeclaredThrowableException
+        || thrown.getClass().getName().equals("jakarta.servlet.ServletException");
+  }
+
+  private static boolean isDefect(Throwable thrown) {
+    return thrown instanceof Error
+        || thrown instanceof NullPointerException
+        || thrown instanceof ClassCastException
+        || thrown instanceof IndexOutOfBoundsException
+        || thrown instanceof ConcurrentModificationException;
+  }
+
+  private static boolean isInfrastructure(Throwable thrown) {
+    String name = thrown.getClass().getName();
+    return thrown instanceof SQLException
+        || thrown instanceof IOException
+        || thrown instanceof UncheckedIOException
+        || thrown instanceof TimeoutException
+        || (name.startsWith("jakarta.persistence.") && !name.endsWith("EntityNotFoundException"))
+        || INFRASTRUCTURE.stream().anyMatch(name::startsWith);
+  }
+}

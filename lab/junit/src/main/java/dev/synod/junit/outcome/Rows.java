@@ -1,0 +1,59 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed contents of the databases at one moment.
+ *
+ * @param time the run's time when the rows were read
+ * @param tables all tables, including the empty ones
+ */
+@Internal
+public record Rows(Instant time, List<Table> tables) {
+
+  public Rows {
+    tables = List.copyOf(tables);
+  }
+
+  /** Returns the rows of a run without a database. */
+  public static Rows none(Instant time) {
+    return new Rows(time, List.of());
+  }
+
+  /**
+   * A table and its rows.
+   *
+   * @param schema the schema, or an empty string for the default schema
+   * @param rows the values of each row, in the order of the columns
+   */
+  public record Table(String schema, String name, List<Column> columns, List<List<Value>> rows) {
+
+    public Table {
+      columns = List.copyOf(columns);
+      rows = List.copyOf(rows);
+    }
+
+    /** Returns the name, preceded by the schema unless that is the default one. */
+    public String qualifiedName() {
+      return schema.isEmpty() ? name : schema + "." + name;
+    }
+  }
+
+  /**
+   * A column of a table.
+   *
+   * @param key whether the column is part of the primary key
+   * @param generated whether the database fills it from an identity or a sequence
+   * @param references the qualified name of the table that a declared foreign key refers to
+   */
+  public record Column(String name, boolean key, boolean generated, @Nullable String references) {
+
+    /** Returns a column that is neither a key nor generated. */
+    public static Column plain(String name) {
+      return new Column(name, false, false, null);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.synod.junit.serial;
+
+import dev.synod.core.api.Internal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What {@code assertSerializable} has covered in a passing test.
+ *
+ * @param runs the number of runs that were compared
+ * @param orders the number of serial orders that they were compared with
+ * @param excluded the tables and columns that were left out
+ * @param omissions the limits that applied; the test's caveats have a sentence for each
+ * @param doubts the questions and notes, each kind once
+ */
+@Internal
+public record Compared(
+    int runs, int orders, List<String> excluded, List<Omission> omissions, List<Evidence> doubts) {
+
+  /** Something that the comparison did not cover. */
+  @Internal
+  public enum Omission {
+    /** No run had two operations, two instances or a fault. */
+    NO_CONCURRENCY,
+    /** Each request was rejected or failed in every run. */
+    NO_SUCCESS,
+    /** No run changed a row or had an outgoing effect. */
+    NOTHING_WRITTEN,
+    /** Runs with faults were not compared. */
+    FAULTS,
+    /** An excluded name matches no table or column. */
+    UNKNOWN_EXCLUSION,
+    /** A name in {@code once} matches no request. */
+    UNKNOWN_REQUEST,
+    /** The test body could not perform some serial orders. */
+    IMPOSSIBLE_ORDERS,
+    /** Some runs could be neither matched nor told apart from the serial orders. */
+    UNDECIDED,
+    /** The search ended at its deadline. */
+    DEADLINE
+  }
+
+  /** Copies the lists. */
+  public Compared {
+    excluded = List.copyOf(excluded);
+    omissions = List.copyOf(omissions);
+    doubts = List.copyOf(doubts);
+  }
+
+  /** Returns the lines of a passing report. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "serializability: %,d run%s compared with %,d serial order%s, ignoring %s",
+            runs,
+            runs == 1 ? "" : "s",
+            orders,
+            orders == 1 ? "" : "s",
+            excluded.isEmpty() ? "nothing" : String.join(", ", excluded)));
+    for (Evidence doubt : doubts) {
+      Symptom symptom = doubt.deviation().symptom();
+      String label = symptom.severity().name().toLowerCase(Locale.ROOT);
+      String text = label + " (seed " + doubt.seed() + "): " + doubt.deviation().describe();
+      lines.addAll(text.lines().toList());
+      lines.add("  " + symptom.doubt());
+    }
+    return lines;
+  }
+}

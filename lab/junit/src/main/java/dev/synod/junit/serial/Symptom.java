@@ -1,0 +1,83 @@
+package dev.synod.junit.serial;
+
+import dev.synod.core.api.Internal;
+
+/** How a run differs from the serial orders. Earlier constants are more serious. */
+@Internal
+public enum Symptom {
+  ROWS(Severity.VIOLATION, "no serial order of the requests leaves these rows", ""),
+  EFFECTS(Severity.VIOLATION, "no serial order of the requests has these outgoing effects", ""),
+  REPEATED_REQUEST(
+      Severity.VIOLATION, "the attempts of one request do not have the result of one attempt", ""),
+  PARTIAL_RESULT(Severity.VIOLATION, "after a fault, the work is neither complete nor undone", ""),
+  MESSAGE(Severity.VIOLATION, "after a fault, the effect of a message is lost or repeated", ""),
+  DEADLOCK(Severity.VIOLATION, "a database deadlock reaches the caller", ""),
+  READ(Severity.VIOLATION, "a read returns what it returns in no serial order", ""),
+  BOTH_SUCCEED(
+      Severity.QUESTION,
+      "a request succeeds that the serial order rejects",
+      "The rows and effects are those of a serial order, so this is harmless unless the success"
+          + " itself grants something."),
+  RESPONSE(
+      Severity.QUESTION,
+      "a response is unlike that in any serial order",
+      "The rows and effects are those of a serial order, so this is harmless unless the caller"
+          + " relies on the response."),
+  NO_EFFECT(
+      Severity.QUESTION,
+      "a request returns normally, but has no effect",
+      "This is harmless if the result tells the caller to try again."),
+  BACKGROUND_WORK(
+      Severity.QUESTION,
+      "the result requires that a request overtakes the asynchronous work of an earlier one",
+      "This is harmless if the application is meant to be eventually consistent."),
+  PENDING(
+      Severity.QUESTION,
+      "unfinished work is visible, and is marked as pending or failed",
+      "This is harmless if the caller, a later job or an operator completes it."),
+  MAIL(
+      Severity.QUESTION,
+      "after a fault, mail is lost or repeated",
+      "Mail cannot be sent exactly once, so this may be intended."),
+  DEAD_LETTER(
+      Severity.QUESTION,
+      "after a fault, a message is dead-lettered",
+      "This is harmless if an operator processes the dead letters."),
+  ERROR(
+      Severity.NOTE,
+      "a request fails only when it overlaps other work, and leaves nothing",
+      "The data is correct, but the caller gets a server error.");
+
+  /** What a symptom means for the test. Only a violation fails it. */
+  @Internal
+  public enum Severity {
+    VIOLATION,
+    QUESTION,
+    NOTE
+  }
+
+  private final Severity severity;
+  private final String summary;
+  private final String doubt;
+
+  Symptom(Severity severity, String summary, String doubt) {
+    this.severity = severity;
+    this.summary = summary;
+    this.doubt = doubt;
+  }
+
+  /** Returns whether this fails a test. */
+  public Severity severity() {
+    return severity;
+  }
+
+  /** Returns a clause in lower case that describes the symptom. */
+  public String summary() {
+    return summary;
+  }
+
+  /** Returns a sentence about why it may be harmless; empty for a violation. */
+  public String doubt() {
+    return doubt;
+  }
+}

@@ -1,0 +1,26 @@
+package dev.synod.junit.hunt.partner;
+
+import dev.synod.core.api.Internal;
+
+/**
+ * A sign that another system has state which a recording or a mock lacks. A difference in a trial
+ * then proves nothing.
+ *
+ * @param reason a clause that can follow "because"; it contains no recorded secret
+ */
+@Internal
+public record Doubt(Kind kind, String reason) {
+
+  /** The sign. */
+  public enum Kind {
+    /** A lock, a lease or a reservation, which would keep a second request out. */
+    EXCLUSION,
+    /** Equal calls got different responses. */
+    CHANGING_ANSWERS,
+    /**
+     * The call asks a system and then changes it. Serial orders get the same stale response as a
+     * race, so this matters only if the call is repeated: by a retry or by a redelivery.
+     */
+    READ_THEN_WRITE
+  }
+}

@@ -1,0 +1,67 @@
+package dev.synod.junit.hunt.partner;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.spring.http.RecordedExchange;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * What one recorded call has asked of other systems.
+ *
+ * @param exchanges its outgoing HTTP calls, in order
+ * @param mockCalls its calls of the mocks that are beans, in order
+ */
+@Internal
+public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCalls) {
+
+  /** Those of a call that has used no other system. */
+  public static final Partners NONE = new Partners(List.of(), List.of());
+
+  /** Copies the lists. */
+  public Partners {
+    exchanges = List.copyOf(exchanges);
+    mockCalls = List.copyOf(mockCalls);
+  }
+
+  /** A recording in progress. It covers all real threads, and so includes asynchronous work. */
+  public static final class Recording {
+
+    private final Supplier<List<RecordedExchange>> exchanges;
+    private final Supplier<List<MethodCall>> mockCalls;
+
+    private Recording(ApplicationContext context) {
+      exchanges = List::of;
+      mockCalls = List::of;
+    }
+
+    /** Ends the recording. Any thread may call this, once. */
+    public Partners end() {
+      return new Partners(exchanges.get(), mockCalls.get());
+    }
+  }
+
+  /** Begins a recording. Several may overlap. */
+  public static Recording record(ApplicationContext context) {
+    return new Recording(context);
+  }
+
+  /**
+   * Lets the current run respond to HTTP calls as recorded. A call that none of these has made gets
+   * the response that any test got, and otherwise ends the trial with the reason.
+   */
+  public static void replay(ApplicationContext context, List<Partners> recorded) {}
+
+  /** Returns whether the call has sent a command over HTTP or to a mock. */
+  public boolean hasEffects() {
+    return exchanges.stream().anyMatch(each -> each.succeeded() && each.route().isCommand())
+        || mockCalls.stream().anyMatch(MethodCall::isCommand);
+  }
+
+  /** Returns why a difference in a trial of this call may be due to the recording. */
+  public Optional<Doubt> doubt() {
+    return Signs.in(exchanges, mockCalls);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.synod.junit.hunt.partner;
+
+import dev.synod.junit.hunt.partner.Doubt.Kind;
+import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.outcome.Words;
+import dev.synod.junit.spring.http.RecordedExchange;
+import dev.synod.junit.spring.http.Route;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Looks for signs of state in the calls that one request has made. */
+final class Signs {
+
+  private static final Pattern EXCLUSIVE =
+      Pattern.compile("reserve|reservations?|holds?|claims?|absent|nx");
+  private static final Pattern STORES =
+      Pattern.compile("redis(son)?|hazelcast|zookeeper|curator|idempoten\\w+|dedup\\w*");
+
+  private Signs() {}
+
+  /** Returns the strongest sign. */
+  static Optional<Doubt> in(List<RecordedExchange> exchanges, List<MethodCall> mocks) {
+    return Stream.of(
+            exchanges.stream()
+                .map(RecordedExchange::route)
+                .filter(Signs::excludes)
+                .map(Signs::lock),
+            firstOfPairs(exchanges, Signs::releases).map(taken -> lock(taken.route())),
+            mocks.stream().filter(Signs::excludes).map(Signs::guard),
+            firstOfPairs(exchanges, Signs::differ).map(asked -> changing(asked.route())),
+            firstOfPairs(exchanges, Signs::changes)
+                .map(read -> stale("the recorded response to " + read.route())),
+            firstOfPairs(mocks, Signs::changes).map(read -> stale("the mock of " + read.name())))
+        .flatMap(doubts -> doubts)
+        .findFirst();
+  }
+
+  private static <T> Stream<T> firstOfPairs(List<T> calls, BiPredicate<T, T> related) {
+    return Stream.iterate(0, at -> at < calls.size(), at -> at + 1)
+        .filter(at ->
+            calls.subList(at + 1, calls.size()).stream()
+                .anyMatch(later -> related.test(calls.get(at), later)))
+        .map(calls::get);
+  }
+
+  private static boolean excludes(Route route) {
+    return route.coordinates() || (!route.isQuery() && Words.of(route.pattern()).has(EXCLUSIVE));
+  }
+
+  /** A boolean that neither answers a question nor confirms a command is a permission. */
+  private static boolean excludes(MethodCall call) {
+    return call.coordinates()
+        || Words.of(call.partner()).has(STORES)
+        || (!call.isQuery() && Words.of(call.name()).has(EXCLUSIVE))
+        || (call.decides() && !call.isQuery() && !call.sends());
+  }
+
+  private static boolean releases(RecordedExchange first, RecordedExchange later) {
+    List<String> taken = first.route().segments();
+    List<String> released = later.route().segments();
+    return !first.route().isQuery()
+        && !first.method().equals("DELETE")
+        && later.method().equals("DELETE")
+        && (released.equals(taken) || released.subList(0, released.size() - 1).equals(taken));
+  }
+
+  /** The response to a command may contain a new ID, which says nothing about state. */
+  private static boolean differ(RecordedExchange first, RecordedExchange later) {
+    return first.method().equals(later.method())
+        && first.uri().equals(later.uri())
+        && first.requestBody().equals(later.requestBody())
+        && first.wasAnswered()
+        && later.wasAnswered()
+        && (first.status() != later.status()
+            || (first.method().equals("GET")
+                && !first.responseBody().equals(later.responseBody())));
+  }
+
+  private static boolean changes(RecordedExchange read, RecordedExchange write) {
+    List<String> asked = read.route().collection();
+    List<String> changed = write.route().collection();
+    int common = Math.min(asked.size(), changed.size());
+    return read.route().isQuery()
+        && write.route().isCommand()
+        && Objects.equals(read.uri().getAuthority(), write.uri().getAuthority())
+        && asked.subList(0, common).equals(changed.subList(0, common));
+  }
+
+  private static boolean changes(MethodCall read, MethodCall write) {
+    return read.isQuery()
+        && !read.name().endsWith(".createMimeMessage")
+        && write.isCommand()
+        && read.partner().equals(write.partner());
+  }
+
+  private static Doubt lock(Route route) {
+    return new Doubt(
+        Kind.EXCLUSION,
+        route
+            + " probably takes a lock or a reservation, which the recorded response grants to"
+            + " every request; replace its client with a fake bean that keeps this state");
+  }
+
+  private static Doubt guard(MethodCall call) {
+    return new Doubt(
+        Kind.EXCLUSION,
+        call.name()
+            + " probably decides which request may proceed, but its mock treats all alike; replace"
+            + " the mock with a fake bean that keeps this state");
+  }
+
+  private static Doubt changing(Route route) {
+    return new Doubt(
+        Kind.CHANGING_ANSWERS,
+        route + " got different responses to equal requests, so that service has state");
+  }
+
+  private static Doubt stale(String source) {
+    return new Doubt(
+        Kind.READ_THEN_WRITE,
+        source + " does not reflect the change that the request then makes in that system");
+  }
+}

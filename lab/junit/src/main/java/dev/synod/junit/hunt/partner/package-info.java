@@ -1,0 +1,9 @@
+/**
+ * The other systems that a recorded call has used. {@link dev.synod.junit.hunt.partner.Partners}
+ * holds their responses, repeats them in a trial, and tells when a recording cannot stand in for a
+ * system, because that system has state.
+ */
+@NullMarked
+package dev.synod.junit.hunt.partner;
+
+import org.jspecify.annotations.NullMarked;

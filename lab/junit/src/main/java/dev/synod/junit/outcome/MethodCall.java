@@ -1,0 +1,198 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.run.RunThreads;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of an object that stands for another system: a mock, a fake or a remote bean.
+ *
+ * <p>A query that counted as an effect would accuse every cache, so a call whose meaning is unclear
+ * is no command.
+ */
+@Internal
+public final class MethodCall {
+
+  private static final Pattern QUERIES =
+      Pattern.compile(
+          "get|find|load|read|fetch|list|is|has|can|exists|contains|count|query|search|lookup"
+              + "|select|retrieve|check|validate|verify|matches|supports|ensure|require|assert"
+              + "|authenticate|authorize|calculate|compute|resolve|parse|encode|decode|generate"
+              + "|build|map|to|head|options");
+  private static final Pattern SENDS =
+      Pattern.compile("send|resend|publish|produce|emit|dispatch|notify|charge|pay|refund|ship");
+  private static final Pattern COMMANDS =
+      Pattern.compile(
+          SENDS
+              + "|enqueue|capture|transfer|debit|credit|withdraw|deposit|place|book|reserve|release"
+              + "|issue|submit|post|patch|create|insert|add|register|increase|decrease|deduct");
+  private static final Pattern REPEATABLE =
+      Pattern.compile(
+          "put|set|save|store|update|upsert|index|upload|mark|delete|remove|cancel|revoke|sync");
+  private static final Pattern BOOKKEEPING =
+      Pattern.compile(
+          "log|logger|logging|audit|metrics?|meter|tracer|tracing|telemetry|cache|evict|flush"
+              + "|mapper|validator|filter|interceptor");
+  private static final Pattern MESSAGING =
+      Pattern.compile("publish|publisher|producer?|emit|enqueue|kafka|rabbit|amqp|jms|sqs|sns");
+  private static final Pattern MAIL = Pattern.compile("e?mail(er)?|sms|notif(y|ier|ications?)");
+  private static final Pattern KEY =
+      Pattern.compile("(?is).*(idempoten|dedup).*|key|request_?(id|key)");
+  private static final Pattern MAPPING =
+      Pattern.compile(
+          "\\.(Get|Post|Put|Patch|Delete)(?:Mapping|Exchange)\\(|Line\\(.*?\"([A-Z]+) ");
+
+  private final Class<?> type;
+  private final Method method;
+  private final List<@Nullable Object> arguments;
+  private final Words ofType;
+  private final Words ofMethod;
+  private final Words action;
+
+  /**
+   * Describes a call.
+   *
+   * @param type the type by which the application knows the object
+   */
+  public MethodCall(Class<?> type, Method method, @Nullable Object[] arguments) {
+    this.type = type;
+    this.method = method;
+    this.arguments = Arrays.asList(arguments);
+    this.ofType = Words.of(type.getSimpleName());
+    this.ofMethod = Words.of(method.getName());
+    this.action = Words.of(action(method, arguments));
+  }
+
+  /** The HTTP method of a declarative client or a template says more than the method's name. */
+  private static String action(Method method, @Nullable Object[] arguments) {
+    for (Annotation annotation : method.getAnnotations()) {
+      Matcher mapping = MAPPING.matcher(annotation.toString());
+      if (mapping.find() && !Words.of(method.getName()).beginsWith(QUERIES)) {
+        return mapping.group(mapping.group(1) == null ? 2 : 1);
+      }
+    }
+    for (Object argument : arguments) {
+      if (argument != null && argument.getClass().getSimpleName().equals("HttpMethod")) {
+        return argument.toString();
+      }
+    }
+    return method.getName();
+  }
+
+  /** Returns the simple name of the type. */
+  public String partner() {
+    return type.getSimpleName();
+  }
+
+  /** Returns a name such as {@code Payments.charge}. */
+  public String name() {
+    return partner() + "." + method.getName();
+  }
+
+  /** Returns whether the method returns a boolean. */
+  public boolean decides() {
+    return method.getReturnType() == boolean.class || method.getReturnType() == Boolean.class;
+  }
+
+  /** Returns whether the call only asks. */
+  public boolean isQuery() {
+    // Spring's JavaMailSender also builds the messages that it sends, without a connection.
+    return action.beginsWith(QUERIES) || method.getName().equals("createMimeMessage");
+  }
+
+  /** Returns whether the call takes or releases a lock. */
+  public boolean coordinates() {
+    return ofType.namesLock() || ofMethod.namesLock();
+  }
+
+  /** Returns whether the call changes the other system in a way that matters to the outcome. */
+  public boolean isCommand() {
+    if (isQuery() || coordinates() || ofType.has(BOOKKEEPING) || ofMethod.has(BOOKKEEPING)) {
+      return false;
+    }
+    return method.getReturnType() == void.class
+        || action.beginsWith(COMMANDS)
+        || action.beginsWith(REPEATABLE);
+  }
+
+  /** Returns whether the call hands something over, so that its result only reports success. */
+  public boolean sends() {
+    return isCommand() && action.beginsWith(SENDS);
+  }
+
+  /**
+   * Makes the call, and logs its effect unless it throws or returns false. The arguments are copied
+   * first, because the callee and the caller may change them.
+   */
+  public <T extends @Nullable Object, X extends Throwable> T make(
+      RunThreads threads, RunThreads.Work<T, X> call) throws X {
+    List<Effect> effects = isCommand() ? threads.outside(this::effects) : List.of();
+    T result = call.call();
+    if (!Boolean.FALSE.equals(result)) {
+      effects.forEach(effect -> Effects.of(threads).add(() -> effect));
+    }
+    return result;
+  }
+
+  private List<Effect> effects() {
+    List<Value> mails = Mails.among(arguments);
+    if (!mails.isEmpty()) {
+      return mails.stream()
+          .map(mail -> new Effect(Effect.Kind.MAIL, name(), null, false, mail))
+          .toList();
+    }
+    List<Value> values = new ArrayList<>();
+    arguments.forEach(argument -> values.add(Value.of(argument)));
+    String key = key(values);
+    Effect.Kind kind = kind();
+    boolean repeatable =
+        key != null || kind == Effect.Kind.MESSAGE || action.beginsWith(REPEATABLE);
+    Value payload = values.size() == 1 ? values.getFirst() : new Value.Items(values);
+    return List.of(new Effect(kind, name(), key, repeatable, payload));
+  }
+
+  private Effect.Kind kind() {
+    if (ofType.has(MESSAGING) || ofMethod.beginsWith(MESSAGING)) {
+      return Effect.Kind.MESSAGE;
+    }
+    return ofType.has(MAIL) || ofMethod.has(MAIL) ? Effect.Kind.MAIL : Effect.Kind.CALL;
+  }
+
+  /** Looks for an idempotency key among the parameters and their fields. */
+  private @Nullable String key(List<Value> values) {
+    Parameter[] parameters = method.getParameters();
+    for (int at = 0; at < Math.min(parameters.length, values.size()); at++) {
+      if (values.get(at) instanceof Value.Text(String text)
+          && (KEY.matcher(parameters[at].getName()).matches()
+              || KEY.matcher(Arrays.toString(parameters[at].getAnnotations())).matches())) {
+        return text;
+      }
+      String inside = keyIn(values.get(at));
+      if (inside != null) {
+        return inside;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the idempotency key that a payload has as a field, or null. */
+  public static @Nullable String keyIn(Value payload) {
+    if (payload instanceof Value.Fields fields) {
+      for (var field : fields.values().entrySet()) {
+        if (KEY.matcher(field.getKey()).matches()
+            && field.getValue() instanceof Value.Text(String text)) {
+          return text;
+        }
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,44 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The words of a method name, a type name or a path. Nothing else tells what a call means to a
+ * system whose code is not there.
+ */
+@Internal
+public record Words(List<String> all) {
+
+  private static final Pattern BOUNDARY =
+      Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+  private static final Pattern LOCK =
+      Pattern.compile("(un|try|red)?lock(s|er|ing)?|leases?|mutex(es)?|semaphores?|acquire");
+
+  /** Splits at punctuation, digits and changes of case. The words are in lower case. */
+  public static Words of(String name) {
+    return new Words(
+        Arrays.stream(BOUNDARY.split(name, -1))
+            .filter(word -> !word.isEmpty())
+            .map(word -> word.toLowerCase(Locale.ROOT))
+            .toList());
+  }
+
+  /** Returns whether any word matches. */
+  public boolean has(Pattern word) {
+    return all.stream().anyMatch(word.asMatchPredicate());
+  }
+
+  /** Returns whether the first word, which is the verb of a method, matches. */
+  public boolean beginsWith(Pattern word) {
+    return !all.isEmpty() && word.matcher(all.getFirst()).matches();
+  }
+
+  /** Returns whether the name is that of a lock, which coordinates requests but is no effect. */
+  public boolean namesLock() {
+    return has(LOCK);
+  }
+}

@@ -135,6 +135,11 @@
       <artifactId>spring-web</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webmvc</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The server that handles requests to the application's port, if the application has it. -->
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>

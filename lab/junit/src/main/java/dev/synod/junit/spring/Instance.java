@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.core.api.Internal;
 import dev.synod.junit.HistoryRecorder;
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedProcess;
@@ -55,6 +56,12 @@ public final class Instance {
   /** Returns the process, which the test can crash, restart and pause. */
   public SimulatedProcess process() {
     return process;
+  }
+
+  /** Returns this instance's application context. */
+  @Internal
+  public ApplicationContext context() {
+    return context;
   }
 
   @Override

@@ -1,0 +1,130 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.remote.Fields;
+import jakarta.servlet.Filter;
+import java.lang.reflect.Constructor;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.web.servlet.AbstractFilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletContextInitializerBeans;
+import org.springframework.context.ApplicationContext;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.MockMvcBuilder;
+import org.springframework.test.web.servlet.MvcResult;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.DefaultMockMvcBuilder;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.context.WebApplicationContext;
+
+/** The filters and the servlet that served a request, and those like them in other instances. */
+@Internal
+public final class Dispatcher {
+
+  /** In simulated time. */
+  private static final long ASYNC_TIMEOUT_MILLIS = 60_000;
+
+  private final Wiring wiring;
+  private final Function<ApplicationContext, MockMvc> factory;
+  private final IdentityHashMap<ApplicationContext, MockMvc> built = new IdentityHashMap<>();
+
+  private Dispatcher(Wiring wiring, Function<ApplicationContext, MockMvc> factory) {
+    this.wiring = wiring;
+    this.factory = factory;
+  }
+
+  /** Returns the dispatcher of the application's web server. */
+  public static Dispatcher ofServer(Wiring wiring) {
+    return new Dispatcher(
+        wiring,
+        context -> {
+          DefaultMockMvcBuilder builder = builderOf(context);
+          for (Object each : new ServletContextInitializerBeans(context)) {
+            if (each instanceof AbstractFilterRegistrationBean<?> filter && filter.isEnabled()) {
+              builder.addFilter(
+                  Objects.requireNonNull(filter.getFilter()),
+                  filter.getUrlPatterns().toArray(String[]::new));
+            }
+          }
+          return builder.build();
+        });
+  }
+
+  /**
+   * Returns the dispatcher of a test's MockMvc.
+   *
+   * @param standalone its builder, if that is of {@code standaloneSetup}
+   */
+  public static Dispatcher of(Wiring wiring, MockMvc original, @Nullable Object standalone) {
+    return new Dispatcher(
+        wiring,
+        context -> {
+          if (wiring.counterpart(original, context) instanceof MockMvc bean) {
+            return bare(bean, filters(bean));
+          }
+          if (context.equals(wiring.context())) {
+            return bare(original, filters(original));
+          }
+          Rewiring rewiring = new Rewiring(wiring, context);
+          MockMvcBuilder builder =
+              standalone == null ? builderOf(context) : withoutFilters(rewiring.move(standalone));
+          return bare(builder.build(), rewiring.move(filters(original)));
+        });
+  }
+
+  private static DefaultMockMvcBuilder builderOf(ApplicationContext context) {
+    return MockMvcBuilders.webAppContextSetup((WebApplicationContext) context);
+  }
+
+  private static MockMvcBuilder withoutFilters(Object builder) {
+    Fields.set(builder, "filters", List.of());
+    Fields.set(builder, "configurers", List.of());
+    return (MockMvcBuilder) builder;
+  }
+
+  private static Object filters(MockMvc mvc) {
+    return Fields.require(mvc, "filters", Filter[].class);
+  }
+
+  /** The test's defaults are already in the recorded request, and its expectations do not apply. */
+  private static MockMvc bare(MockMvc servlet, Object filters) {
+    Constructor<?> constructor = MockMvc.class.getDeclaredConstructors()[0];
+    return (MockMvc)
+        BeanUtils.instantiateClass(constructor, servlet.getDispatcherServlet(), filters);
+  }
+
+  Wiring wiring() {
+    return wiring;
+  }
+
+  Reply send(ApplicationContext context, HttpContent content, Visit recorded) {
+    MockMvc mvc = Invocation.unsimulated(() -> built.computeIfAbsent(context, factory));
+    Visit visit =
+        Invocation.unsimulated(() -> recorded.copy(new Copier(wiring, context, Substitution.NONE)));
+    MockHttpServletRequest request =
+        Invocation.unsimulated(() ->
+            MockRequests.create(mvc.getDispatcherServlet().getServletContext(), content, visit));
+    visit.caller().bind(context);
+    try {
+      MvcResult result = mvc.perform(servlets -> request).andReturn();
+      if (request.isAsyncStarted()) {
+        result.getAsyncResult(ASYNC_TIMEOUT_MILLIS);
+        mvc.perform(MockMvcRequestBuilders.asyncDispatch(result));
+      }
+      return Invocation.unsimulated(() -> Reply.of(result));
+    } catch (Exception thrown) {
+      // The servlet wraps every error, including the one that ends a thread in a crash.
+      if (thrown.getCause() instanceof Error error) {
+        throw error;
+      }
+      return Reply.thrown(thrown);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.Instance;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP request. It is repeated with MockMvc, through the filters that it passed at first.
+ *
+ * @param route the pattern of its path, such as {@code /orders/{id}}
+ * @param handler the controller's method; null if it reached none
+ * @param replySecrets those of its recorded response
+ */
+@Internal
+public record EndpointCall(
+    String route,
+    HttpContent content,
+    Visit visit,
+    Dispatcher dispatcher,
+    @Nullable Method handler,
+    Set<String> replySecrets)
+    implements Call {
+
+  @Override
+  public String name() {
+    return content.method() + " " + route;
+  }
+
+  @Override
+  public Operation.Kind kind() {
+    return Operation.Kind.ENDPOINT;
+  }
+
+  @Override
+  public Reply perform(Instance instance) {
+    return dispatcher.send(instance.context(), content, visit);
+  }
+
+  @Override
+  public EndpointCall with(Substitution substitution) {
+    Wiring wiring = dispatcher.wiring();
+    return new EndpointCall(
+        route,
+        content.with(route, substitution),
+        visit.copy(new Copier(wiring, wiring.context(), substitution)),
+        dispatcher,
+        handler,
+        replySecrets);
+  }
+
+  @Override
+  public Optional<IdempotencyKey> idempotencyKey() {
+    List<Field> fields = new ArrayList<>();
+    content.with(
+        route,
+        field -> {
+          fields.add(field);
+          return field.value();
+        });
+    // A variable of the path, as in /requests/{requestId}/comments, names a row.
+    return IdempotencyKey.find(name(), fields, handler)
+        .filter(key -> key.certain() || !route.contains("{" + key.name()));
+  }
+
+  @Override
+  public Set<String> secrets() {
+    return Secrets.in(fields(), replySecrets);
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

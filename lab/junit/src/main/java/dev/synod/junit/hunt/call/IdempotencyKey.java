@@ -1,0 +1,72 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotations;
+
+/**
+ * The part of a call by which the application should recognize a retry.
+ *
+ * @param name that of the header, parameter or field, or the expression of {@code @Idempotent}
+ * @param certain false for a name such as {@code requestId}, which may also identify a trace or a
+ *     row, so that a repeated effect is only a question
+ */
+@Internal
+public record IdempotencyKey(String name, boolean certain) {
+
+  /**
+   * The system property with further names, separated by commas. {@code Deposits.deposit:id}
+   * applies to one operation, and {@code id} to all.
+   */
+  public static final String PROPERTY = "synod.hunt.keys";
+
+  private static final String ANNOTATION = "dev.synod.spring.idempotency.Idempotent";
+
+  private static final Pattern CERTAIN =
+      Pattern.compile(
+          ".*(idempoten(cy|ce|t)|dedup(e|lication)?)(key|id|token)|repeatabilityrequestid");
+
+  private static final Pattern POSSIBLE =
+      Pattern.compile("x?(client|paypal)?request(id|key)|clienttoken|(command|operation)id");
+
+  static Optional<IdempotencyKey> find(
+      String operation, List<Call.Field> fields, @Nullable Method method) {
+    String expression =
+        method == null
+            ? ""
+            : MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                .get(ANNOTATION)
+                .getValue("key", String.class)
+                .orElse("");
+    if (!expression.isEmpty()) {
+      return Optional.of(new IdempotencyKey(expression, true));
+    }
+    return fields.stream()
+        .filter(field -> !field.value().isBlank())
+        .flatMap(field -> named(operation, field.name()).stream())
+        .min(Comparator.comparing(key -> !key.certain()));
+  }
+
+  private static Optional<IdempotencyKey> named(String operation, String name) {
+    String letters = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+    boolean certain = CERTAIN.matcher(letters).matches() || isDeclared(operation, name);
+    return certain || POSSIBLE.matcher(letters).matches()
+        ? Optional.of(new IdempotencyKey(name, certain))
+        : Optional.empty();
+  }
+
+  private static boolean isDeclared(String operation, String name) {
+    return !name.isEmpty()
+        && Arrays.stream(System.getProperty(PROPERTY, "").split(",", -1))
+            .map(String::strip)
+            .anyMatch(each ->
+                each.equalsIgnoreCase(name) || each.equalsIgnoreCase(operation + ":" + name));
+  }
+}

@@ -1,0 +1,143 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.Instance;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.BridgeMethodResolver;
+import org.springframework.util.ClassUtils;
+
+/** A call of a bean's method, with private copies of its arguments. */
+@Internal
+public final class Invocation {
+
+  private final Wiring wiring;
+  private final BeanMethod target;
+  private final List<@Nullable Object> arguments;
+  private final Caller caller;
+  private final Set<String> replySecrets;
+
+  private Invocation(
+      Wiring wiring,
+      BeanMethod target,
+      List<@Nullable Object> arguments,
+      Caller caller,
+      Set<String> replySecrets) {
+    this.wiring = wiring;
+    this.target = target;
+    this.arguments = arguments;
+    this.caller = caller;
+    this.replySecrets = replySecrets;
+  }
+
+  /**
+   * Copies a call that the calling thread is about to make.
+   *
+   * @throws Uncopyable if that is not possible
+   */
+  public static Invocation of(Wiring wiring, BeanMethod target, @Nullable Object[] arguments) {
+    return new Invocation(wiring, target, Arrays.asList(arguments), Caller.current(), Set.of())
+        .with(Substitution.NONE);
+  }
+
+  /** Returns the invocation with the secrets of its recorded reply. */
+  public Invocation answered(Reply reply) {
+    Set<String> secrets = Secrets.in(target.name(), reply, List.of());
+    return new Invocation(wiring, target, arguments, caller, secrets);
+  }
+
+  /** Returns the method. */
+  public BeanMethod target() {
+    return target;
+  }
+
+  /** Returns fresh copies of the arguments. */
+  public List<@Nullable Object> arguments() {
+    return with(Substitution.NONE).arguments;
+  }
+
+  /** Returns a fresh copy of the user. */
+  public Caller caller() {
+    return with(Substitution.NONE).caller;
+  }
+
+  Set<String> replySecrets() {
+    return replySecrets;
+  }
+
+  Invocation with(Substitution substitution) {
+    return copy(wiring.context(), substitution);
+  }
+
+  private Invocation copy(ApplicationContext context, Substitution substitution) {
+    Copier copier = new Copier(wiring, context, substitution);
+    Parameter[] parameters = target.method().getParameters();
+    List<@Nullable Object> copies = new ArrayList<>();
+    for (int at = 0; at < parameters.length; at++) {
+      copies.add(copier.copy(parameters[at].getName(), arguments.get(at)));
+    }
+    return new Invocation(wiring, target, copies, caller.copy(copier), replySecrets);
+  }
+
+  Reply perform(Instance instance) {
+    ApplicationContext context = instance.context();
+    Invocation fresh = unsimulated(() -> copy(context, Substitution.NONE));
+    Object bean = context.getBean(target.bean());
+    Method method = unsimulated(() -> invocableOn(bean));
+    fresh.caller.bind(context);
+    try {
+      Object result = method.invoke(bean, fresh.arguments.toArray());
+      Object value = result instanceof Future<?> future ? future.get() : result;
+      return unsimulated(() -> Reply.of(value));
+    } catch (InvocationTargetException | ExecutionException thrown) {
+      if (thrown.getCause() instanceof Error error) {
+        throw error;
+      }
+      return Reply.thrown(thrown);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Reply.thrown(interrupted);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException("cannot call " + target.name(), impossible);
+    }
+  }
+
+  /** A proxy of the JDK has only the methods of the interfaces, which may be generic. */
+  private Method invocableOn(Object bean) {
+    Method own = target.method();
+    Method method = own;
+    if (!own.getDeclaringClass().isInstance(bean)) {
+      method =
+          Arrays.stream(bean.getClass().getInterfaces())
+              .flatMap(type -> Arrays.stream(type.getMethods()))
+              .filter(each ->
+                  own.equals(
+                      BridgeMethodResolver.findBridgedMethod(
+                          ClassUtils.getMostSpecificMethod(each, own.getDeclaringClass()))))
+              .findFirst()
+              .orElseThrow(
+                  () -> new IllegalStateException("no interface of the bean has " + target.name()));
+    }
+    method.setAccessible(true);
+    return method;
+  }
+
+  /** Prepares a call without the switches that the application's constructors would cause. */
+  static <T> T unsimulated(Supplier<T> work) {
+    RunThreads threads = RunThreads.current();
+    return threads == null ? work.get() : threads.outside(work::get);
+  }
+}

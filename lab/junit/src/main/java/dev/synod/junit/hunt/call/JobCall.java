@@ -1,0 +1,48 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.Instance;
+import java.util.Optional;
+import java.util.Set;
+
+/** A run of a {@code @Scheduled} method. */
+@Internal
+public record JobCall(Invocation invocation) implements Call {
+
+  @Override
+  public String name() {
+    return invocation.target().name();
+  }
+
+  @Override
+  public Operation.Kind kind() {
+    return Operation.Kind.JOB;
+  }
+
+  @Override
+  public Reply perform(Instance instance) {
+    return invocation.perform(instance);
+  }
+
+  @Override
+  public JobCall with(Substitution substitution) {
+    return new JobCall(invocation.with(substitution));
+  }
+
+  @Override
+  public Optional<IdempotencyKey> idempotencyKey() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<String> secrets() {
+    return Secrets.in(fields(), invocation.replySecrets());
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

@@ -1,0 +1,121 @@
+package dev.synod.junit.hunt.call;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+
+/** Finds the message in the arguments of a listener. */
+final class Payloads {
+
+  private static final String ANNOTATIONS = "org.springframework.messaging.handler.annotation.";
+
+  /** The headers that a delivery sets by itself. */
+  private static final Pattern OF_DELIVERY =
+      Pattern.compile("(kafka|amqp|jms)_.*|__\\w+__|id|timestamp|contentType|traceparent|b3");
+
+  /** The arguments that a container supplies, such as Acknowledgment and Channel. */
+  static final Pattern OF_CONTAINER =
+      Pattern.compile(
+          ".*\\.(kafka\\.support\\.Acknowledgment|kafka\\.clients\\.consumer\\.Consumer"
+              + "|rabbitmq\\.client\\.Channel|jms\\.Session)");
+
+  private final List<@Nullable Object> bodies = new ArrayList<>();
+  private final List<String> headers = new ArrayList<>();
+  private @Nullable Object key;
+  private @Nullable Object topic;
+
+  private Payloads() {}
+
+  static Message read(Method method, List<@Nullable Object> arguments, List<String> destinations) {
+    Payloads found = new Payloads();
+    for (int at = 0; at < arguments.size(); at++) {
+      var parameter = method.getParameters()[at];
+      MergedAnnotations annotations = MergedAnnotations.from(parameter);
+      MergedAnnotation<?> header = annotations.get(ANNOTATIONS + "Header");
+      Object argument = arguments.get(at);
+      if (header.isPresent()) {
+        String name = header.getString("name");
+        found.header(name.isEmpty() ? parameter.getName() : name, argument);
+      } else if (annotations.isPresent(ANNOTATIONS + "Headers")) {
+        found.headers(argument);
+      } else if (!OF_CONTAINER.matcher(parameter.getType().getName()).matches()) {
+        found.argument(argument);
+      }
+    }
+    return found.message(destinations);
+  }
+
+  private void argument(@Nullable Object argument) {
+    if (argument == null) {
+      bodies.add(null);
+    } else if (is(argument, "org.apache.kafka.clients.consumer.ConsumerRecord")) {
+      topic = Methods.call(argument, "topic");
+      key = Methods.call(argument, "key");
+      bodies.add(Methods.call(argument, "value"));
+      for (Object header : (Iterable<?>) Methods.get(argument, "headers")) {
+        header(String.valueOf(Methods.call(header, "key")), header);
+      }
+    } else if (is(argument, "org.springframework.messaging.Message")) {
+      bodies.add(Methods.call(argument, "getPayload"));
+      headers(Methods.call(argument, "getHeaders"));
+    } else if (is(argument, "org.springframework.amqp.core.Message")) {
+      bodies.add(Methods.call(argument, "getBody"));
+      Object properties = Methods.get(argument, "getMessageProperties");
+      header("messageId", Methods.call(properties, "getMessageId"));
+      headers(Methods.call(properties, "getHeaders"));
+    } else if (is(argument, "jakarta.jms.TextMessage")) {
+      bodies.add(Methods.call(argument, "getText"));
+    } else {
+      bodies.add(argument);
+    }
+  }
+
+  private static boolean is(Object object, String type) {
+    return Methods.is(object.getClass(), type);
+  }
+
+  private void headers(@Nullable Object all) {
+    if (all instanceof Map<?, ?> map) {
+      map.forEach((name, value) -> header(String.valueOf(name), value));
+    }
+  }
+
+  private void header(String name, @Nullable Object value) {
+    if (name.equals("kafka_receivedMessageKey")) {
+      key = value;
+    } else if (name.equals("kafka_receivedTopic")) {
+      topic = value;
+    } else if (value != null
+        && (!OF_DELIVERY.matcher(name).matches() || name.matches(".*_(message|correlation)Id"))) {
+      headers.add(name);
+    }
+  }
+
+  private Message message(List<String> destinations) {
+    Object body = bodies.size() == 1 ? bodies.getFirst() : null;
+    String reason;
+    if (destinations.isEmpty()) {
+      reason = "its listener does not name a topic or queue";
+    } else if (!headers.isEmpty()) {
+      reason = "it has the header " + headers.getFirst();
+    } else if (key != null && !(key instanceof String)) {
+      reason = "its key is not text";
+    } else if (body instanceof Iterable) {
+      reason = "its listener takes a batch";
+    } else if (body == null || is(body, "jakarta.jms.Message")) {
+      reason = "it has no single body";
+    } else {
+      String destination =
+          topic instanceof String name && destinations.contains(name)
+              ? name
+              : destinations.getFirst();
+      return new Message.Sendable(destination, (String) key, body);
+    }
+    return new Message.Unsendable("the message cannot pass the simulated broker, as " + reason);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.synod.junit.hunt.call;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.ServletContext;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.web.servlet.MockMvcBuilder;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.web.context.WebApplicationContext;
+
+/**
+ * Repeats for another instance what a test has wired by hand: filters, controllers and their
+ * wrappers are copied with that instance's beans in their fields. Everything else is shared.
+ */
+final class Rewiring {
+
+  private final Wiring wiring;
+  private final ApplicationContext target;
+  private final IdentityHashMap<Object, Object> moved = new IdentityHashMap<>();
+
+  Rewiring(Wiring wiring, ApplicationContext target) {
+    this.wiring = wiring;
+    this.target = target;
+  }
+
+  Object move(Object object) {
+    Object known =
+        moved.containsKey(object) ? moved.get(object) : wiring.counterpart(object, target);
+    if (known != null) {
+      return known;
+    }
+    if (object instanceof ServletContext && target instanceof WebApplicationContext web) {
+      return Objects.requireNonNullElse(web.getServletContext(), object);
+    }
+    if (object instanceof Object[] elements) {
+      Object[] copy = elements.clone();
+      for (int at = 0; at < copy.length; at++) {
+        if (copy[at] != null) {
+          copy[at] = move(copy[at]);
+        }
+      }
+      return copy;
+    }
+    if (object instanceof List<?> elements && JdkValues.isJdk(object.getClass())) {
+      return new ArrayList<>(
+          elements.stream().map(each -> each == null ? null : move(each)).toList());
+    }
+    return isWiredByHand(object) ? copy(object) : object;
+  }
+
+  private boolean isWiredByHand(Object object) {
+    Class<?> type = object.getClass();
+    return (object instanceof Filter || object instanceof MockMvcBuilder || wiring.owns(type))
+        && !(type.isHidden() || type.isRecord() || object instanceof Enum)
+        && !JdkValues.hasInheritedState(type)
+        && !Wiring.isMock(object);
+  }
+
+  private Object copy(Object object) {
+    Object copy = Copier.allocate(object.getClass());
+    moved.put(object, copy);
+    for (Field field : Copier.fields(object.getClass())) {
+      Object value = ReflectionUtils.getField(field, object);
+      Object other = value == null ? null : move(value);
+      ReflectionUtils.setField(field, copy, field.getType().isInstance(other) ? other : value);
+    }
+    return copy;
+  }
+}

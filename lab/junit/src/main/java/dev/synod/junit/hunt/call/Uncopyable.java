@@ -1,0 +1,41 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import org.jspecify.annotations.Nullable;
+
+/** Says why a call cannot be repeated: one of its objects cannot be copied. */
+@Internal
+public final class Uncopyable extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  /** What the object is. */
+  public enum Kind {
+    FUNCTION("is a lambda that uses variables of the test"),
+    STREAM("is a stream, which can be read only once"),
+    RESOURCE("cannot be copied"),
+    TOO_LARGE("refers to too many objects"),
+    REJECTED("could not be constructed again");
+
+    private final String phrase;
+
+    Kind(String phrase) {
+      this.phrase = phrase;
+    }
+  }
+
+  private final Kind kind;
+
+  Uncopyable(Kind kind, String name, Class<?> type, @Nullable Throwable cause) {
+    super(
+        "'%s'%s %s"
+            .formatted(name, type.isHidden() ? "" : " (" + type.getSimpleName() + ")", kind.phrase),
+        cause);
+    this.kind = kind;
+  }
+
+  /** Returns what the object is. */
+  public Kind kind() {
+    return kind;
+  }
+}

@@ -1,0 +1,117 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a request has besides its content when it reaches the first filter.
+ *
+ * @param servletPath the prefix of the dispatcher servlet; null if it is the default servlet
+ * @param user the Authentication that {@code with(user())} or {@code with(jwt())} has attached
+ * @param principal the one that a test has set directly
+ * @param session the attributes of its session, if it has one
+ */
+@Internal
+public record Visit(
+    Server server,
+    String contextPath,
+    @Nullable String servletPath,
+    Caller caller,
+    @Nullable Object user,
+    @Nullable Object principal,
+    Map<String, Object> attributes,
+    @Nullable String sessionId,
+    Map<String, Object> session) {
+
+  /** The two ends of the connection. */
+  public record Server(String scheme, String name, int port, boolean secure, String client) {}
+
+  static final String SECURITY_TEST = "org.springframework.security.test.";
+
+  /**
+   * Copies the live objects of a request.
+   *
+   * @param mock whether it comes from MockMvc, and so runs in the test's thread
+   * @throws Uncopyable if that is not possible
+   */
+  public static Visit of(HttpServletRequest request, boolean mock, Wiring wiring) {
+    Map<String, Object> attributes = new LinkedHashMap<>();
+    Object user = null;
+    for (String name : Collections.list(request.getAttributeNames())) {
+      Object value = request.getAttribute(name);
+      if (name.startsWith(SECURITY_TEST) && name.contains("TestSecurityContextRepository")) {
+        user = Methods.call(value, "getAuthentication");
+      } else if (mock && isOfTest(name, value)) {
+        attributes.put(name, value);
+      }
+    }
+    Map<String, Object> state = new LinkedHashMap<>();
+    HttpSession session = request.getSession(false);
+    if (session != null) {
+      for (String name : Collections.list(session.getAttributeNames())) {
+        if (!name.startsWith("org.springframework.web.")) {
+          state.put(name, session.getAttribute(name));
+        }
+      }
+    }
+    return new Visit(
+            new Server(
+                request.getScheme(),
+                request.getServerName(),
+                request.getServerPort(),
+                request.isSecure(),
+                request.getRemoteAddr()),
+            request.getContextPath(),
+            request.getPathInfo() == null ? null : request.getServletPath(),
+            mock ? new Caller(Caller.current().user(), false) : Caller.NOBODY,
+            user,
+            mock ? request.getUserPrincipal() : null,
+            attributes,
+            session == null ? null : session.getId(),
+            state)
+        .copy(new Copier(wiring, wiring.context(), Call.Substitution.NONE));
+  }
+
+  /** The filters and the servlet set the other attributes again. */
+  private static boolean isOfTest(String name, Object value) {
+    return name.startsWith(SECURITY_TEST)
+        || value instanceof Boolean
+        || value instanceof String
+        || !(name.matches("(org\\.springframework|jakarta)\\..*")
+            || value.getClass().getName().startsWith("org.springframework.security.web.csrf."));
+  }
+
+  Visit copy(Copier copier) {
+    return new Visit(
+        server,
+        contextPath,
+        servletPath,
+        caller.copy(copier),
+        copier.copy("user", user),
+        copier.copy("user", principal),
+        copy(attributes, copier),
+        sessionId,
+        copy(session, copier));
+  }
+
+  private static Map<String, Object> copy(Map<String, Object> attributes, Copier copier) {
+    Map<String, Object> copies = new LinkedHashMap<>();
+    attributes.forEach((name, value) -> {
+      Object copy = copier.copy(name, value);
+      if (copy != null) {
+        copies.put(name, copy);
+      }
+    });
+    return copies;
+  }
+
+  @Override
+  public String toString() {
+    return "visit of " + server;
+  }
+}

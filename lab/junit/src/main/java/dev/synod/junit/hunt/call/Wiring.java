@@ -1,0 +1,98 @@
+package dev.synod.junit.hunt.call;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.escape.OwnCode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** The beans of the context in which calls are recorded, and their counterparts in another. */
+@Internal
+public final class Wiring {
+
+  private final ConfigurableApplicationContext context;
+  private final OwnCode own;
+  private volatile Map<Object, String> names = Map.of();
+
+  /** Creates the wiring of a context that has started. */
+  public Wiring(ConfigurableApplicationContext context, OwnCode own) {
+    this.context = context;
+    this.own = own;
+    refresh();
+  }
+
+  /** Takes note of the singletons that have been created since. */
+  public void refresh() {
+    Map<Object, String> found = new IdentityHashMap<>();
+    var factory = context.getBeanFactory();
+    for (String name : factory.getSingletonNames()) {
+      Object bean = factory.getSingleton(name);
+      if (bean instanceof FactoryBean<?> product) {
+        // Products are cached apart from the singletons. Those in use have dependents.
+        boolean used = product.isSingleton() && factory.getDependentBeans(name).length > 0;
+        bean = used ? factory.getBean(name) : null;
+      }
+      for (; bean != null; bean = AopProxyUtils.getSingletonTarget(bean)) {
+        found.putIfAbsent(bean, name);
+      }
+    }
+    names = Collections.unmodifiableMap(found);
+  }
+
+  /** Returns the context. */
+  public ConfigurableApplicationContext context() {
+    return context;
+  }
+
+  /** Returns the name of a singleton, given it or the object behind its proxies. */
+  public Optional<String> nameOf(Object object) {
+    return Optional.ofNullable(names.get(object));
+  }
+
+  /** Whether a class belongs to the application or its tests. */
+  public boolean owns(Class<?> type) {
+    return own.has(type);
+  }
+
+  /** Returns what stands for a bean or the context in another context; null for other objects. */
+  @Nullable Object counterpart(Object object, ApplicationContext other) {
+    if (object instanceof ApplicationContext) {
+      return context.equals(object) ? other : object;
+    }
+    String name = names.get(object);
+    if (name == null) {
+      return null;
+    }
+    return other.equals(context) || !other.containsBean(name) ? object : other.getBean(name);
+  }
+
+  /** Whether an object is a mock of Mockito. A spy is not, because it runs the real code. */
+  public static boolean isMock(Object object) {
+    if (!ClassUtils.isPresent("org.mockito.Mockito", null)) {
+      return false;
+    }
+    Object details = Methods.get(Methods.type("org.mockito.Mockito"), "mockingDetails", object);
+    return (Boolean) Methods.get(details, "isMock") && !(Boolean) Methods.get(details, "isSpy");
+  }
+
+  /** Returns the names of the beans that are mocks. */
+  public List<String> mocks() {
+    List<String> mocks = new ArrayList<>();
+    names.forEach((bean, name) -> {
+      if (isMock(bean) && !mocks.contains(name)) {
+        mocks.add(name);
+      }
+    });
+    Collections.sort(mocks);
+    return mocks;
+  }
+}

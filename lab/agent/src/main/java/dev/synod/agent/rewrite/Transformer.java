@@ -73,6 +73,7 @@ public final class Transformer implements ClassFileTransformer {
         loaded = transformer.unseen(jvm, seen)) {
       jvm.retransformClasses(loaded.toArray(new Class<?>[0]));
     }
+    CallReports.offer(transformer.origins, jvm);
     Installation.complete();
   }
 

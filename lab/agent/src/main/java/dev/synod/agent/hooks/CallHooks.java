@@ -1,0 +1,70 @@
+package dev.synod.agent.hooks;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a hunt of the calls that ordinary tests make. No class reports them until {@link #observe}
+ * is first called, so that other test runs do not pay for it.
+ */
+public final class CallHooks {
+
+  /** Hears of calls of the project's instance methods, of Spring's proxies and of MockMvc. */
+  public interface Observer {
+
+    /**
+     * A method begins. This must not throw.
+     *
+     * @param method its name and descriptor
+     * @return null if the end of this call is of no interest
+     */
+    @Nullable Ending begins(Object receiver, String method, @Nullable Object[] arguments);
+  }
+
+  /** Hears of the end of one call. */
+  public interface Ending {
+
+    /** The method has returned, or thrown. This must not throw. */
+    void ends(@Nullable Object result, @Nullable Throwable thrown);
+  }
+
+  private static final AtomicReference<@Nullable Runnable> REWRITING = new AtomicReference<>();
+  private static volatile @Nullable Observer observer;
+
+  private CallHooks() {}
+
+  /** Sets what makes the classes report their calls. */
+  public static void offer(Runnable rewriting) {
+    REWRITING.set(rewriting);
+  }
+
+  /** Sets who hears of the calls of all threads; null for nobody. */
+  public static void observe(@Nullable Observer calls) {
+    Runnable rewriting = REWRITING.getAndSet(null);
+    if (rewriting != null) {
+      rewriting.run();
+    }
+    observer = calls;
+  }
+
+  /** Precedes the body of a method, and returns what the other hooks get. */
+  public static @Nullable Object begin(
+      Object receiver, String method, @Nullable Object[] arguments) {
+    Observer calls = observer;
+    return calls == null ? null : calls.begins(receiver, method, arguments);
+  }
+
+  /** Precedes a return. */
+  public static void returns(@Nullable Object result, @Nullable Object ending) {
+    if (ending != null) {
+      ((Ending) ending).ends(result, null);
+    }
+  }
+
+  /** Precedes the propagation of an exception. */
+  public static void fails(Throwable thrown, @Nullable Object ending) {
+    if (ending != null) {
+      ((Ending) ending).ends(null, thrown);
+    }
+  }
+}

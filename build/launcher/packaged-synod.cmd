@@ -42,6 +42,9 @@ if defined synod_jdk goto found
 exit /b 2
 
 :found
+rem A hunt builds a project on the JDK that the user builds it with. A space stands for none.
+set "SYNOD_USER_JAVA_HOME=%JAVA_HOME%"
+if not defined JAVA_HOME set "SYNOD_USER_JAVA_HOME= "
 set "JAVA_HOME=%synod_jdk%"
 set "synod_row=%~1"
 set "synod_server="

@@ -22,7 +22,7 @@ final class GroupedHelp {
   private static final List<Group> COMMANDS =
       List.of(
           new Group("Design a system", "init design quorum partition compare"),
-          new Group("Test its guarantees", "prove rehearse check"),
+          new Group("Test its guarantees", "prove rehearse check hunt"),
           new Group("Inspect running databases", "review measure"),
           new Group("Manage library state", "saga task request transaction"));
 

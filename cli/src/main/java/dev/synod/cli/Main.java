@@ -4,6 +4,7 @@ import dev.synod.cli.check.CheckCommand;
 import dev.synod.cli.compare.CompareCommand;
 import dev.synod.cli.design.DesignCommand;
 import dev.synod.cli.design.InitCommand;
+import dev.synod.cli.hunt.HuntCommand;
 import dev.synod.cli.install.InstallCommand;
 import dev.synod.cli.mcp.McpCommand;
 import dev.synod.cli.measure.MeasureCommand;
@@ -97,6 +98,7 @@ public final class Main {
     all.put("rehearse", () -> new RehearseCommand(terminal, interrupt));
     all.put("compare", () -> new CompareCommand(terminal, interrupt));
     all.put("check", () -> new CheckCommand(terminal, interrupt));
+    all.put("hunt", () -> new HuntCommand(terminal, interrupt, System.getenv()));
     all.put("partition", () -> new PartitionCommand(terminal, interrupt));
     all.put("quorum", () -> new QuorumCommand(terminal));
     all.put("request", () -> new RequestCommand(terminal, System.getenv()));

@@ -16,12 +16,11 @@ class BadOptionsTest {
       value = {
         "frobnicate | unknown command \"frobnicate\"; expected one of init, review, measure,"
             + " design,"
-            + " prove, rehearse, compare, check, partition, quorum, request, saga, task,"
+            + " prove, rehearse, compare, check, hunt, partition, quorum, request, saga, task,"
             + " transaction, mcp, completion",
-        "--nope | unknown option \"--nope\"; expected a command: init, review, measure,"
-            + " design, prove,"
-            + " rehearse, compare, check, partition, quorum, request, saga, task, transaction,"
-            + " mcp, completion",
+        "--nope | unknown option \"--nope\"; expected a command: init, review, measure, design,"
+            + " prove, rehearse, compare, check, hunt, partition, quorum, request, saga, task,"
+            + " transaction, mcp, completion",
         "design | design: missing required argument REQUIREMENTS",
         "prove | prove: missing required argument TARGET",
         "check | check: missing required argument HISTORY",

@@ -1,9 +1,9 @@
 package dev.synod.cli.mcp.tools;
 
 import dev.synod.cli.database.NamedServer;
+import dev.synod.cli.terminal.Credentials;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,19 +13,6 @@ import java.util.regex.Pattern;
  * @param servers those whose passwords the call has used
  */
 record Redaction(List<NamedServer> servers) implements UnaryOperator<String> {
-
-  private static final String MASK = "***";
-
-  private static final Pattern BEFORE_HOST =
-      Pattern.compile("(?<=://)(?:[^\\s/:@\\[\"']*:(?!\\d+[/,?\"'])[^\\s\"]*|[^\\s/?#\"']*)@");
-
-  /** In these URLs a single word before the host is a user name. In others it may be a token. */
-  private static final Pattern USER_ONLY =
-      Pattern.compile("(?<=(?:postgres|postgresql|mariadb|mysql|mongodb)://)[\\w.-]+@");
-
-  private static final Pattern PARAMETER =
-      Pattern.compile(
-          "(?i)((?:password|pwd)(?:=|[\"']\\s*:\\s*))(?:'[^']*'|\"[^\"]*\"|[^\\s&;'\"]+)");
 
   @Override
   public String apply(String text) {
@@ -38,17 +25,10 @@ record Redaction(List<NamedServer> servers) implements UnaryOperator<String> {
       Pattern word = word(password);
       // Masking a password that equals the name of the user or database would disclose it.
       if (!word.matcher(server.user() + " " + server).find()) {
-        masked = word.matcher(masked).replaceAll(MASK);
+        masked = word.matcher(masked).replaceAll(Credentials.MASK);
       }
     }
-    return PARAMETER.matcher(withoutUrlCredentials(masked)).replaceAll("$1" + MASK);
-  }
-
-  private static String withoutUrlCredentials(String text) {
-    Matcher user = USER_ONLY.matcher(text).useTransparentBounds(true);
-    return BEFORE_HOST
-        .matcher(text)
-        .replaceAll(found -> user.region(found.start(), found.end()).matches() ? "$0" : "");
+    return Credentials.masked(masked);
   }
 
   private static Pattern word(String password) {

@@ -1,0 +1,150 @@
+package dev.synod.cli.hunt;
+
+import dev.synod.cli.hunt.report.HuntResult;
+import dev.synod.cli.hunt.report.ReportOptions;
+import dev.synod.cli.hunt.runner.Build;
+import dev.synod.cli.hunt.runner.BuildResult;
+import dev.synod.cli.hunt.runner.Problem;
+import dev.synod.cli.hunt.runner.TestRun;
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.Completable;
+import dev.synod.cli.terminal.ErrorMessage;
+import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.design.document.DocumentException;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.report.html.Words;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The {@code hunt} command. */
+@Command(
+    name = "hunt",
+    description = {
+      "Finds races in a Spring Boot service, using its ordinary tests.",
+      "Runs the tests with Maven or Gradle, and repeats their requests concurrently and with"
+          + " faults. The results must be those of some serial order."
+    },
+    footer = {
+      "",
+      "Exit status: 0 no finding, 1 a finding, 2 invalid input or a project that cannot be run,",
+      "3 the tests reach no operation that writes.",
+    })
+public final class HuntCommand implements Callable<Integer>, Completable {
+
+  private static final int FILES_NAMED = 5;
+
+  private final Terminal terminal;
+  private final Interrupt interrupt;
+  private final Map<String, String> environment;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private HuntOptions options = new HuntOptions();
+  @Mixin private ReportOptions report = new ReportOptions();
+
+  public HuntCommand(Terminal terminal, Interrupt interrupt, Map<String, String> environment) {
+    this.terminal = terminal;
+    this.interrupt = interrupt;
+    this.environment = environment;
+  }
+
+  @Override
+  public Map<String, Candidates> candidates() {
+    return Map.of(
+        "PROJECT", Candidates.filesAnd(List.of()), "--instances", Candidates.of(List.of("1", "2")));
+  }
+
+  @Override
+  public Integer call() throws DocumentException {
+    HuntOptions.Target target = options.target(spec.commandLine().getParseResult().originalArgs());
+    Budget budget = new Budget(Instant.now(), options.budget());
+    try {
+      // Only its owner can read a temporary directory.
+      Path scratch = Files.createTempDirectory("synod-hunt-").toAbsolutePath();
+      try {
+        Path results = Files.createDirectory(scratch.resolve("results"));
+        TestRun run = options.run(target.arguments(), results, budget.lastTrial());
+        Build build = Build.of(target.project(), run, environment, scratch);
+        report.prepare(build.project());
+        Watch watch = new Watch(new EntryReader(results), budget, terminal, interrupt);
+        BuildResult built = build.run(watch);
+        return report.print(terminal, resultOf(build, built, watch.end(), budget));
+      } finally {
+        delete(scratch);
+      }
+    } catch (IOException failure) {
+      String file = failure instanceof FileSystemException named ? named.getFile() : "hunt";
+      throw new BadInputException(file + ": " + ErrorMessage.reason(failure));
+    }
+  }
+
+  private HuntResult resultOf(Build build, BuildResult built, List<Entry> entries, Budget budget) {
+    Path log = shown(build.log());
+    List<String> notes = new ArrayList<>(sideEffects(built));
+    boolean sawDatabase =
+        entries.stream().anyMatch(e -> e instanceof Entry.Schema || e instanceof Entry.Planned);
+    Optional<Problem> obstacle = sawDatabase ? Optional.empty() : built.obstacle();
+    if (obstacle.isPresent() && !interrupt.requested()) {
+      notes.addFirst(obstacle.get().message());
+      throw new BadInputException(String.join(" ", notes) + " The build's output is in " + log);
+    }
+    HuntResult.End end = HuntResult.End.COMPLETE;
+    if (interrupt.requested()) {
+      end = HuntResult.End.INTERRUPTED;
+    } else if (built.stopped()) {
+      end = HuntResult.End.OUT_OF_TIME;
+    } else if (built.failure().isPresent()) {
+      end = HuntResult.End.BUILD_FAILED;
+      notes.add("Not all tests have run, because " + built.failure().get().message());
+    }
+    built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
+    return new HuntResult(build.project(), entries, end, budget.total(), notes, log);
+  }
+
+  private static List<String> sideEffects(BuildResult built) {
+    List<String> notes = new ArrayList<>();
+    List<Path> changed = built.changedSources();
+    if (!changed.isEmpty()) {
+      String names =
+          changed.stream().limit(FILES_NAMED).map(Path::toString).collect(Collectors.joining(", "));
+      int more = changed.size() - FILES_NAMED;
+      notes.add(
+          "Source files were written while the project's build ran: "
+              + names
+              + (more > 0 ? " and " + more + " more." : "."));
+    }
+    if (built.killed()) {
+      notes.add("A JVM of the build had to be killed, so a clone of the database may be left.");
+    }
+    return notes;
+  }
+
+  private static Path shown(Path file) {
+    Path here = Path.of("").toAbsolutePath();
+    return file.startsWith(here) ? here.relativize(file) : file;
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+}

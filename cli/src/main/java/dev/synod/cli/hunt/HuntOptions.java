@@ -1,0 +1,136 @@
+package dev.synod.cli.hunt;
+
+import dev.synod.cli.hunt.runner.TestRun;
+import dev.synod.cli.hunt.runner.TestSelection;
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.junit.outcome.Exclusions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What to hunt in, and for how long. */
+final class HuntOptions {
+
+  private static final Pattern BUDGET = Pattern.compile("(\\d{1,6}) ?(s|m|min|h)");
+  private static final Duration SHORTEST = Duration.ofSeconds(10);
+  private static final Duration LONGEST = Duration.ofHours(24);
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "PROJECT",
+      description =
+          "A Maven or Gradle project, or a module of one (default: the current directory).")
+  private String project = "";
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "BUILD_ARGUMENT",
+      description =
+          "After --, arguments for the build, such as -Pci or -Dspring.profiles.active=test.")
+  private List<String> rest = new ArrayList<>();
+
+  @Option(
+      names = "--tests",
+      paramLabel = "PATTERN",
+      split = ",",
+      description = "Test classes to run, such as OrderTest or '*IT' (default: all).")
+  private List<String> tests = new ArrayList<>();
+
+  @Option(
+      names = "--budget",
+      paramLabel = "TIME",
+      description = "Time limit, including the build, such as 90s, 5m or 1h (default: 10m).")
+  private String budget = "10m";
+
+  @Option(
+      names = "--instances",
+      paramLabel = "N",
+      description = "1 runs requests on one instance only, and 2 (default) also on two.")
+  private int instances = 2;
+
+  @Option(
+      names = "--ignore",
+      paramLabel = "NAME",
+      split = ",",
+      description = "A table or column not to compare: audit_log, item.updated_at or '*.version'.")
+  private List<String> ignored = new ArrayList<>();
+
+  @Option(
+      names = "--key",
+      paramLabel = "NAME",
+      split = ",",
+      description = "A further header, parameter or field that holds an idempotency key.")
+  private List<String> keys = new ArrayList<>();
+
+  /**
+   * The positional arguments.
+   *
+   * @param arguments those for the build
+   */
+  record Target(Path project, List<String> arguments) {}
+
+  /** The parser drops the two hyphens, so they are looked up in the arguments as typed. */
+  Target target(List<String> typed) {
+    List<String> all = new ArrayList<>(rest);
+    if (!project.isEmpty()) {
+      all.addFirst(project);
+    }
+    int after = typed.contains("--") ? typed.size() - typed.indexOf("--") - 1 : 0;
+    int own = Math.max(0, all.size() - after);
+    if (own > 1) {
+      throw new BadInputException(
+          "hunt: found a second argument, expected one PROJECT. Arguments for the build follow --");
+    }
+    return new Target(
+        BadInputException.unlessInvalid("PROJECT: ", () -> Path.of(own == 0 ? "" : project)),
+        List.copyOf(all.subList(own, all.size())));
+  }
+
+  Duration budget() {
+    Matcher parts = BUDGET.matcher(budget.strip());
+    Duration time = Duration.ZERO;
+    if (parts.matches()) {
+      long number = Long.parseLong(parts.group(1));
+      time =
+          switch (parts.group(2)) {
+            case "s" -> Duration.ofSeconds(number);
+            case "h" -> Duration.ofHours(number);
+            default -> Duration.ofMinutes(number);
+          };
+    }
+    if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+      throw new BadInputException(
+          "--budget: found \"%s\", expected a time from 10s to 24h, such as 5m".formatted(budget));
+    }
+    return time;
+  }
+
+  /** The run of the tests, which start no trial after the deadline. */
+  TestRun run(List<String> arguments, Path results, Instant deadline) {
+    BadInputException.requireRange("--instances", instances, 1, 2);
+    BadInputException.unlessInvalid("--ignore: ", () -> Exclusions.of(ignored));
+    for (String key : keys) {
+      if (!key.matches("[\\p{L}\\p{N}_.-]+")) {
+        throw new BadInputException(
+            "--key: found \"%s\", expected a name, such as X-Request-Id".formatted(key));
+      }
+    }
+    Map<String, String> properties = new TreeMap<>();
+    properties.put("synod.hunt", results.toString());
+    properties.put("synod.hunt.deadline", Long.toString(deadline.toEpochMilli()));
+    properties.put("synod.hunt.instances", Integer.toString(instances));
+    properties.put("synod.hunt.ignore", String.join(",", ignored));
+    properties.put("synod.hunt.keys", String.join(",", keys));
+    properties.values().removeIf(String::isEmpty);
+    return new TestRun(new TestSelection(tests), arguments, properties);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.synod.cli.hunt;
+
+import dev.synod.cli.hunt.runner.Build;
+import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Progress;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the entries while the tests run, shows the progress, and keeps the budget. */
+final class Watch implements Build.Observer {
+
+  /** The process is halted ten seconds after an interrupt, and the report comes before that. */
+  private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(6);
+
+  /** A clone that is left behind is worse than a budget that is exceeded by seconds. */
+  private static final Duration AFTER_BUDGET = Duration.ofSeconds(15);
+
+  private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
+
+  private final List<Entry> entries = new ArrayList<>();
+  private final EntryReader reader;
+  private final Budget budget;
+  private final Interrupt interrupt;
+  private final Progress progress;
+  private final boolean redrawing;
+  private Instant nextLine;
+
+  Watch(EntryReader reader, Budget budget, Terminal terminal, Interrupt interrupt) {
+    this.reader = reader;
+    this.budget = budget;
+    this.interrupt = interrupt;
+    progress = new Progress(terminal, System::nanoTime);
+    redrawing = terminal.redrawing();
+    nextLine = budget.start().plus(BETWEEN_LINES);
+  }
+
+  @Override
+  public Optional<Duration> look(boolean testing) throws IOException {
+    entries.addAll(reader.next());
+    Instant now = Instant.now();
+    if (interrupt.requested() || now.isAfter(budget.stop())) {
+      return Optional.of(interrupt.requested() ? AFTER_INTERRUPT : AFTER_BUDGET);
+    }
+    if (redrawing || now.isAfter(nextLine)) {
+      nextLine = now.plus(BETWEEN_LINES);
+      progress.showTime(testing ? summary(entries) : "building", budget.total().toSeconds());
+    }
+    return Optional.empty();
+  }
+
+  /** Removes the progress, and returns all entries. */
+  List<Entry> end() throws IOException {
+    progress.clear();
+    entries.addAll(reader.next());
+    return List.copyOf(entries);
+  }
+
+  /** Several alarms may have one cause, which only the report knows. */
+  static String summary(List<Entry> entries) {
+    long tests = 0;
+    long planned = 0;
+    long done = 0;
+    long failed = 0;
+    for (Entry entry : entries) {
+      if (entry instanceof Entry.TestEnded) {
+        tests++;
+      } else if (entry instanceof Entry.Planned plan) {
+        planned += plan.trials().size();
+      } else if (entry instanceof Entry.NotTried) {
+        done++;
+      } else if (entry instanceof Entry.Tried tried) {
+        done++;
+        if (tried.alarms().stream().anyMatch(each -> each.certainty() == Alarm.Certainty.FINDING)) {
+          failed++;
+        }
+      }
+    }
+    return "tests %d, trials %d/%d, with findings %d".formatted(tests, done, planned, failed);
+  }
+}

@@ -1,0 +1,133 @@
+package dev.synod.cli.hunt.maven;
+
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginExecution;
+
+/**
+ * Adapts Surefire and Failsafe. The project keeps its own {@code argLine}, properties, environment
+ * and choice of tests.
+ *
+ * @param given the properties of the command line
+ */
+record TestPlugins(Instructions instructions, Properties given) {
+
+  private static final String SUREFIRE = "maven-surefire-plugin";
+  private static final String FAILSAFE = "maven-failsafe-plugin";
+
+  private static final Set<String> LATE_PHASES =
+      Set.of("prepare-package", "package", "pre-integration-test", "integration-test");
+
+  private static final List<String> SUPPLIED =
+      List.of("core", "patterns", "checker", "report", "simulator", "agent", "junit");
+
+  static boolean runsTests(String goal, Plugin plugin) {
+    return plugin != null
+        && (plugin.getArtifactId() + ":" + goal)
+            .matches(SUREFIRE + ":test|" + FAILSAFE + ":integration-test");
+  }
+
+  private static List<PluginExecution> executions(Model model) {
+    return model.getBuild().getPlugins().stream()
+        .flatMap(plugin ->
+            plugin.getExecutions().stream()
+                .filter(each -> each.getGoals().stream().anyMatch(goal -> runsTests(goal, plugin))))
+        .toList();
+  }
+
+  static boolean runAfterPackaging(Model model) {
+    return executions(model).stream()
+        .anyMatch(execution ->
+            execution.getPhase() == null
+                ? execution.getGoals().contains("integration-test")
+                : LATE_PHASES.contains(execution.getPhase()));
+  }
+
+  void adapt(Model model) {
+    for (PluginExecution execution : executions(model)) {
+      // The build ends before these phases.
+      if (String.valueOf(execution.getPhase()).matches("post-integration-test|verify")) {
+        execution.setPhase("integration-test");
+      }
+      Parameters parameters = Parameters.of(execution);
+      addSynod(parameters);
+      runOneAtATime(parameters);
+      select(parameters);
+      parameters
+          .set("testFailureIgnore", "true")
+          .set("skipAfterFailureCount", "0")
+          .set("rerunFailingTestsCount", "0")
+          .set("redirectTestOutputToFile", "false")
+          .set("trimStackTrace", "false");
+      // The trials take longer than the tests, and the command keeps the time.
+      parameters.set("forkedProcessTimeoutInSeconds", "0");
+      parameters.set("forkedProcessExitTimeoutInSeconds", "86400");
+      parameters.applyTo(execution);
+    }
+  }
+
+  private void addSynod(Parameters parameters) {
+    parameters.set("jvm", instructions.text("java")).set("useModulePath", "false");
+    // Any text but "true" is appended to the argLine.
+    parameters.set("debugForkedProcess", "\"@" + instructions.text("optionsFile") + "\"");
+    instructions
+        .list("classPath")
+        .forEach(entry -> parameters.append("additionalClasspathElements", entry));
+    // These would come first. JsonPath brings an ASM that cannot read the classes of a recent JDK.
+    parameters.append("classpathDependencyExcludes", "org.ow2.asm:asm");
+    SUPPLIED.forEach(
+        name -> parameters.append("classpathDependencyExcludes", "dev.synod:synod-" + name));
+  }
+
+  private static void runOneAtATime(Parameters parameters) {
+    parameters.set("forkCount", "1");
+    parameters.remove("forkMode");
+    parameters.remove("parallel");
+    String sequential = "junit.jupiter.execution.parallel.enabled";
+    if (parameters.has("properties")) {
+      Parameters provider = parameters.child("properties");
+      if (provider.has("configurationParameters")) {
+        String own = provider.get("configurationParameters");
+        provider.set("configurationParameters", own + "\n" + sequential + "=false");
+      }
+    }
+    if (parameters.has("systemPropertyVariables")) {
+      parameters.child("systemPropertyVariables").remove(sequential);
+    }
+  }
+
+  private void select(Parameters parameters) {
+    parameters.set("failIfNoTests", "false").set("failIfNoSpecifiedTests", "false");
+    // A project may skip its tests for a reason, so only the user overrules that.
+    if ("false".equals(given.getProperty("skipTests"))) {
+      List.of("skip", "skipTests", "skipITs").forEach(parameters::remove);
+    }
+    String tests = instructions.text("tests");
+    if (!tests.isEmpty()) {
+      if (!parameters.has("excludes")) {
+        parameters.append("excludes", "**/*$*");
+      }
+      // The parameter "test" would make both plugins run a class. The atomic group matches all
+      // other names without a lookahead, whose exclamation mark has a meaning for Surefire.
+      parameters.append("excludes", "%regex[(?>" + tests + "$|).+]");
+    }
+  }
+
+  /** Leaves out the tests of a module, and compiles them only if another module uses them. */
+  static void removeFrom(Model model, List<Model> reactor) {
+    boolean used =
+        reactor.stream()
+            .flatMap(other -> other.getDependencies().stream())
+            .anyMatch(dependency ->
+                dependency.getArtifactId().equals(model.getArtifactId())
+                    && ("test-jar".equals(dependency.getType())
+                        || dependency.getClassifier() != null));
+    for (Plugin plugin : model.getBuild().getPlugins()) {
+      boolean runs = List.of(SUREFIRE, FAILSAFE).contains(plugin.getArtifactId());
+      SideTasks.removeGoals(plugin, goal -> runs || (!used && goal.equals("testCompile")));
+    }
+  }
+}

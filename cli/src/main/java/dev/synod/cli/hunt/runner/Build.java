@@ -1,0 +1,184 @@
+package dev.synod.cli.hunt.runner;
+
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.ErrorMessage;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The build of a project. */
+public final class Build {
+
+  /** Follows a running build, and decides when it is stopped. */
+  public interface Observer {
+
+    /**
+     * Is called a few times a second.
+     *
+     * @param testing whether the build has come to the tests
+     * @return empty to go on, or how long the JVMs may take to clean up before they are killed
+     */
+    Optional<Duration> look(boolean testing) throws IOException;
+  }
+
+  private static final long POLL_MILLIS = 250;
+  private static final Duration BRIEFLY = Duration.ofSeconds(5);
+
+  private final BuildTool tool;
+  private final TestRun run;
+  private final Map<String, String> environment;
+  private final Exchange exchange;
+  private final Path log;
+
+  private Build(BuildTool tool, TestRun run, Map<String, String> environment, Path scratch) {
+    this.tool = tool;
+    this.run = run;
+    this.environment = environment;
+    exchange = new Exchange(scratch);
+    log = tool.buildDirectory().resolve("synod").resolve("hunt.log");
+  }
+
+  /**
+   * Finds the build of a project.
+   *
+   * @param scratch a private directory, which the caller deletes
+   */
+  public static Build of(Path project, TestRun run, Map<String, String> environment, Path scratch)
+      throws IOException {
+    return new Build(BuildTool.of(project, run.arguments()), run, environment, scratch);
+  }
+
+  /** The real directory of the project. */
+  public Path project() {
+    return tool.project();
+  }
+
+  /** The file with the output of the build. */
+  public Path log() {
+    return log;
+  }
+
+  /** Runs the tests. Another launcher or JDK is tried only if no test has run yet. */
+  public BuildResult run(Observer observer) throws IOException {
+    List<List<String>> launchers = tool.launchers(exchange.directory(), environment);
+    if (launchers.isEmpty()) {
+      throw new BadInputException(
+          "the project has no Gradle wrapper, and gradle is not on the PATH. Install Gradle, or"
+              + " add the wrapper to the project.");
+    }
+    SourceFiles sources = SourceFiles.in(tool.root());
+    createLog();
+    Attempt best = null;
+    for (List<String> launcher : launchers) {
+      Attempt attempt = attemptOnEachJdk(launcher, observer);
+      if (best == null || attempt.events().started() || attempt.stopped()) {
+        best = attempt;
+      }
+      if (!attempt.needsAnotherLauncher()) {
+        break;
+      }
+    }
+    return new BuildResult(
+        tool.name(), run.tests(), Objects.requireNonNull(best), sources.changed());
+  }
+
+  private Attempt attemptOnEachJdk(List<String> launcher, Observer observer) throws IOException {
+    List<Path> jdks = Jdks.inOrder(environment);
+    Attempt attempt = attempt(launcher, jdks.getFirst(), observer);
+    return jdks.size() > 1 && attempt.needsAnotherJdk()
+        ? attempt(launcher, jdks.getLast(), observer)
+        : attempt;
+  }
+
+  /** Applications log tokens and passwords, so only the user may read the file. */
+  private void createLog() throws IOException {
+    Files.createDirectories(Objects.requireNonNull(log.getParent()));
+    Files.deleteIfExists(log);
+    Files.createFile(log);
+    PosixFileAttributeView posix = Files.getFileAttributeView(log, PosixFileAttributeView.class);
+    if (posix != null) {
+      posix.setPermissions(PosixFilePermissions.fromString("rw-------"));
+    }
+  }
+
+  private void note(String line) throws IOException {
+    Files.writeString(log, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  }
+
+  private Attempt attempt(List<String> launcher, Path jdk, Observer observer) throws IOException {
+    exchange.prepare(run, tool);
+    List<String> command = new ArrayList<>(launcher);
+    command.addAll(tool.arguments(exchange.directory(), run.arguments()));
+    note("Running " + String.join(" ", launcher) + " with the JDK in " + jdk);
+    long position = Files.size(log);
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(tool.workingDirectory().toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(log.toFile()));
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    builder.environment().put("JAVA_HOME", jdk.toString());
+    builder.environment().put(Gradle.TEST_JDK, Jdks.own().toString());
+    builder.environment().put(Exchange.VARIABLE, exchange.instructions().toString());
+    Attempt.End end;
+    Process process = start(builder);
+    if (process == null) {
+      end = Attempt.End.FAILED;
+    } else {
+      process.getOutputStream().close();
+      end = follow(process, observer);
+    }
+    return new Attempt(end, exchange.events(), BuildOutput.read(log, position));
+  }
+
+  private @Nullable Process start(ProcessBuilder builder) throws IOException {
+    try {
+      return builder.start();
+    } catch (IOException refused) {
+      note(ErrorMessage.reason(refused));
+      return null;
+    }
+  }
+
+  private Attempt.End follow(Process process, Observer observer) throws IOException {
+    ProcessTree tree = new ProcessTree(process.toHandle());
+    try {
+      while (true) {
+        boolean ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (ended && process.exitValue() == 0) {
+          return Attempt.End.PASSED;
+        }
+        // Ctrl-C also reaches the build, which may end before its tests do.
+        Exchange.Events events = exchange.events();
+        Optional<Duration> patience = observer.look(events.testing());
+        if (patience.isPresent() || events.hasOnlyOldSpring()) {
+          return tree.stop(patience.orElse(BRIEFLY)) ? Attempt.End.STOPPED : Attempt.End.KILLED;
+        }
+        if (ended) {
+          return Attempt.End.FAILED;
+        }
+        tree.watch();
+      }
+    } catch (InterruptedException interrupted) {
+      tree.stop(BRIEFLY);
+      Thread.currentThread().interrupt();
+      return Attempt.End.STOPPED;
+    } catch (IOException | RuntimeException failure) {
+      tree.stop(BRIEFLY);
+      throw failure;
+    }
+  }
+}

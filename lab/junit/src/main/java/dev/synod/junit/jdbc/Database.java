@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.outcome.Rows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A database for all seeds of a test: its engine, its connections and the copy of its data. */
 final class Database {
@@ -26,6 +28,7 @@ final class Database {
   private final List<Session> sessions = new ArrayList<>();
   private final Map<String, Sql> statements = new LinkedHashMap<>();
   private final Map<String, Footprint> footprints = new LinkedHashMap<>();
+  private @Nullable TableReader reader;
 
   /** The columns that have times of the real clock, and those that a statement has named. */
   final Set<String> realTimes = new TreeSet<>();
@@ -161,6 +164,14 @@ final class Database {
     }
   }
 
+  /** Returns the committed rows, given the names in the run's statements that may have written. */
+  List<Rows.Table> tables(Set<String> written) throws SQLException {
+    if (reader == null) {
+      reader = new TableReader(catalog, controlSource, control.connection());
+    }
+    return reader.read(written);
+  }
+
   void reset(Set<String> written) throws SQLException {
     engine.reset(written, sessions);
   }
@@ -169,6 +180,9 @@ final class Database {
     try {
       for (Session session : List.copyOf(sessions)) {
         disconnect(session);
+      }
+      if (reader != null) {
+        reader.close();
       }
       markers.remove();
     } finally {

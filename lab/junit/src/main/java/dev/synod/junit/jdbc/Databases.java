@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.run.Gap;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.TestScope;
@@ -165,6 +166,16 @@ final class Databases implements AutoCloseable {
     used.add(member.source());
     DatabaseRun run = runs.computeIfAbsent(member.database(), key -> new DatabaseRun(threads, key));
     return new Pools(run, member.source());
+  }
+
+  /** Returns the tables of each database. Must be called outside the simulation. */
+  List<List<Rows.Table>> tables() throws SQLException {
+    List<List<Rows.Table>> tables = new ArrayList<>();
+    for (Database database : databases.values()) {
+      DatabaseRun run = runs.get(database);
+      tables.add(database.tables(run == null ? Set.of() : run.written));
+    }
+    return tables;
   }
 
   private Member add(SimulatedDataSource wrapper) throws SQLException {

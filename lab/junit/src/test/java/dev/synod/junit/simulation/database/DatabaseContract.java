@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a simulation does on each database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class DatabaseContract implements OpenConnectionContract {
+abstract class DatabaseContract implements OpenConnectionContract, RowsContract {
 
   static final String BALANCE = "select balance from account where id = 1";
   static final String DEPOSIT = "update account set balance = balance + ? where id = ?";

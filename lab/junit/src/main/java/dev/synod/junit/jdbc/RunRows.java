@@ -1,0 +1,43 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.outcome.Rows;
+import dev.synod.junit.run.RunThreads;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the committed rows of a run's databases, without a step, a fault or a row lock. */
+@Internal
+public final class RunRows {
+
+  private RunRows() {}
+
+  /**
+   * Returns the rows of all databases that the test has used so far. The caller must be a thread of
+   * the run. The tables of the second database have the schema {@code db2}, and so on.
+   */
+  public static Rows read(RunThreads threads) {
+    List<Rows.Table> tables = new ArrayList<>();
+    int number = 0;
+    for (List<Rows.Table> database :
+        DatabaseRun.control(threads, () -> Databases.of(threads).tables())) {
+      String prefix = ++number == 1 ? "" : "db" + number;
+      database.forEach(table -> tables.add(prefix.isEmpty() ? table : within(prefix, table)));
+    }
+    return new Rows(threads.instant(), tables);
+  }
+
+  private static Rows.Table within(String prefix, Rows.Table table) {
+    List<Rows.Column> columns =
+        table.columns().stream()
+            .map(column ->
+                new Rows.Column(
+                    column.name(),
+                    column.key(),
+                    column.generated(),
+                    column.references() == null ? null : prefix + "." + column.references()))
+            .toList();
+    String schema = table.schema().isEmpty() ? prefix : prefix + "." + table.schema();
+    return new Rows.Table(schema, table.name(), columns, table.rows());
+  }
+}

@@ -10,8 +10,8 @@ import org.springframework.transaction.annotation.Transactional;
 /** A caller's retry: a deposit that committed but reported an error is credited again. */
 interface Deposits {
 
-  /** Credits a wallet. The caller sends the same ID with each attempt. */
-  void deposit(String id, String customer, int amount);
+  /** Credits a wallet. The caller sends the same key with each attempt. */
+  void deposit(String idempotencyKey, String customer, int amount);
 
   @Mapper
   interface Table {
@@ -26,12 +26,12 @@ interface Deposits {
 
     @Override
     @Transactional
-    public void deposit(String id, String customer, int amount) {
+    public void deposit(String idempotencyKey, String customer, int amount) {
       wallets.add(customer, amount);
     }
   }
 
-  /** The caller's ID commits with the credit. */
+  /** The caller's key commits with the credit. */
   @Service
   @Profile("repaired")
   class Repaired implements Deposits {
@@ -40,8 +40,8 @@ interface Deposits {
 
     @Override
     @Transactional
-    public void deposit(String id, String customer, int amount) {
-      if (deposits.isNew(id)) {
+    public void deposit(String idempotencyKey, String customer, int amount) {
+      if (deposits.isNew(idempotencyKey)) {
         wallets.add(customer, amount);
       }
     }

@@ -13,6 +13,8 @@ import org.springframework.transaction.annotation.Transactional;
 /** A delete after a check: removing an empty list cascades to a wish that was just added. */
 interface Wishlists {
 
+  void add(String list, String item);
+
   void removeIfEmpty(String list);
 
   @Mapper
@@ -36,6 +38,11 @@ interface Wishlists {
     @Autowired Table wishlists;
 
     @Override
+    public void add(String list, String item) {
+      wishlists.add(list, item);
+    }
+
+    @Override
     @Transactional
     public void removeIfEmpty(String list) {
       if (wishlists.size(list) == 0) {
@@ -49,6 +56,11 @@ interface Wishlists {
   @Profile("repaired")
   class Repaired implements Wishlists {
     @Autowired Table wishlists;
+
+    @Override
+    public void add(String list, String item) {
+      wishlists.add(list, item);
+    }
 
     @Override
     @Transactional

@@ -269,12 +269,10 @@ abstract class ShopScenarios {
   }
 
   @Test
-  void deleteAfterCheck(
-      SimulatedRun run, @Autowired Wishlists wishlists, @Autowired Wishlists.Table wishes)
-      throws Exception {
+  void deleteAfterCheck(SimulatedRun run, @Autowired Wishlists wishlists) throws Exception {
     jdbc.update("insert into wishlist (id) values ('w1')");
     run.request("cleanup", () -> wishlists.removeIfEmpty("w1"));
-    Request<?> ann = run.request("ann", () -> wishes.add("w1", "hat"));
+    Request<?> ann = run.request("ann", () -> wishlists.add("w1", "hat"));
     run.join();
     if (ann.succeeded()) {
       assertThat(column("select item from wish")).containsExactly("hat");

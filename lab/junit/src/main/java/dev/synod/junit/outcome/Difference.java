@@ -32,7 +32,10 @@ public record Difference(Part part, Kind kind, String subject, String row, List<
     EXTRA,
     /** Only the serial order has it. */
     MISSING,
-    /** The search for a renaming reached its limit, so the outcomes may be equal. */
+    /**
+     * The outcomes may be equal. Without columns, the search for a renaming reached its limit.
+     * Otherwise, the initial rows differ in these columns.
+     */
     UNDECIDED
   }
 
@@ -60,7 +63,10 @@ public record Difference(Part part, Kind kind, String subject, String row, List<
                   .collect(Collectors.joining("; ", "", " in the serial order"));
           case EXTRA -> "only in this run" + values(true);
           case MISSING -> "only in the serial order" + values(false);
-          case UNDECIDED -> "undecided, because there are too many ways to match generated values";
+          case UNDECIDED ->
+              columns.isEmpty()
+                  ? "undecided, because there are too many ways to match the generated values"
+                  : "undecided, because the set-up creates other rows in each run" + values(true);
         };
   }
 

@@ -1,17 +1,154 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.outcome.Alignment.Gap;
+import dev.synod.junit.outcome.Difference.Column;
+import dev.synod.junit.outcome.Facts.Group;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
-/** Compares outcomes up to a consistent renaming of generated values. */
+/**
+ * Compares outcomes up to a consistent renaming of generated values.
+ *
+ * <p>Two outcomes are equal if one one-to-one mapping of IDs and random values turns the rows,
+ * replies and effects of one into those of the other. A value is generated if it is a key of a new
+ * row, has the form of a token, or differs between two runs of the same serial order. Values of the
+ * initial rows are constants. Times are compared by their distance from the start of the run.
+ */
 @Internal
 public final class Matching {
 
   private Matching() {}
 
-  /** Returns the differences from a serial order, which are none if the outcomes are equal. */
+  /**
+   * Returns the differences from a serial order, which are none if the outcomes are equal. Only the
+   * replies that both outcomes have are compared.
+   *
+   * @param samples one or more outcomes of the same serial order; a second one with another seed
+   *     reveals random values that have no recognizable form
+   * @return the differences in rows, then in replies, then in effects; or a single one of the kind
+   *     {@link Difference.Kind#UNDECIDED}
+   */
   public static List<Difference> differences(
       Outcome observed, List<Outcome> samples, Exclusions exclusions) {
-    throw new UnsupportedOperationException();
+    if (samples.isEmpty()) {
+      throw new IllegalArgumentException("a comparison needs an outcome of the serial order");
+    }
+    List<Facts> comparisons = new ArrayList<>();
+    for (Outcome sample : samples) {
+      Facts facts = new Facts(observed, sample, exclusions);
+      Unifier unifier = new Unifier(facts, new RandomValues());
+      if (statuses(facts).isEmpty()
+          && facts.groups.stream().allMatch(g -> unifier.inOrder(g.observed(), g.serial()))) {
+        return List.of();
+      }
+      comparisons.add(facts);
+    }
+    List<Difference> best = List.of();
+    for (int index = 0; index < samples.size(); index++) {
+      List<Difference> found = compare(comparisons.get(index), learn(samples, index, exclusions));
+      if (found.isEmpty()) {
+        return found;
+      }
+      best = index == 0 || weight(found) < weight(best) ? found : best;
+    }
+    return best;
+  }
+
+  /** A sample that may be equal outweighs one that is not, so that nothing is accused in doubt. */
+  private static int weight(List<Difference> differences) {
+    return differences.stream()
+        .mapToInt(each -> each.kind() == Difference.Kind.UNDECIDED ? 0 : 1 + each.columns().size())
+        .sum();
+  }
+
+  private static RandomValues learn(List<Outcome> samples, int index, Exclusions exclusions) {
+    RandomValues random = new RandomValues();
+    for (int other = 0; other < samples.size(); other++) {
+      if (other != index) {
+        Facts facts = new Facts(samples.get(other), samples.get(index), exclusions);
+        Alignment.learn(new Unifier(facts, random), facts.groups);
+      }
+    }
+    return random;
+  }
+
+  private static List<Difference> compare(Facts facts, RandomValues random) {
+    List<Group> initial = facts.groups.stream().filter(Matching::isInitial).toList();
+    Optional<Gap> unequalStart =
+        Alignment.learn(new Unifier(facts, random), initial).stream()
+            .filter(Matching::isMoreThanText)
+            .findFirst();
+    List<Difference> statuses = statuses(facts);
+    List<Group> groups =
+        facts.groups.stream()
+            .filter(group -> !(group.origin() instanceof Facts.Replies replies && differ(replies)))
+            .toList();
+    List<Gap> gaps = Alignment.of(new Unifier(facts, random), groups);
+    if (gaps.isEmpty()) {
+      return statuses;
+    }
+    List<Group> suspects = gaps.stream().map(Gap::group).distinct().toList();
+    Search.Result result = Search.run(new Unifier(facts, random), groups, suspects);
+    if (result == Search.Result.EQUAL
+        || (result == Search.Result.UNDECIDED && !statuses.isEmpty())) {
+      return statuses;
+    }
+    Display display = new Display(facts);
+    Optional<Gap> doubt =
+        unequalStart.or(() -> gaps.stream().filter(gap -> isInitial(gap.group())).findFirst());
+    if (doubt.isPresent()) {
+      Difference start = display.difference(doubt.get());
+      return List.of(undecided(start, start.columns()));
+    }
+    List<Difference> found = new ArrayList<>(statuses);
+    gaps.forEach(gap -> found.add(display.difference(gap)));
+    if (result == Search.Result.UNDECIDED) {
+      return List.of(undecided(found.getFirst(), List.of()));
+    }
+    found.sort(Comparator.comparing(Difference::part));
+    return List.copyOf(found);
+  }
+
+  private static boolean isInitial(Group group) {
+    return group.origin() instanceof Facts.InitialRows;
+  }
+
+  /** Requests copy random text as it is, but they compute with random numbers. */
+  private static boolean isMoreThanText(Gap gap) {
+    return gap.mismatches().isEmpty()
+        || gap.mismatches().stream()
+            .anyMatch(each ->
+                !(each.serial() instanceof Node.Leaf leaf && leaf.value() instanceof Value.Text));
+  }
+
+  private static Difference undecided(Difference where, List<Column> columns) {
+    return new Difference(where.part(), Difference.Kind.UNDECIDED, where.subject(), "", columns);
+  }
+
+  private static boolean differ(Facts.Replies replies) {
+    Reply observed = replies.observed();
+    return observed.kind() != replies.serial().kind()
+        || (observed.succeeded() && observed.status() != replies.serial().status());
+  }
+
+  private static List<Difference> statuses(Facts facts) {
+    List<Difference> found = new ArrayList<>();
+    for (Group group : facts.groups) {
+      if (group.origin() instanceof Facts.Replies replies && differ(replies)) {
+        Column status =
+            new Column("result", replies.observed().summary(), replies.serial().summary());
+        found.add(
+            new Difference(
+                Difference.Part.RESPONSE,
+                Difference.Kind.CHANGED,
+                replies.request(),
+                "",
+                List.of(status)));
+      }
+    }
+    return found;
   }
 }

@@ -1,0 +1,228 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.junit.outcome.Alignment.Gap;
+import dev.synod.junit.outcome.Alignment.Mismatch;
+import dev.synod.junit.outcome.Difference.Column;
+import dev.synod.junit.outcome.Difference.Kind;
+import dev.synod.junit.outcome.Difference.Part;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Turns the gaps between two outcomes into differences that are short and contain no secret. */
+final class Display {
+
+  private static final String HIDDEN = "<hidden>";
+  private static final int LONGEST_TEXT = 80;
+  private static final int CONTEXT_LENGTH = 20;
+  private static final int MOST_COLUMNS = 8;
+  private static final int SHORTEST_SECRET = 4;
+
+  /** A secret in a URL, a header or a sentence, after the word that announces it. */
+  private static final Pattern ANNOUNCED =
+      Pattern.compile(
+          "(?i)((?:passw(?:or)?d|secret|token|key|code|\\bpin|\\botp|signature)"
+              + "(?:\"?\\s*[:=]\\s*|\\s+is:?\\s+|\\s+(?=\\d))|\\bbearer\\s+|\\bbasic\\s+|://(?=[^/\\s]*@))"
+              + "[^\\s&<@]+");
+
+  private static final Pattern OPAQUE =
+      Pattern.compile(Shapes.JWT.pattern() + "|" + Shapes.SALTED_HASH.pattern());
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{20,}=+");
+
+  private final Set<String> secrets =
+      new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(text -> text));
+
+  Display(Facts facts) {
+    for (Facts.Group group : facts.groups) {
+      group.observed().forEach(this::collect);
+      group.serial().forEach(this::collect);
+    }
+    facts.serial.all().values().forEach(this::collect);
+  }
+
+  /** The value of a secret column is also hidden where it recurs, as in the text of a mail. */
+  private void collect(Rows.Table table) {
+    for (int index = 0; index < table.columns().size() && !table.rows().isEmpty(); index++) {
+      if (Name.of(table.columns().get(index).name()).isSecret()) {
+        for (List<Value> row : table.rows()) {
+          collect(row.get(index));
+        }
+      }
+    }
+  }
+
+  private void collect(Node node) {
+    switch (node) {
+      case Node.Any any -> {}
+      case Node.Named named -> named.parts().values().forEach(this::collect);
+      case Node.Bag bag -> bag.parts().forEach(this::collect);
+      case Node.Leaf leaf -> {
+        if (leaf.place().secret()) {
+          collect(leaf.value());
+          collect(Objects.requireNonNullElse(leaf.place().old(), Value.NULL));
+        }
+      }
+    }
+  }
+
+  private void collect(Value value) {
+    if (canBeSecret(value) && raw(value).length() >= SHORTEST_SECRET) {
+      secrets.add(raw(value));
+    }
+  }
+
+  private static boolean canBeSecret(Value value) {
+    return value instanceof Value.Text || value instanceof Value.Decimal;
+  }
+
+  Difference difference(Gap gap) {
+    Kind kind =
+        gap.observed() == null ? Kind.MISSING : gap.serial() == null ? Kind.EXTRA : Kind.CHANGED;
+    Node.Named node = (Node.Named) Objects.requireNonNullElse(gap.observed(), gap.serial());
+    return switch (gap.group().origin()) {
+      case Facts.InitialRows rows -> row(rows.table(), kind, node, gap);
+      case Facts.FinalRows rows -> row(rows.table(), kind, node, gap);
+      case Facts.Replies replies ->
+          new Difference(Part.RESPONSE, kind, replies.request(), "", columns(gap, node, List.of()));
+      case Facts.OutgoingEffects effects -> {
+        String target = mask(raw(((Node.Leaf) Unifier.part(node, Trees.TARGET)).value()));
+        yield new Difference(
+            Part.EFFECT, kind, target, "", columns(gap, node, List.of(Trees.TARGET)));
+      }
+      case Facts.Elements elements -> throw new IllegalArgumentException("not a fact");
+    };
+  }
+
+  private Difference row(Rows.Table table, Kind kind, Node.Named node, Gap gap) {
+    List<String> key =
+        table.columns().stream().filter(Rows.Column::key).map(Rows.Column::name).toList();
+    String row =
+        key.stream()
+            .filter(node.parts()::containsKey)
+            .map(name ->
+                name
+                    + "="
+                    + (isSecret(Unifier.part(node, name))
+                        ? HIDDEN
+                        : shorten(show(Unifier.part(node, name)), 0)))
+            .collect(Collectors.joining(", "));
+    return new Difference(Part.ROW, kind, table.qualifiedName(), row, columns(gap, node, key));
+  }
+
+  private List<Column> columns(Gap gap, Node.Named node, List<String> identity) {
+    List<Column> columns = new ArrayList<>();
+    gap.mismatches().forEach(mismatch -> columns.add(column(mismatch)));
+    if (gap.mismatches().isEmpty()) {
+      node.parts()
+          .forEach((name, part) -> {
+            boolean empty = part instanceof Node.Leaf leaf && leaf.value().equals(Value.NULL);
+            if (!identity.contains(name)
+                && !empty
+                && !(part instanceof Node.Any)
+                && columns.size() < MOST_COLUMNS) {
+              String value = shorten(show(part), 0);
+              columns.add(
+                  gap.serial() == null
+                      ? new Column(name, value, Difference.ABSENT)
+                      : new Column(name, Difference.ABSENT, value));
+            }
+          });
+    }
+    return columns.stream().distinct().toList();
+  }
+
+  private Column column(Mismatch mismatch) {
+    String observed = show(mismatch.observed());
+    String serial = show(mismatch.serial());
+    if (observed.equals(serial)) {
+      String other = isSecret(mismatch.serial()) ? "another value" : "another generated value";
+      return new Column(mask(mismatch.path()), shorten(observed, 0), other);
+    }
+    int common = 0;
+    while (common < Math.min(observed.length(), serial.length())
+        && observed.charAt(common) == serial.charAt(common)) {
+      common++;
+    }
+    return new Column(mask(mismatch.path()), shorten(observed, common), shorten(serial, common));
+  }
+
+  private static String shorten(String text, int focus) {
+    if (text.length() <= LONGEST_TEXT) {
+      return text;
+    }
+    int start = Math.max(0, focus - CONTEXT_LENGTH);
+    int end = Math.min(text.length(), start + LONGEST_TEXT);
+    return (start > 0 ? "..." : "")
+        + text.substring(start, end)
+        + (end < text.length() ? "..." : "");
+  }
+
+  private static boolean isSecret(Node node) {
+    return node instanceof Node.Leaf leaf && leaf.place().secret() && canBeSecret(leaf.value());
+  }
+
+  private String show(Node node) {
+    return switch (node) {
+      case Node.Any any -> "...";
+      case Node.Bag bag ->
+          bag.parts().stream().map(this::show).collect(Collectors.joining(", ", "[", "]"));
+      case Node.Named named ->
+          named.parts().entrySet().stream()
+              .map(part -> mask(part.getKey()) + ": " + show(part.getValue()))
+              .collect(Collectors.joining(", ", "{", "}"));
+      case Node.Leaf leaf -> {
+        if (leaf.equals(Node.ABSENT)) {
+          yield Difference.ABSENT;
+        }
+        if (isSecret(leaf)) {
+          yield leaf.value().equals(leaf.place().old())
+              ? "the old value"
+              : leaf.place().old() == null ? HIDDEN : "a new value";
+        }
+        yield leaf.value() instanceof Value.Text text
+            ? "'" + mask(text.value()) + "'"
+            : raw(leaf.value());
+      }
+    };
+  }
+
+  private static String raw(Value value) {
+    return switch (value) {
+      case Value.Text text -> text.value();
+      case Value.Decimal number -> number.value().toPlainString();
+      case Value.Time time -> time.value().toString();
+      case Value.Truth truth -> String.valueOf(truth.value());
+      case Value.Null none -> "null";
+      case Value.Unknown unknown -> "...";
+      case Value.Items items -> "[...]";
+      case Value.Fields fields -> "{...}";
+    };
+  }
+
+  /** A UUID can be a token too, and its first digits suffice to tell rows apart. */
+  private String mask(String text) {
+    String masked = OPAQUE.matcher(text).replaceAll(HIDDEN);
+    for (String secret : secrets) {
+      masked = masked.replace(secret, HIDDEN);
+    }
+    masked = ANNOUNCED.matcher(masked).replaceAll("$1" + HIDDEN);
+    masked = Shapes.UUID.matcher(masked).replaceAll(uuid -> uuid.group().substring(0, 8) + "...");
+    masked = BASE64.matcher(masked).replaceAll(HIDDEN);
+    masked =
+        Shapes.WORD
+            .matcher(masked)
+            .replaceAll(
+                word -> isOpaque(word.group()) ? HIDDEN : Matcher.quoteReplacement(word.group()));
+    return masked.replaceAll("\\p{Cntrl}+", " ");
+  }
+
+  private static boolean isOpaque(String word) {
+    return word.length() >= 16 && Shapes.isToken(word);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.junit.outcome.Node.Role;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Matches integers that may be IDs. Small IDs collide with quantities and with the IDs of other
+ * tables, so each table has a renaming of its own, and the role of a place selects it.
+ */
+final class Identifiers {
+
+  private final Tables observed;
+  private final Tables serial;
+  private final Renaming renaming;
+  private final Set<String> domains;
+
+  /** Takes the domains of the tables that have rows to be matched. */
+  Identifiers(Tables observed, Tables serial, Renaming renaming, Set<String> domains) {
+    this.observed = observed;
+    this.serial = serial;
+    this.renaming = renaming;
+    this.domains = domains;
+  }
+
+  boolean match(Value left, Value right, Role role) {
+    String domain = role.domain();
+    return switch (role.kind()) {
+      case PLAIN -> left.equals(right);
+      case KEY -> key(domain, left, right);
+      case NAMED -> left.equals(right) || inAny(List.of(domain), left, right);
+      case SOME_KEY ->
+          (left.equals(right) && (serial.hadId(right) || !isFree(right)))
+              || inAny(domains, left, right);
+      case POSSIBLE ->
+          left.equals(right) || inAny(domains, left, right) || ofRemovedRows(domain, left, right);
+    };
+  }
+
+  private boolean key(String domain, Value left, Value right) {
+    Tables.Ids one = observed.ids(domain);
+    Tables.Ids other = serial.ids(domain);
+    if (one.shared().contains(left) || other.shared().contains(right)) {
+      return left.equals(right);
+    }
+    return one.exists(left) == other.exists(right) && renaming.bind(domain, left, right);
+  }
+
+  /** Whether the serial order has generated this ID in any table. */
+  boolean isFree(Value id) {
+    return domains.stream().anyMatch(domain -> serial.ids(domain).isFree(id));
+  }
+
+  /** Which table is meant may be open until the rows are matched, so that becomes a condition. */
+  private boolean inAny(Iterable<String> candidates, Value left, Value right) {
+    for (String domain : candidates) {
+      if (renaming.maps(domain, left, right)) {
+        return true;
+      }
+    }
+    if (!isOpen(candidates, left, right)) {
+      return false;
+    }
+    renaming.require(() -> isOpen(candidates, left, right));
+    return true;
+  }
+
+  private boolean isOpen(Iterable<String> candidates, Value left, Value right) {
+    for (String domain : candidates) {
+      if (observed.ids(domain).isFree(left)
+          && serial.ids(domain).isFree(right)
+          && renaming.allows(domain, left, right)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** An outbox deletes its rows, and their IDs remain only in the messages. */
+  private boolean ofRemovedRows(String domain, Value left, Value right) {
+    return !domain.isEmpty() && serial.ids(domain).after().isEmpty() && key(domain, left, right);
+  }
+}

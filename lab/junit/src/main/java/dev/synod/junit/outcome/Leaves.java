@@ -1,0 +1,316 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.junit.outcome.Node.Leaf;
+import dev.synod.junit.outcome.Node.Place;
+import dev.synod.junit.outcome.Node.Role;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Matches two single values, and extends the renaming as needed. Text is divided into ever smaller
+ * pieces until each pair of pieces is equal, generated, or different.
+ */
+final class Leaves {
+
+  private static final String TOKENS = "";
+  private static final List<Pattern> DIVISIONS =
+      List.of(Shapes.TYPED, Shapes.CHUNK, Shapes.WORD, Shapes.DIGITS);
+  private static final int CHUNKS = 2;
+  private static final int WORDS = 3;
+  private static final int DIGITS = 4;
+
+  /** The end of the text in front of a number in a URL: a path segment or a parameter. */
+  private static final Pattern IN_URL = Pattern.compile("/([\\w-]+)/$|[?&](\\w+)=$");
+
+  private static final Pattern NOT_LETTERS = Pattern.compile("\\P{L}+");
+  private static final int CONTEXT_LENGTH = 60;
+
+  private final Facts facts;
+  private final Renaming renaming;
+  private final RandomValues random;
+  private final Identifiers identifiers;
+  private final Times times;
+  private final Map<String, Map<Pattern, List<String>>> divided = new HashMap<>();
+  private boolean learning;
+
+  Leaves(Facts facts, Renaming renaming, RandomValues random) {
+    this.facts = facts;
+    this.renaming = renaming;
+    this.random = random;
+    this.identifiers = new Identifiers(facts.observed, facts.serial, renaming, facts.domains);
+    this.times = new Times(facts.observed.outcome, facts.serial.outcome);
+  }
+
+  /** Takes the differences between two values that should be equal for random values. */
+  void learn(Leaf left, Leaf right) {
+    learning = true;
+    try {
+      match(left, right, (one, other) -> true);
+    } finally {
+      learning = false;
+    }
+  }
+
+  /** Matches the parts of a value that has turned out to be a document. */
+  @FunctionalInterface
+  interface Parts {
+    boolean match(Node observed, Node serial);
+  }
+
+  boolean match(Leaf left, Leaf right, Parts documents) {
+    Value one = left.value();
+    Value other = right.value();
+    if (one instanceof Value.Time x && other instanceof Value.Time y) {
+      return times.match(x.value(), left.place(), y.value(), right.place())
+          || isRandom(x.value().toString(), y.value().toString(), right.place());
+    }
+    if (one instanceof Value.Decimal x && other instanceof Value.Decimal y) {
+      return number(x.value(), y.value(), right.place());
+    }
+    if (one instanceof Value.Text x && other instanceof Value.Text y) {
+      return new Texts(y.value(), right.place(), documents).whole(x.value());
+    }
+    return one.equals(other);
+  }
+
+  private boolean isRandom(String left, String right, Place place) {
+    if (learning) {
+      random.add(place.path(), right);
+    }
+    return random.contains(place.path(), right) && rename(left, right);
+  }
+
+  private boolean rename(String left, String right) {
+    if (right.length() < RandomValues.DISTINCTIVE_LENGTH) {
+      return true;
+    }
+    if (facts.observed.isConstant(left) || facts.serial.isConstant(right)) {
+      return left.equals(right);
+    }
+    return renaming.bind(TOKENS, left, right);
+  }
+
+  private boolean number(BigDecimal left, BigDecimal right, Place place) {
+    String x = left.toPlainString();
+    String y = right.toPlainString();
+    if (random.contains(place.path(), y)) {
+      return rename(x, y);
+    }
+    Role role = place.role();
+    Instant one = role.kind() == Role.Kind.KEY ? null : times.epoch(left);
+    Instant other = one == null ? null : times.epoch(right);
+    if (one != null && other != null && times.match(one, other)) {
+      return true;
+    }
+    boolean integers = left.scale() <= 0 && right.scale() <= 0;
+    if (integers && role.kind() != Role.Kind.PLAIN && identifier(left, right, role, place.path())) {
+      return true;
+    }
+    boolean token = role.kind() == Role.Kind.POSSIBLE && other == null && Shapes.isToken(y);
+    if (integers && (token || (place.random() && role.kind() != Role.Kind.KEY && y.length() > 4))) {
+      return rename(x, y);
+    }
+    return left.compareTo(right) == 0
+        ? !integers || role.kind() == Role.Kind.PLAIN
+        : isRandom(x, y, place);
+  }
+
+  /**
+   * A number that may or may not be an ID matches both itself and its new name. Two requests that
+   * get the same ID would pass that way, so each such place also has a renaming of its own.
+   */
+  private boolean identifier(BigDecimal left, BigDecimal right, Role role, String slot) {
+    Value one = new Value.Decimal(left);
+    Value other = new Value.Decimal(right);
+    if (!identifiers.match(one, other, role)) {
+      return false;
+    }
+    return role.kind() == Role.Kind.KEY
+        || !identifiers.isFree(other)
+        || !facts.hasOneMeaning(slot)
+        || renaming.bind("@" + slot, one, other);
+  }
+
+  private List<String> split(String text, int level) {
+    return divided
+        .computeIfAbsent(text, key -> new HashMap<>())
+        .computeIfAbsent(DIVISIONS.get(level), pattern -> Shapes.split(text, pattern));
+  }
+
+  /** The comparison with one text of the serial order. */
+  private final class Texts {
+    private final String serial;
+    private final Place place;
+    private final Parts documents;
+    private int numbers;
+
+    Texts(String serial, Place place, Parts documents) {
+      this.serial = serial;
+      this.place = place;
+      this.documents = documents;
+    }
+
+    boolean whole(String observed) {
+      if (isInteger(observed) && isInteger(serial) && place.role().kind() != Role.Kind.PLAIN) {
+        return number(new BigDecimal(observed), new BigDecimal(serial), place);
+      }
+      boolean generated = place.random() && serial.length() > 4 && !serial.contains(" ");
+      if (generated && !Shapes.JWT.matcher(serial).matches()) {
+        return rename(observed, serial);
+      }
+      return pieces(observed, serial, 0, 0);
+    }
+
+    private static boolean isInteger(String text) {
+      return Shapes.INTEGER.matcher(text).matches() && !text.startsWith("0");
+    }
+
+    /** Matches two pieces that the divisions before this level have cut out. */
+    private boolean pieces(String left, String right, int level, int offset) {
+      if (random.contains(place.path(), right)) {
+        return rename(left, right);
+      }
+      List<String> xs = split(left, level);
+      List<String> ys = split(right, level);
+      if (!sameForm(xs, ys, level)) {
+        return random.containsPartOf(place.path(), right)
+            ? rename(left, right)
+            : isRandom(left, right, place);
+      }
+      if (learning && !left.equals(right)) {
+        random.addContainer(place.path(), right);
+      }
+      int at = offset;
+      for (int index = 0; index < ys.size(); index++) {
+        String x = xs.get(index);
+        String y = ys.get(index);
+        boolean matches =
+            index % 2 == 1 ? piece(x, y, level + 1, at) : level > 0 || pieces(x, y, 1, at);
+        if (!matches && !learning) {
+          return false;
+        }
+        at += y.length();
+      }
+      return true;
+    }
+
+    private static boolean sameForm(List<String> xs, List<String> ys, int level) {
+      boolean same = xs.size() == ys.size();
+      for (int index = 0; same && level > 0 && index < xs.size(); index += 2) {
+        same = xs.get(index).equals(ys.get(index));
+      }
+      return same;
+    }
+
+    private boolean piece(String left, String right, int level, int offset) {
+      if (random.contains(place.path(), right)) {
+        return rename(left, right);
+      }
+      if (level == DIGITS) {
+        return digits(left, right, offset);
+      }
+      if (level == WORDS) {
+        return word(left, right, offset);
+      }
+      if (level == CHUNKS) {
+        boolean path = left.regionMatches(0, right, 0, 4);
+        return !path
+                && left.length() == right.length()
+                && (Shapes.isBase64(left) || Shapes.isBase64(right))
+            ? rename(left, right)
+            : pieces(left, right, level, offset);
+      }
+      return typed(left, right) || isRandom(left, right, place);
+    }
+
+    private boolean typed(String left, String right) {
+      Instant one = Times.parse(left);
+      Instant other = Times.parse(right);
+      if (one != null || other != null) {
+        return one != null && other != null && times.match(one, other);
+      }
+      if (Shapes.FRACTION.matcher(left).matches() && Shapes.FRACTION.matcher(right).matches()) {
+        Place plain = new Place(place.path(), Role.PLAIN, place.secret(), false, null);
+        return number(new BigDecimal(left), new BigDecimal(right), plain);
+      }
+      Value x = Shapes.claims(left);
+      Value y = Shapes.claims(right);
+      if (x != null
+          && y != null
+          && !facts.observed.isConstant(left)
+          && !facts.serial.isConstant(right)) {
+        // Tokens of the same second are equal, so they cannot be mapped one to one.
+        return documents.match(
+            facts.observedTrees.claims(x, place), facts.serialTrees.claims(y, place));
+      }
+      boolean uuids = Shapes.UUID.matcher(left).matches() && Shapes.UUID.matcher(right).matches();
+      return uuids || (left.startsWith("$") && right.startsWith("$"))
+          ? rename(left, right)
+          : left.equals(right);
+    }
+
+    private boolean word(String left, String right, int offset) {
+      boolean similar = Math.abs(left.length() - right.length()) <= right.length() / 8;
+      if (similar && (Shapes.isToken(left) || Shapes.isToken(right))) {
+        return sameClock(left, right) || rename(left, right);
+      }
+      if (!learning) {
+        return pieces(left, right, WORDS, offset);
+      }
+      learning = false;
+      boolean matches = pieces(left, right, WORDS, offset);
+      learning = true;
+      return matches || isRandom(left, right, place);
+    }
+
+    /** Whether the words differ only in a number since 1970, which two requests can share. */
+    private boolean sameClock(String left, String right) {
+      List<String> xs = split(left, WORDS);
+      List<String> ys = split(right, WORDS);
+      return xs.size() == 3 && sameForm(xs, ys, WORDS) && sameTime(xs.get(1), ys.get(1));
+    }
+
+    private boolean sameTime(String left, String right) {
+      Instant one = left.length() > 19 ? null : times.epoch(new BigDecimal(left));
+      Instant other = right.length() > 19 ? null : times.epoch(new BigDecimal(right));
+      return one != null && other != null && times.match(one, other);
+    }
+
+    private boolean digits(String left, String right, int offset) {
+      if (sameTime(left, right)) {
+        return true;
+      }
+      Role role = role(right, offset);
+      if (role.kind() == Role.Kind.PLAIN || left.length() > 19 || right.length() > 19) {
+        return left.equals(right);
+      }
+      String slot = place.path() + " " + NOT_LETTERS.matcher(serial).replaceAll("") + ++numbers;
+      return identifier(new BigDecimal(left), new BigDecimal(right), role, slot);
+    }
+
+    /** Digits are part of a name in {@code user1}, of a date in {@code 2030-01-02}, or all. */
+    private Role role(String digits, int offset) {
+      String before = serial.substring(Math.max(0, offset - CONTEXT_LENGTH), offset);
+      int end = offset + digits.length();
+      Matcher url = IN_URL.matcher(before);
+      if (url.find() && (end == serial.length() || "/?&# ".indexOf(serial.charAt(end)) >= 0)) {
+        boolean segment = url.group(1) != null;
+        return facts.roles.inUrl(segment ? url.group(1) : url.group(2), segment);
+      }
+      boolean attached =
+          !before.isEmpty() && Character.isLetter(before.charAt(before.length() - 1));
+      boolean padded = digits.length() > 2 && digits.startsWith("0");
+      boolean plain =
+          digits.length() == serial.length() || attached || facts.serial.isConstant(serial);
+      boolean named = place.role().kind() != Role.Kind.PLAIN && !facts.serial.isConstant(serial);
+      return padded || named || !(plain || Times.isInDate(serial, offset))
+          ? Role.POSSIBLE
+          : Role.PLAIN;
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.synod.junit.outcome;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** The values of a serial run that are random, because a run of the same order had others there. */
+final class RandomValues {
+
+  /** Shorter values are equal by chance too often to be renamed, so they match anything. */
+  static final int DISTINCTIVE_LENGTH = 5;
+
+  private final Set<String> whole = new HashSet<>();
+  private final Set<String> partly = new HashSet<>();
+
+  private static String key(String path, String value) {
+    return value.length() < DISTINCTIVE_LENGTH ? path + " " + value : value;
+  }
+
+  void add(String path, String value) {
+    whole.add(key(path, value));
+  }
+
+  /** Adds text with a random part, which may have another number of parts in a further run. */
+  void addContainer(String path, String value) {
+    partly.add(key(path, value));
+  }
+
+  boolean contains(String path, String value) {
+    return !whole.isEmpty() && whole.contains(key(path, value));
+  }
+
+  boolean containsPartOf(String path, String value) {
+    return partly.contains(key(path, value));
+  }
+}

@@ -1,0 +1,71 @@
+package dev.synod.junit.outcome;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A one-to-one mapping from the generated values of the observed outcome to those of a serial
+ * order. A search extends it, and takes its extensions back.
+ */
+final class Renaming {
+
+  private record Symbol(String domain, Object value) {}
+
+  /** A state to return to. */
+  record Mark(int pairs, int conditions) {}
+
+  private final Map<Symbol, Symbol> forward = new HashMap<>();
+  private final Map<Symbol, Symbol> backward = new HashMap<>();
+  private final List<Symbol> trail = new ArrayList<>();
+  private final List<BooleanSupplier> conditions = new ArrayList<>();
+
+  boolean maps(String domain, Object observed, Object serial) {
+    return new Symbol(domain, serial).equals(forward.get(new Symbol(domain, observed)));
+  }
+
+  boolean allows(String domain, Object observed, Object serial) {
+    Symbol image = forward.get(new Symbol(domain, observed));
+    return image == null
+        ? !backward.containsKey(new Symbol(domain, serial))
+        : image.value().equals(serial);
+  }
+
+  /** Maps one value to the other, unless either is taken or a condition then fails. */
+  boolean bind(String domain, Object observed, Object serial) {
+    if (maps(domain, observed, serial)) {
+      return true;
+    }
+    if (!allows(domain, observed, serial)) {
+      return false;
+    }
+    Mark before = mark();
+    Symbol symbol = new Symbol(domain, observed);
+    forward.put(symbol, new Symbol(domain, serial));
+    backward.put(new Symbol(domain, serial), symbol);
+    trail.add(symbol);
+    if (conditions.stream().allMatch(BooleanSupplier::getAsBoolean)) {
+      return true;
+    }
+    undo(before);
+    return false;
+  }
+
+  /** Adds a condition that holds now, and that each later extension must keep. */
+  void require(BooleanSupplier condition) {
+    conditions.add(condition);
+  }
+
+  Mark mark() {
+    return new Mark(trail.size(), conditions.size());
+  }
+
+  void undo(Mark mark) {
+    while (trail.size() > mark.pairs()) {
+      backward.remove(forward.remove(trail.removeLast()));
+    }
+    conditions.subList(mark.conditions(), conditions.size()).clear();
+  }
+}

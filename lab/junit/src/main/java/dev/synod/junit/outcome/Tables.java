@@ -1,0 +1,185 @@
+package dev.synod.junit.outcome;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables of one outcome, as seen in a comparison with another. Initial rows that both outcomes
+ * have are shared, and their values are constants. All other IDs are free to be renamed.
+ */
+final class Tables {
+
+  /** The state of libraries, which depends on the instances and says nothing about the requests. */
+  private static final Pattern LIBRARY =
+      Pattern.compile("hibernate_sequences?|shedlock|qrtz_\\w+|int_lock|databasechangelog(lock)?");
+
+  private static final Pattern GENERATOR = Pattern.compile(".*(seq|generator|_gen\\b).*");
+  private static final Set<String> NEXT_VALUES =
+      Set.of("nextval", "sequencenexthivalue", "seqcount", "genvalue", "nexthi");
+
+  /** Shorter text can occur within another by chance. */
+  private static final int DISTINCTIVE_LENGTH = 12;
+
+  final Outcome outcome;
+  private final Map<String, Rows.Table> before;
+  private final Map<String, Rows.Table> after;
+  private final Map<String, Rows.Table> otherBefore;
+  private final Map<String, List<List<Value>>> shared = new HashMap<>();
+  private final Map<String, Ids> ids = new HashMap<>();
+  private final Map<String, Boolean> constants = new HashMap<>();
+
+  /** The values of a domain in the shared rows, in the initial rows, and in the final rows. */
+  record Ids(Set<Value> shared, Set<Value> before, Set<Value> after) {
+
+    boolean exists(Value id) {
+      return before.contains(id) || after.contains(id);
+    }
+
+    boolean isFree(Value id) {
+      return exists(id) && !shared.contains(id);
+    }
+  }
+
+  Tables(Outcome outcome, Outcome other) {
+    this.outcome = outcome;
+    this.before = byName(outcome.before());
+    this.after = byName(outcome.after());
+    this.otherBefore = byName(other.before());
+  }
+
+  private static Map<String, Rows.Table> byName(Rows rows) {
+    Map<String, Rows.Table> tables = new LinkedHashMap<>();
+    rows.tables().forEach(table -> tables.put(table.qualifiedName(), table));
+    return tables;
+  }
+
+  static boolean isBookkeeping(Rows.Table table) {
+    String name = table.name().toLowerCase(Locale.ROOT);
+    return LIBRARY.matcher(name).matches()
+        || (table.columns().size() <= 2
+            && GENERATOR.matcher(name).matches()
+            && table.columns().stream()
+                .anyMatch(column -> NEXT_VALUES.contains(Name.of(column.name()).joined())));
+  }
+
+  /** Returns the index of the primary key's column, or -1 unless there is exactly one. */
+  static int soleKey(Rows.Table table) {
+    int[] keys =
+        IntStream.range(0, table.columns().size())
+            .filter(column -> table.columns().get(column).key())
+            .toArray();
+    return keys.length == 1 ? keys[0] : -1;
+  }
+
+  static List<Value> key(Rows.Table table, List<Value> row) {
+    return IntStream.range(0, row.size())
+        .filter(column -> table.columns().get(column).key())
+        .mapToObj(row::get)
+        .toList();
+  }
+
+  /** Returns the rows that remain after each of the others has removed one equal row. */
+  static List<List<Value>> minus(List<List<Value>> rows, List<List<Value>> others) {
+    if (rows.equals(others)) {
+      return List.of();
+    }
+    Map<List<Value>, Integer> counts = new HashMap<>();
+    others.forEach(row -> counts.merge(row, 1, Integer::sum));
+    List<List<Value>> rest = new ArrayList<>();
+    for (List<Value> row : rows) {
+      if (counts.merge(row, -1, Integer::sum) < 0) {
+        rest.add(row);
+      }
+    }
+    return rest;
+  }
+
+  static List<List<Value>> common(List<List<Value>> rows, List<List<Value>> others) {
+    return rows.equals(others) ? rows : minus(rows, minus(rows, others));
+  }
+
+  Map<String, Rows.Table> all() {
+    return after;
+  }
+
+  List<List<Value>> before(String table) {
+    return rows(before.get(table));
+  }
+
+  List<List<Value>> after(String table) {
+    return rows(after.get(table));
+  }
+
+  List<List<Value>> shared(String table) {
+    return shared.computeIfAbsent(table, name -> common(before(name), rows(otherBefore.get(name))));
+  }
+
+  private static List<List<Value>> rows(Rows.@Nullable Table table) {
+    return table == null ? List.of() : table.rows();
+  }
+
+  /** Returns the domain of a table's key, or of another generated column. */
+  static String domain(Rows.Table table, int column) {
+    return table.qualifiedName() + "#" + column;
+  }
+
+  Ids ids(String domain) {
+    return ids.computeIfAbsent(
+        domain,
+        name -> {
+          String table = name.substring(0, name.lastIndexOf('#'));
+          int column = Integer.parseInt(name.substring(name.lastIndexOf('#') + 1));
+          return new Ids(
+              values(shared(table), column),
+              values(before(table), column),
+              values(after(table), column));
+        });
+  }
+
+  private static Set<Value> values(List<List<Value>> rows, int column) {
+    Set<Value> values = new HashSet<>();
+    rows.forEach(row -> values.add(row.get(column)));
+    return values;
+  }
+
+  /** Whether an initial row of any table has this ID. */
+  boolean hadId(Value id) {
+    return after.values().stream()
+        .filter(table -> soleKey(table) >= 0)
+        .anyMatch(table -> ids(domain(table, soleKey(table))).before().contains(id));
+  }
+
+  /** Whether the shared rows contain the text, so that no run has generated it. */
+  boolean isConstant(String text) {
+    return constants.computeIfAbsent(text, this::findInSharedRows);
+  }
+
+  private boolean findInSharedRows(String text) {
+    Value number =
+        Shapes.INTEGER.matcher(text).matches() ? new Value.Decimal(new BigDecimal(text)) : null;
+    for (String table : before.keySet()) {
+      for (List<Value> row : shared(table)) {
+        for (Value cell : row) {
+          if (cell.equals(number) || (cell instanceof Value.Text own && has(own.value(), text))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean has(String cell, String text) {
+    return text.length() < DISTINCTIVE_LENGTH ? cell.equals(text) : cell.contains(text);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.junit.outcome.Node.Place;
+import dev.synod.junit.outcome.Node.Role;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the rows, replies and effects of one outcome into nodes. */
+final class Trees {
+
+  static final String BODY = "body";
+  static final String TARGET = "target";
+
+  /** The path of a result that is a single value, such as the ID that a method returns. */
+  static final String RETURNED = Exclusions.RESPONSE;
+
+  private static final Pattern VARIABLE = Pattern.compile("[\\w-]*\\d[\\w-]*");
+
+  private final Tables tables;
+  private final Roles roles;
+  private final Exclusions exclusions;
+
+  /** The name of a value, and the table or part that it belongs to. */
+  private record Site(String owner, String name, Place place) {}
+
+  Trees(Tables tables, Roles roles, Exclusions exclusions) {
+    this.tables = tables;
+    this.roles = roles;
+    this.exclusions = exclusions;
+  }
+
+  List<Node> rows(Rows.Table table, List<List<Value>> rows) {
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    Map<List<Value>, List<Value>> initial = new HashMap<>();
+    if (table.columns().stream().anyMatch(Rows.Column::key)) {
+      tables.before(table.qualifiedName()).forEach(row -> initial.put(Tables.key(table, row), row));
+    }
+    List<Map<String, Node>> cells = new ArrayList<>();
+    rows.forEach(row -> cells.add(new LinkedHashMap<>()));
+    List<@Nullable List<Value>> olds = new ArrayList<>();
+    rows.forEach(row -> olds.add(initial.get(Tables.key(table, row))));
+    for (int index = 0; index < table.columns().size(); index++) {
+      Rows.Column column = table.columns().get(index);
+      Name name = roles.name(column.name());
+      if (exclusions.covers(table, column.name()) || (!column.key() && isIncidental(table, name))) {
+        continue;
+      }
+      Role role = roles.ofColumn(table, index);
+      String path = table.qualifiedName() + "." + column.name();
+      boolean version = name.isVersion() && !column.key();
+      boolean secret = name.isSecret() || isSecretOfTable(table, name);
+      boolean random = name.isRandom() || column.generated();
+      for (int row = 0; row < rows.size(); row++) {
+        List<Value> old = olds.get(row);
+        Value value = rows.get(row).get(index);
+        Place place = new Place(path, role, secret, random, old == null ? null : old.get(index));
+        // Equal versions of new rows can be a number that was issued twice.
+        boolean counter = version && old != null && !(value instanceof Value.Text);
+        Site site = new Site(table.name(), column.name(), place);
+        cells.get(row).put(column.name(), counter ? Node.ANY : inOrder(value, site));
+      }
+    }
+    return cells.stream().<Node>map(Node.Named::new).toList();
+  }
+
+  private boolean isIncidental(Rows.Table table, Name column) {
+    return column.isStamp()
+        || column.isStopwatch()
+        || column.isDeliveryDetailOf(roles.name(table.name()));
+  }
+
+  private boolean isSecretOfTable(Rows.Table table, Name column) {
+    return roles.name(table.name()).isSecret()
+        && List.of("value", "code", "data").contains(column.joined());
+  }
+
+  /**
+   * Returns a reply. Correct code can decline a request in several ways, such as by a check or by a
+   * constraint, so only the kind of such a reply counts.
+   */
+  Node reply(Reply reply) {
+    Map<String, Node> parts = new LinkedHashMap<>();
+    Site site = root(Exclusions.RESPONSE, RETURNED);
+    if (reply.succeeded() && !exclusions.coversAll(Exclusions.RESPONSE)) {
+      reply
+          .headers()
+          .forEach((name, value) -> {
+            if (!exclusions.coversField(Exclusions.RESPONSE, name)) {
+              parts.put(name, node(new Value.Text(value), child(site, name, Role.PLAIN)));
+            }
+          });
+      parts.put(BODY, node(reply.body(), site));
+    }
+    return new Node.Named(parts);
+  }
+
+  Node effect(Effect effect) {
+    String path = effect.kind() + " " + VARIABLE.matcher(effect.target()).replaceAll("*");
+    Site site = root(Exclusions.EFFECT, path);
+    Map<String, Node> parts = new LinkedHashMap<>();
+    parts.put(TARGET, node(new Value.Text(effect.target()), child(site, TARGET, Role.PLAIN)));
+    if (!exclusions.coversAll(Exclusions.EFFECT)) {
+      if (!exclusions.coversField(Exclusions.EFFECT, "key")) {
+        parts.put("key", node(Value.of(effect.key()), child(site, "key", Role.POSSIBLE)));
+      }
+      boolean arguments = effect.kind() == Effect.Kind.CALL;
+      parts.put(BODY, arguments ? inOrder(effect.payload(), site) : node(effect.payload(), site));
+    }
+    return new Node.Named(parts);
+  }
+
+  /** Returns the claims of a token that stands in this place. */
+  Node claims(Value claims, Place place) {
+    Place inner = new Place(place.path() + ".claims", Role.PLAIN, true, false, null);
+    return node(claims, new Site("", "", inner));
+  }
+
+  private static Site root(String part, String path) {
+    return new Site(part, "", new Place(path, Role.POSSIBLE, false, false, null));
+  }
+
+  private Site child(Site site, String field, Role role) {
+    Name name = roles.name(field);
+    Place place = site.place();
+    boolean secret = place.secret() || name.isSecret();
+    return new Site(
+        site.owner(),
+        field,
+        new Place(place.path() + "." + field, role, secret, name.isRandom(), null));
+  }
+
+  /** The arguments of a call and the elements of an SQL array have an order. */
+  private Node inOrder(Value value, Site site) {
+    if (!(value instanceof Value.Items items)) {
+      return node(value, site);
+    }
+    Map<String, Node> parts = new LinkedHashMap<>();
+    for (Value item : items.values()) {
+      String index = "[" + parts.size() + "]";
+      Place place = child(site, index, site.place().role()).place();
+      parts.put(index, node(item, new Site(site.owner(), site.name(), place)));
+    }
+    return new Node.Named(parts);
+  }
+
+  private Node node(Value value, Site site) {
+    Value parsed = value instanceof Value.Text text ? Documents.json(text.value()) : value;
+    if (parsed instanceof Value.Items items) {
+      Value time = Times.jackson(items.values());
+      if (time != null) {
+        return new Node.Leaf(time, site.place());
+      }
+      Place place = site.place();
+      Place each =
+          new Place(place.path() + "[]", place.role(), place.secret(), place.random(), null);
+      Site element = new Site(site.owner(), site.name(), each);
+      return new Node.Bag(items.values().stream().map(item -> node(item, element)).toList());
+    }
+    if (parsed instanceof Value.Fields fields) {
+      return fields.values().keySet().stream().anyMatch(Trees::isGenerated)
+          ? entries(fields.values(), site)
+          : object(fields.values(), site);
+    }
+    return parsed instanceof Value.Unknown ? Node.ANY : new Node.Leaf(parsed, site.place());
+  }
+
+  private static boolean isGenerated(String field) {
+    return Shapes.INTEGER.matcher(field).matches() || Shapes.TYPED.matcher(field).find();
+  }
+
+  /** A map whose keys may be renamed is a bag of entries. */
+  private Node entries(Map<String, Value> map, Site site) {
+    List<Node> entries = new ArrayList<>();
+    map.forEach((key, value) -> {
+      Map<String, Node> entry = new LinkedHashMap<>();
+      entry.put("name", node(new Value.Text(key), child(site, "name", Role.POSSIBLE)));
+      entry.put("value", node(value, child(site, "value", Role.PLAIN)));
+      entries.add(new Node.Named(entry));
+    });
+    return new Node.Bag(entries);
+  }
+
+  private Node object(Map<String, Value> object, Site site) {
+    Map<String, Node> parts = new LinkedHashMap<>();
+    object.forEach((field, value) -> {
+      Name name = roles.name(field);
+      boolean counter = name.isVersion() && value instanceof Value.Decimal;
+      if (counter
+          || name.isStamp()
+          || name.isStopwatch()
+          || exclusions.coversField(site.owner(), field)) {
+        parts.put(field, Node.ANY);
+      } else {
+        parts.put(field, node(value, child(site, field, role(field, object, value, site))));
+      }
+    });
+    return new Node.Named(parts);
+  }
+
+  private Role role(String field, Map<String, Value> object, Value value, Site site) {
+    if (field.equals("sub")) {
+      return Role.POSSIBLE;
+    }
+    if (!roles.name(field).joined().equals("id")) {
+      return roles.ofField(field);
+    }
+    boolean result = site.place().path().equals(RETURNED);
+    Role otherwise = result ? new Role(Role.Kind.SOME_KEY, "") : Role.POSSIBLE;
+    return roles.ofOwnId(site.name(), object, value, otherwise);
+  }
+}

@@ -181,16 +181,13 @@ public final class Simulation {
 
   /**
    * Returns a new simulation that draws at most this many faults in one run. The default is 2, and
-   * 0 draws none.
+   * 0 draws none, whichever kinds are selected before or afterward.
    *
    * @throws IllegalArgumentException if the limit is negative
    */
   public Simulation withFaultLimit(int limit) {
     if (limit < 0) {
       throw new IllegalArgumentException("fault limit must be 0 or positive: " + limit);
-    }
-    if (limit == 0) {
-      return withFaults();
     }
     return new Simulation(seeds, replayed, steps, ignored, faults, limit, true, start);
   }
@@ -277,6 +274,12 @@ public final class Simulation {
   }
 
   private PassReport search(Class<?> testClass, String method, Test test, boolean annotated) {
+    if (faultLimit == 0) {
+      // A run without kinds of fault also has no systematic faults and no delays at switch points.
+      return withFaults()
+          .withFaultLimit(DEFAULT_FAULT_LIMIT)
+          .search(testClass, method, test, annotated);
+    }
     StartTime start = Objects.requireNonNullElseGet(this.start, StartTime::unset);
     RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
     RunSettings settings =

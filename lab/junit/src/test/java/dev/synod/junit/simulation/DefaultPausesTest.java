@@ -47,6 +47,15 @@ class DefaultPausesTest {
   }
 
   @Test
+  void theLimitAndTheKindsOfFaultsAreIndependent() {
+    Simulation none = SEEDS.withFaultLimit(0).withFaults(Fault.PAUSE);
+    assertThat(none.explore(DefaultPausesTest::callsOverlap).faults()).isEmpty();
+    Simulation raised = SEEDS.withFaultLimit(0).withFaultLimit(1);
+    assertThatThrownBy(() -> raised.run(DefaultPausesTest::callsOverlap))
+        .hasMessageContaining("pauses for");
+  }
+
+  @Test
   void aTestWithRequestsProcessesOrStoresIsPaused() {
     for (Simulation.Test use :
         List.<Simulation.Test>of(

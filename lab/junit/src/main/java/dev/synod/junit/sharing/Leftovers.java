@@ -7,6 +7,7 @@ import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.lang.StackWalker.StackFrame;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,14 @@ final class Leftovers implements ThreadLocalWatch {
 
   private static final Pattern SETTER =
       Pattern.compile("(set|put|push|bind|enter|use|init|switch|log[iI]n|authenticate).*");
+
+  private static final Pattern HELPER_CLASS =
+      Pattern.compile("Test[A-Z].*|.*(Fixture|Helper|Support)s?");
+
+  private static final Pattern HELPER_METHOD =
+      Pattern.compile(
+          "(as|with|given|set|use|become|impersonate|switchTo|(log|sign)[iI]n|authenticate"
+              + "|(run|act)As)([A-Z].*)?");
 
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
@@ -216,13 +225,38 @@ final class Leftovers implements ThreadLocalWatch {
     Author author = Suspects.of(threads.scope()).authorOf(type);
     return isStatic(frame)
         || author == Author.UNKNOWN
-        || (author == Author.TEST && Author.hasMainSources(type));
+        || (Author.hasMainSources(type) ? author == Author.TEST : looksLikeHelper(frame));
+  }
+
+  /**
+   * Without main sources, only its form tells a helper from the application. It is named like one,
+   * wraps other code, or has neither a result nor anything to work with.
+   */
+  private static boolean looksLikeHelper(StackFrame frame) {
+    Class<?> type = frame.getDeclaringClass();
+    if (HELPER_CLASS.matcher(type.getSimpleName()).matches()) {
+      return true;
+    }
+    if (Arrays.stream(type.getAnnotations())
+        .anyMatch(each -> each.annotationType().getName().startsWith("org.springframework."))) {
+      return false;
+    }
+    MethodType method = frame.getMethodType();
+    boolean hasCollaborators =
+        Arrays.stream(type.getDeclaredFields())
+            .filter(field -> !field.isSynthetic() && !Modifier.isStatic(field.getModifiers()))
+            .anyMatch(field -> !field.getType().isPrimitive() && field.getType() != String.class);
+    return HELPER_METHOD.matcher(frame.getMethodName()).matches()
+        || method.parameterList().stream()
+            .anyMatch(each -> each.isAnnotationPresent(FunctionalInterface.class))
+        || (method.returnType() == void.class && !hasCollaborators);
   }
 
   /** Without main sources, the application itself is among the test sources. */
   private void reportDoubt(StackFrame helper) {
     Class<?> type = helper.getDeclaringClass();
-    if (Suspects.of(threads.scope()).authorOf(type) == Author.APPLICATION) {
+    if (Suspects.of(threads.scope()).authorOf(type) == Author.APPLICATION
+        || !Author.hasMainSources(type)) {
       threads
           .scope()
           .caveat(

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
@@ -90,6 +91,19 @@ class ThreadLocalsTest {
     private Fixtures() {}
   }
 
+  static final class Tenants {
+    void prepare(String tenant) {
+      if (tenant != null) {
+        TenantContext.set(tenant);
+      }
+    }
+
+    String within(String tenant, Supplier<String> work) {
+      prepare(tenant);
+      return work.get();
+    }
+  }
+
   private interface Endpoint {
     String call(Shop shop, String header) throws Exception;
   }
@@ -158,6 +172,19 @@ class ThreadLocalsTest {
     assertThat(SEEDS.explore(test(helped)).caveats())
         .anyMatch(
             each -> each.endsWith("Fixtures.asTenant sets, which counts as part of the test"));
+  }
+
+  @Test
+  void aHelperOfTheTestNeedNotBeStatic() {
+    Tenants tenants = new Tenants();
+    Endpoint prepared =
+        (shop, header) -> {
+          tenants.prepare(header);
+          return shop.visit(null);
+        };
+    Endpoint wrapped = (shop, header) -> tenants.within(header, () -> shop.visit(null));
+    assertThat(SEEDS.explore(test(prepared)).toString()).contains("Tenants.prepare sets, which");
+    assertThat(SEEDS.explore(test(wrapped)).toString()).contains("Tenants.within sets, which");
   }
 
   @Test

@@ -19,15 +19,22 @@ import java.util.stream.Collectors;
  *     faults, except for the test's own thread
  * @param exceptions how often each kind of exception ended a request, a job or a task in a run
  *     without faults, and how many database deadlocks the code caught in such runs
- * @param withoutAgent whether the JVM had no agent, so that no thread was switched at an access to
- *     memory
+ * @param memory which races in memory the test could not find
  */
 @Internal
 public record PassReport(
-    Coverage coverage,
-    List<String> threads,
-    Map<String, Integer> exceptions,
-    boolean withoutAgent) {
+    Coverage coverage, List<String> threads, Map<String, Integer> exceptions, Memory memory) {
+
+  /** The limit on finding races in memory that applies to a test. */
+  @Internal
+  public enum Memory {
+    /** No thread was switched at an access to memory. */
+    WITHOUT_AGENT,
+    /** Threads shared a process, and the agent does not switch them at each access. */
+    SHARED,
+    /** There is none to report, because each process had one thread at a time. */
+    NO_LIMIT
+  }
 
   /** A report names at most this many threads. */
   private static final int MOST_NAMES = 5;
@@ -49,7 +56,7 @@ public record PassReport(
             coverage.succeeded(),
             coverage.faults(),
             caveats);
-    return new PassReport(changed, threads, exceptions, withoutAgent);
+    return new PassReport(changed, threads, exceptions, memory);
   }
 
   /** Returns the summary that a passing test prints. */
@@ -83,11 +90,15 @@ public record PassReport(
               coverage.succeeded(),
               coverage.requests()));
     }
-    if (withoutAgent) {
+    if (memory == Memory.WITHOUT_AGENT) {
       text.append(
           "\n"
               + "  memory: races on fields and in your code's direct calls of JDK objects, and"
               + " leaks of thread-local values, are found only with the agent");
+    } else if (memory == Memory.SHARED) {
+      text.append(
+          "\n  memory: races on array elements, within frameworks, or from a missing volatile are"
+              + " not found");
     }
     notes(exceptions, coverage.caveats()).forEach(note -> text.append("\n  ").append(note));
     return text.toString();

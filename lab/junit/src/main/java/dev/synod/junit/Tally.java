@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.TestScope;
+import dev.synod.junit.sharing.Suspects;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -122,7 +123,16 @@ final class Tally {
         new Coverage(seeds, orders.size(), exhaustive, requests, successes, faults, all),
         threads(),
         exceptions,
-        !scope.settings().instrumented());
+        memory(scope));
+  }
+
+  private static PassReport.Memory memory(TestScope scope) {
+    if (!scope.settings().instrumented()) {
+      return PassReport.Memory.WITHOUT_AGENT;
+    }
+    return Suspects.of(scope).hasSharedMemory()
+        ? PassReport.Memory.SHARED
+        : PassReport.Memory.NO_LIMIT;
   }
 
   private static String describe(String request, Exception failure) {

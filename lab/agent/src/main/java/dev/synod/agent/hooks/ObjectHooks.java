@@ -21,10 +21,22 @@ public final class ObjectHooks {
     if (me == null || me.quiet > 0 || receiver == null) {
       return null;
     }
+    return report(me, new ObjectWatch.Call(receiver, method, argument, self, caller, site, false));
+  }
+
+  /** Precedes a call that uses the contents of an argument. The result is for {@link #after}. */
+  public static @Nullable Runnable passes(
+      @Nullable Object argument, String method, @Nullable Object self, Class<?> caller, int site) {
+    ControlledThread me = ControlledThread.current();
+    if (me == null || me.quiet > 0 || argument == null) {
+      return null;
+    }
+    return report(me, new ObjectWatch.Call(argument, method, null, self, caller, site, true));
+  }
+
+  private static @Nullable Runnable report(ControlledThread me, ObjectWatch.Call call) {
     try {
-      return me.suspend()
-          .objects()
-          .before(new ObjectWatch.Call(receiver, method, argument, self, caller, site));
+      return me.suspend().objects().before(call);
     } finally {
       me.resume();
     }

@@ -11,9 +11,12 @@ public interface ObjectWatch {
   /**
    * A call that is about to begin.
    *
+   * @param receiver the object that is used
    * @param argument the first one, if it is an object
    * @param self the object whose method makes the call; null in a static method
    * @param site tells the calls in the caller's class apart
+   * @param passed whether that object is an argument of the method, whose name then includes its
+   *     class
    */
   record Call(
       Object receiver,
@@ -21,7 +24,8 @@ public interface ObjectWatch {
       @Nullable Object argument,
       @Nullable Object self,
       Class<?> caller,
-      int site) {}
+      int site,
+      boolean passed) {}
 
   /** Observes nothing. */
   final class None implements ObjectWatch {

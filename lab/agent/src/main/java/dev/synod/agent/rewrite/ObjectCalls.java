@@ -12,8 +12,11 @@ import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.H_INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.H_INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.H_NEWINVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.ISTORE;
@@ -38,11 +41,13 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Reports the calls that one class of the project makes on JDK objects that may not be thread-safe.
- * A call often names only an interface, so the simulation looks at the receiver.
+ * A call often names only an interface, so the simulation looks at the receiver, or at an argument
+ * whose contents the JDK uses.
  */
 final class ObjectCalls {
 
   private static final Hook BEFORE = Hook.of(ObjectHooks.class, "before");
+  private static final Hook PASSES = Hook.of(ObjectHooks.class, "passes");
   private static final Hook AFTER = Hook.of(ObjectHooks.class, "after");
   private static final Hook CREATED = Hook.of(ObjectHooks.class, "created");
 
@@ -72,7 +77,9 @@ final class ObjectCalls {
           java/nio/charset/CharsetDecoder java/security/MessageDigest java/security/Signature
           javax/crypto/Mac javax/crypto/Cipher javax/xml/parsers/DocumentBuilder
           javax/xml/parsers/SAXParser javax/xml/transform/Transformer
-          javax/xml/validation/Validator
+          javax/xml/validation/Validator java/nio/Buffer java/nio/ByteBuffer java/nio/CharBuffer
+          java/nio/MappedByteBuffer java/nio/ShortBuffer java/nio/IntBuffer java/nio/LongBuffer
+          java/nio/FloatBuffer java/nio/DoubleBuffer
           """);
 
   /** Only these names are worth looking up whether the class extends a collection. */
@@ -100,6 +107,10 @@ final class ObjectCalls {
   }
 
   boolean concerns(String owner, String name) {
+    return concernsReceiver(owner, name) || PassedObjects.concerns(owner, name);
+  }
+
+  private boolean concernsReceiver(String owner, String name) {
     return COLLECTIONS.contains(owner)
         || OTHERS.contains(owner)
         || (INHERITED.contains(name)
@@ -124,12 +135,13 @@ final class ObjectCalls {
       } else if (instruction instanceof TypeInsnNode type && isConstruction(type)) {
         constructing++;
       } else if (instruction instanceof MethodInsnNode call && concerns(call.owner, call.name)) {
-        int opcode = call.getOpcode();
-        if (call.name.equals("<init>") && constructing > 0) {
+        if (call.name.equals("<init>")
+            && constructing > 0
+            && concernsReceiver(call.owner, call.name)) {
           constructing--;
           method.instructions.insert(call, code(new InsnNode(DUP), ownClass(), CREATED.call()));
-        } else if ((opcode == INVOKEVIRTUAL || opcode == INVOKEINTERFACE)
-            && !method.name.equals("<clinit>")) {
+        }
+        if (!method.name.equals("<clinit>")) {
           surround(method, call, firstFree, hasSelf);
         }
       }
@@ -139,7 +151,7 @@ final class ObjectCalls {
   /** The copy of the reference is still on the stack when the constructor returns. */
   private boolean isConstruction(TypeInsnNode type) {
     return type.getOpcode() == NEW
-        && concerns(type.desc, "<init>")
+        && concernsReceiver(type.desc, "<init>")
         && type.getNext().getOpcode() == DUP;
   }
 
@@ -155,31 +167,56 @@ final class ObjectCalls {
   }
 
   /** The new variables are used only in code without branches, so no frame mentions them. */
-  private void surround(MethodNode method, MethodInsnNode call, int pending, boolean hasSelf) {
+  private void surround(MethodNode method, MethodInsnNode call, int firstFree, boolean hasSelf) {
+    boolean onReceiver =
+        (call.getOpcode() == INVOKEVIRTUAL || call.getOpcode() == INVOKEINTERFACE)
+            && concernsReceiver(call.owner, call.name);
+    List<Integer> passed = PassedObjects.positions(call.owner, call.name, call.desc);
+    if (!onReceiver && passed.isEmpty()) {
+      return;
+    }
     Type[] arguments = Type.getArgumentTypes(call.desc);
+    int[] slots = new int[arguments.length];
     InsnList before = new InsnList();
     InsnList reload = new InsnList();
-    int slot = pending + 1;
-    for (Type argument : arguments) {
-      before.insert(new VarInsnNode(argument.getOpcode(ISTORE), slot));
-      reload.add(new VarInsnNode(argument.getOpcode(ILOAD), slot));
-      slot += argument.getSize();
+    int slot = firstFree;
+    for (int at = 0; at < arguments.length; at++) {
+      before.insert(new VarInsnNode(arguments[at].getOpcode(ISTORE), slot));
+      reload.add(new VarInsnNode(arguments[at].getOpcode(ILOAD), slot));
+      slots[at] = slot;
+      slot += arguments[at].getSize();
+    }
+    InsnList after = new InsnList();
+    for (int at : passed) {
+      before.add(
+          code(new VarInsnNode(ALOAD, slots[at]), new LdcInsnNode(PassedObjects.nameOf(call))));
+      report(PASSES, hasSelf, slot++, before, after);
+    }
+    if (onReceiver) {
+      boolean hasObject = arguments.length > 0 && arguments[0].getSort() == Type.OBJECT;
+      before.add(
+          code(
+              new InsnNode(DUP),
+              new LdcInsnNode(call.name),
+              hasObject ? new VarInsnNode(ALOAD, firstFree) : new InsnNode(ACONST_NULL)));
+      report(BEFORE, hasSelf, slot++, before, after);
     }
     method.maxLocals = Math.max(method.maxLocals, slot);
-    boolean hasObject = arguments.length > 0 && arguments[0].getSort() == Type.OBJECT;
+    before.add(reload);
+    method.instructions.insertBefore(call, before);
+    method.instructions.insert(call, after);
+  }
+
+  /** Completes the call of a hook whose first arguments are on the stack. */
+  private void report(Hook hook, boolean hasSelf, int pending, InsnList before, InsnList after) {
     before.add(
         code(
-            new InsnNode(DUP),
-            new LdcInsnNode(call.name),
-            hasObject ? new VarInsnNode(ALOAD, pending + 1) : new InsnNode(ACONST_NULL),
             hasSelf ? new VarInsnNode(ALOAD, 0) : new InsnNode(ACONST_NULL),
             ownClass(),
             new LdcInsnNode(sites++),
-            BEFORE.call(),
+            hook.call(),
             new VarInsnNode(ASTORE, pending)));
-    before.add(reload);
-    method.instructions.insertBefore(call, before);
-    method.instructions.insert(call, code(new VarInsnNode(ALOAD, pending), AFTER.call()));
+    after.add(code(new VarInsnNode(ALOAD, pending), AFTER.call()));
   }
 
   private LdcInsnNode ownClass() {
@@ -191,22 +228,25 @@ final class ObjectCalls {
     if (!dynamic.bsm.getName().equals("metafactory")
         || !dynamic.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
         || !(dynamic.bsmArgs[1] instanceof Handle target)
-        || (target.getTag() != H_INVOKEVIRTUAL && target.getTag() != H_INVOKEINTERFACE)
-        || !concerns(target.getOwner(), target.getName())) {
+        || !needsBridge(target)) {
       return;
     }
-    Type[] captured = Type.getArgumentTypes(dynamic.desc);
-    // A captured receiver must have exactly the type of the parameter.
-    Type receiver = captured.length > 0 ? captured[0] : Type.getObjectType(target.getOwner());
-    String descriptor = "(".concat(receiver.getDescriptor()).concat(target.getDesc().substring(1));
+    String descriptor = descriptorOfBridge(dynamic, target);
     String name = "lambda$synod$".concat(Integer.toString(bridges.size()));
     MethodNode bridge =
         new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, name, descriptor, null, null);
+    int opcode = target.isInterface() ? INVOKEINTERFACE : INVOKEVIRTUAL;
+    if (target.getTag() == H_NEWINVOKESPECIAL) {
+      bridge.visitTypeInsn(NEW, target.getOwner());
+      bridge.visitInsn(DUP);
+      opcode = INVOKESPECIAL;
+    } else if (target.getTag() == H_INVOKESTATIC) {
+      opcode = INVOKESTATIC;
+    }
     for (Type parameter : Type.getArgumentTypes(descriptor)) {
       bridge.visitVarInsn(parameter.getOpcode(ILOAD), bridge.maxLocals);
       bridge.maxLocals += parameter.getSize();
     }
-    int opcode = target.isInterface() ? INVOKEINTERFACE : INVOKEVIRTUAL;
     bridge.visitMethodInsn(
         opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
     bridge.visitInsn(Type.getReturnType(descriptor).getOpcode(IRETURN));
@@ -217,5 +257,30 @@ final class ObjectCalls {
     dynamic.bsmArgs = dynamic.bsmArgs.clone();
     dynamic.bsmArgs[1] =
         new Handle(H_INVOKESTATIC, reader.getClassName(), name, descriptor, inInterface);
+  }
+
+  private boolean needsBridge(Handle target) {
+    boolean passes =
+        !PassedObjects.positions(target.getOwner(), target.getName(), target.getDesc()).isEmpty();
+    return switch (target.getTag()) {
+      case H_INVOKEVIRTUAL, H_INVOKEINTERFACE ->
+          passes || concernsReceiver(target.getOwner(), target.getName());
+      case H_INVOKESTATIC, H_NEWINVOKESPECIAL -> passes;
+      default -> false;
+    };
+  }
+
+  private static String descriptorOfBridge(InvokeDynamicInsnNode dynamic, Handle target) {
+    Type owner = Type.getObjectType(target.getOwner());
+    if (target.getTag() == H_INVOKESTATIC) {
+      return target.getDesc();
+    }
+    if (target.getTag() == H_NEWINVOKESPECIAL) {
+      return Type.getMethodDescriptor(owner, Type.getArgumentTypes(target.getDesc()));
+    }
+    Type[] captured = Type.getArgumentTypes(dynamic.desc);
+    // A captured receiver must have exactly the type of the parameter.
+    Type receiver = captured.length > 0 ? captured[0] : owner;
+    return "(".concat(receiver.getDescriptor()).concat(target.getDesc().substring(1));
   }
 }

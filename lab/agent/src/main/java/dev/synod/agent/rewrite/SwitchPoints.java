@@ -80,6 +80,7 @@ final class SwitchPoints {
 
   boolean concernsCall(String owner, String name) {
     return precedesCall(owner, name)
+        || (project && PassedObjects.concerns(owner, name))
         || (watched && MemoryAccesses.isContainer(owner) && MemoryAccesses.changes(name));
   }
 
@@ -87,6 +88,10 @@ final class SwitchPoints {
     return watched
         ? isMutable(declarations.access(loader, owner, name))
         : precedesField(owner, name);
+  }
+
+  private boolean precedes(MethodInsnNode call) {
+    return precedesCall(call.owner, call.name) || (project && PassedObjects.usesCollection(call));
   }
 
   private boolean precedesCall(String owner, String name) {
@@ -133,7 +138,7 @@ final class SwitchPoints {
     MemoryAccesses accesses = new MemoryAccesses(owner, method);
     for (AbstractInsnNode instruction : method.instructions.toArray()) {
       boolean shared =
-          (instruction instanceof MethodInsnNode call && precedesCall(call.owner, call.name))
+          (instruction instanceof MethodInsnNode call && precedes(call))
               || (instruction instanceof FieldInsnNode field
                   && precedesField(field.owner, field.name));
       if (shared && leadsToRelease(instruction)) {

@@ -10,6 +10,7 @@ import dev.synod.junit.sharing.Suspects.Site;
 import dev.synod.junit.sharing.UnsafeType.Effect;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
+import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -42,6 +43,9 @@ public final class SharedObjects {
   private static final String UNSEEN =
       "uses of shared JDK objects by libraries, or through iterators and views";
 
+  private static final String UNDIVIDED =
+      "races within a put at an index of a shared buffer, which runs as one step";
+
   /** One call. Its effect is final once it has returned. */
   private static final class Use {
     final Watch by;
@@ -73,6 +77,7 @@ public final class SharedObjects {
   private final IdentityHashMap<Object, List<Use>> uses = new IdentityHashMap<>();
   private final Set<Object> ofTest = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Overlap> overlaps = new ArrayList<>();
+  private final List<Runner> runners = new ArrayList<>();
   private @Nullable Use held;
   private long count;
 
@@ -96,7 +101,20 @@ public final class SharedObjects {
    */
   public ObjectWatch watch(
       Runner runner, Supplier<List<Object>> monitors, BooleanSupplier mayWait) {
+    if (!suspects.hasSharedMemory()) {
+      runners.removeIf(Runner::hasEnded);
+      if (runners.stream().anyMatch(earlier -> runBeside(earlier, runner))) {
+        suspects.noteSharedMemory();
+      }
+      runners.add(runner);
+    }
     return new Watch(runner, monitors, mayWait);
+  }
+
+  /** The main thread only waits for the requests that it starts. */
+  private static boolean runBeside(Runner earlier, Runner later) {
+    return earlier.sharesMemoryWith(later)
+        && (earlier.role() != Runner.Role.TEST || later.role() != Runner.Role.JOINED);
   }
 
   private final class Watch implements ObjectWatch {
@@ -128,17 +146,17 @@ public final class SharedObjects {
       }
       Object object = call.receiver();
       UnsafeType type = UnsafeType.of(object).orElse(null);
-      Effect effect = type == null ? Effect.NONE : type.effect(object, call.method());
+      Effect effect = type == null ? Effect.NONE : type.effect(call);
       if (type == null || effect == Effect.NONE || (type.container() && isOfTest(call))) {
         return null;
       }
       Use use = new Use(this, call, threads.faults().nextHold(), ++count);
       begin(use, type);
-      if (effect == Effect.WRITE || !type.mayResize(object, call.method())) {
+      if (effect == Effect.WRITE || !type.mayResize(call)) {
         end(use, type, effect);
         return null;
       }
-      int size = UnsafeType.size(object);
+      long size = UnsafeType.size(object);
       return () -> end(use, type, size == UnsafeType.size(object) ? effect : Effect.WRITE);
     }
   }
@@ -180,7 +198,9 @@ public final class SharedObjects {
   private void note(Use use, UnsafeType type, String verb) {
     String own = new Trace(threads.scope().own()).place();
     use.place = threads.scope().own().has(use.call.caller()) ? own : use.call.caller().getName();
-    threads.record(() -> new Event.SharedUse(verb + type.name() + "." + use.call.method()));
+    String method = use.call.method();
+    String call = use.call.passed() ? method + "(" + type.name() + ")" : type.name() + "." + method;
+    threads.record(() -> new Event.SharedUse(verb + call));
   }
 
   private void end(Use use, UnsafeType type, Effect effect) {
@@ -211,6 +231,10 @@ public final class SharedObjects {
         known |= isRepeatedBy(first, use);
       } else if (areRivals(first, use)) {
         threads.scope().caveatUnless(false, UNSEEN);
+        if (use.call.receiver() instanceof Buffer
+            && (first.effect == Effect.REPLACE || use.effect == Effect.REPLACE)) {
+          threads.scope().caveatUnless(false, UNDIVIDED);
+        }
         if (conflict(first, use) && mayOverlap(first, use)) {
           suspects.add(new Suspects.Pair(first.site, use.site), first.hold);
         }
@@ -241,6 +265,10 @@ public final class SharedObjects {
   }
 
   private static boolean conflict(Use one, Use other) {
+    if (one.call.receiver() instanceof Buffer) {
+      // Threads may use disjoint ranges, but a buffer has only one position.
+      return one.effect == Effect.WRITE && other.effect == Effect.WRITE;
+    }
     if (one.effect == Effect.WRITE || other.effect == Effect.WRITE) {
       return true;
     }

@@ -35,6 +35,7 @@ public final class Suspects implements AutoCloseable {
   private final Map<Trial, Integer> tries = new HashMap<>();
   private final Map<Class<?>, Author> authors = new HashMap<>();
   private int runs;
+  private boolean sharedMemory;
 
   private Suspects(TestScope scope) {
     this.scope = scope;
@@ -47,6 +48,15 @@ public final class Suspects implements AutoCloseable {
 
   Author authorOf(Class<?> type) {
     return authors.computeIfAbsent(type, unused -> Author.of(type, scope.own()));
+  }
+
+  /** Returns whether a process has had several threads at a time in any run. */
+  public boolean hasSharedMemory() {
+    return sharedMemory;
+  }
+
+  void noteSharedMemory() {
+    sharedMemory = true;
   }
 
   void beginRun() {

@@ -1,11 +1,14 @@
 package dev.synod.junit.sharing;
 
 import dev.synod.agent.hooks.Natives;
+import dev.synod.agent.hooks.ObjectWatch.Call;
 import java.lang.invoke.VarHandle;
+import java.nio.Buffer;
 import java.text.ChoiceFormat;
 import java.text.MessageFormat;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +32,7 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
     /** Nothing that an overlap could harm. */
     NONE,
     READ,
-    /** It replaces the value of a key, which leaves the structure of a map alone. */
+    /** It replaces the value of a key or an index, which leaves the structure alone. */
     REPLACE,
     /** It computes the value of a key from its old value. */
     UPDATE,
@@ -78,6 +81,12 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
   private static final List<String> HARMLESS =
       words("size isEmpty length getClass wait notify notifyAll");
 
+  private static final List<String> REORDER_ARGUMENT =
+      words("Collections.sort Collections.shuffle Collections.reverse Collections.rotate");
+
+  /** The JDK reads an argument through these methods. */
+  private static final List<String> TRAVERSALS = words("iterator toArray entrySet");
+
   private static final VarHandle ACCESS_ORDER = accessOrder();
 
   private static final ClassValue<Optional<UnsafeType>> TYPES =
@@ -100,6 +109,9 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
         boolean text = name.startsWith("String");
         return Optional.of(new UnsafeType(name, words(writers), overridden(actual), text));
       }
+      if (type.getSuperclass() == Buffer.class) {
+        return Optional.of(new UnsafeType(name, List.of(), Set.of(), false));
+      }
       if (type.getPackageName().equals("java.util") && COLLECTIONS.contains(name)) {
         return Optional.of(new UnsafeType(name, List.of("sort"), overridden(actual), true));
       }
@@ -121,7 +133,12 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
   }
 
   /** Returns the effect of a call, unless it turns out to change the {@link #size}. */
-  Effect effect(Object object, String method) {
+  Effect effect(Call call) {
+    Object object = call.receiver();
+    String method = call.method();
+    if (call.passed()) {
+      return effectOnArgument(method);
+    }
     if (HARMLESS.contains(method) || overridden.contains(method)) {
       return Effect.NONE;
     }
@@ -129,13 +146,22 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
       return Effect.WRITE;
     }
     if (!(object instanceof Map)) {
-      return Effect.READ;
+      return object instanceof Buffer && method.startsWith("put") ? Effect.REPLACE : Effect.READ;
     }
     return switch (method) {
       case "merge", "compute", "computeIfPresent" -> Effect.UPDATE;
       case "put", "replace" -> Effect.REPLACE;
       default -> Effect.READ;
     };
+  }
+
+  private Effect effectOnArgument(String method) {
+    if (!container || !Collections.disjoint(overridden, TRAVERSALS)) {
+      return Effect.NONE;
+    }
+    return REORDER_ARGUMENT.contains(method) && !overridden.contains("sort")
+        ? Effect.WRITE
+        : Effect.READ;
   }
 
   private static boolean changesWhenRead(Object object, String method) {
@@ -151,13 +177,23 @@ record UnsafeType(String name, List<String> writers, Set<String> overridden, boo
   }
 
   /** Returns whether only the size tells if the call changes the object, as for a cache hit. */
-  boolean mayResize(Object object, String method) {
-    return (object instanceof Map || object instanceof Collection)
-        && !overridden.contains("size")
-        && startsWithAny(method, RESIZERS);
+  boolean mayResize(Call call) {
+    Object object = call.receiver();
+    boolean resizes =
+        call.passed()
+            ? call.method().equals("Collections.addAll") && !overridden.contains("add")
+            : startsWithAny(call.method(), RESIZERS);
+    return object instanceof Buffer
+        || ((object instanceof Map || object instanceof Collection)
+            && !overridden.contains("size")
+            && resizes);
   }
 
-  static int size(Object object) {
+  /** For a buffer, this combines the position and the limit. */
+  static long size(Object object) {
+    if (object instanceof Buffer buffer) {
+      return ((long) buffer.limit() << Integer.SIZE) + buffer.position();
+    }
     return object instanceof Map<?, ?> map ? map.size() : ((Collection<?>) object).size();
   }
 

@@ -146,6 +146,21 @@ class MemoryReportTest {
     assertThat(unswitched).hasMessageContainingAll("nothing was simulated", caveat);
   }
 
+  @Test
+  void aPassNamesTheRacesThatAreNotFoundOnlyIfThreadsShareAProcess() {
+    IntConsumer work = afterAStep(number -> {});
+    Simulation.Test oneAtATime =
+        run -> {
+          run.request("ann", () -> work.accept(1));
+          run.join();
+          run.request("bob", () -> work.accept(2));
+        };
+
+    assertThat(FEW.report(getClass(), "test", run -> race(run, work)).toString())
+        .contains("memory: races on array elements");
+    assertThat(FEW.report(getClass(), "test", oneAtATime).toString()).doesNotContain("memory:");
+  }
+
   private static IntConsumer afterAStep(IntConsumer work) {
     return number -> {
       Objects.requireNonNull(RunThreads.current()).step("read");

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,8 @@ class SharedObjectsTest {
     final MessageDigest digest = MessageDigest.getInstance("SHA-256");
     final Mac mac = Mac.getInstance("HmacSHA256");
     final Cipher cipher = Cipher.getInstance("AES");
+    final ByteBuffer buffer = ByteBuffer.allocate(4);
+    final List<String> names = new ArrayList<>(List.of("eve"));
     volatile List<Integer> published = new ArrayList<>();
 
     Service() throws Exception {
@@ -90,6 +93,7 @@ class SharedObjectsTest {
             map.get(0);
           }
         }
+        case "buffer" -> buffer.put((byte) caller);
         case "digest" -> digest.digest(kind.getBytes(UTF_8));
         case "mac" -> mac.doFinal(kind.getBytes(UTF_8));
         case "cipher" -> cipher.doFinal(kind.getBytes(UTF_8));
@@ -133,9 +137,43 @@ class SharedObjectsTest {
         case "wrapper" -> wrapped.put(caller, caller);
         case "read-only" -> map.computeIfAbsent(0, key -> map.get(11));
         case "own key" -> map.merge(10 + caller, 1, Integer::sum);
+        case "locked copy" -> {
+          with(lock.writeLock(), () -> list.add(caller));
+          with(lock.readLock(), () -> wrapped.put(List.copyOf(list).size(), caller));
+        }
+        case "view" -> {
+          with(lock.writeLock(), () -> list.add(caller));
+          groups.put(caller, Collections.unmodifiableList(list));
+        }
+        case "own index" -> {
+          if (caller == 1) {
+            buffer.put((byte) caller);
+          } else {
+            buffer.put(3, buffer.duplicate().get(2));
+          }
+        }
         case "confined" -> new StringBuilder().append(new DecimalFormat("0").format(caller));
         default -> throw new IllegalArgumentException(kind);
       }
+    }
+
+    /** The first caller changes the objects that the second one passes to the JDK. */
+    Object pass(String method, int caller) {
+      if (caller == 1) {
+        map.put(1, 1);
+        return names.add("ann");
+      }
+      return switch (method) {
+        case "new HashMap" -> new HashMap<>(map);
+        case "new TreeSet" -> Stream.of(names).map(TreeSet::new).toList();
+        case "Map.copyOf" -> Map.copyOf(map);
+        case "List.copyOf" -> Stream.of(names).map(List::copyOf).toList();
+        case "ArrayList.addAll" -> new ArrayList<>().addAll(0, names);
+        case "Map.equals" -> Map.of(0, 0).equals(map);
+        case "String.join" -> String.join(",", names);
+        case "Collections.addAll" -> Collections.addAll(names, "bob");
+        default -> throw new IllegalArgumentException(method);
+      };
     }
 
     static void append(List<Integer> list, int caller) {
@@ -191,6 +229,7 @@ class SharedObjectsTest {
     "counter, HashMap in Service.map",
     "lru, LinkedHashMap in Service.recent",
     "unlocked read, HashMap in Service.map",
+    "buffer, ByteBuffer in Service.buffer",
     "digest, MessageDigest in Service.digest",
     "mac, Mac in Service.mac",
     "cipher, Cipher in Service.cipher"
@@ -200,6 +239,43 @@ class SharedObjectsTest {
     assertThatThrownBy(() -> SEEDS.explore(faulty(kind)))
         .hasMessageContaining(object)
         .hasMessageFindingMatch("failed: data race on .*: " + call + " while " + call);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new HashMap",
+        "new TreeSet",
+        "Map.copyOf",
+        "List.copyOf",
+        "ArrayList.addAll",
+        "Map.equals",
+        "String.join",
+        "Collections.addAll"
+      })
+  void passingASharedCollectionToTheJdkUsesIt(String method) {
+    Simulation.Test test =
+        run -> {
+          Service service = new Service();
+          twice(run, caller -> service.pass(method, caller));
+        };
+    assertThatThrownBy(() -> SEEDS.explore(test))
+        .hasMessageContainingAll("failed: data race on", "bob calls " + method + " (");
+  }
+
+  @Test
+  void anotherThreadCanRunBetweenTwoCopies() {
+    Simulation.Test test =
+        run -> {
+          Map<Integer, Integer> shared = new ConcurrentHashMap<>();
+          twice(
+              run,
+              caller -> {
+                assertThat(Map.copyOf(shared)).as("first copy").isEqualTo(new HashMap<>(shared));
+                shared.put(caller, caller);
+              });
+        };
+    assertThatThrownBy(() -> Simulation.seeds(40).explore(test)).hasMessageContaining("first copy");
   }
 
   @Test
@@ -222,6 +298,9 @@ class SharedObjectsTest {
         "wrapper",
         "read-only",
         "own key",
+        "locked copy",
+        "view",
+        "own index",
         "confined"
       })
   void correctSharingPasses(String kind) {
@@ -249,7 +328,8 @@ class SharedObjectsTest {
   @Test
   void aSharedBufferFailsOnlyIfItsRangesOverlap() {
     Simulation seeds = Simulation.seeds(20);
-    seeds.explore(writesBytesApart(1));
+    assertThat(seeds.explore(writesBytesApart(1)).caveats())
+        .anyMatch(each -> each.startsWith("races within a put at an index"));
     assertThatThrownBy(() -> seeds.explore(writesBytesApart(0))).hasMessageContaining("own byte");
   }
 

@@ -47,6 +47,7 @@ public final class RunFaults {
   private final Set<Node> restarting = new HashSet<>();
 
   private boolean stopped;
+  private long stalledNanos;
   private boolean expected;
 
   RunFaults(RunThreads threads, Decider decider, RunSettings settings) {
@@ -232,8 +233,14 @@ public final class RunFaults {
         threads.record(
             () -> new Event.Preempted("is descheduled for " + Trace.time(nanos) + where.get()));
         me.delay(nanos, () -> "is descheduled");
+        stalledNanos += nanos;
       }
     }
+  }
+
+  /** Returns the sum of the delays at switch points that have ended. */
+  public long stalledNanos() {
+    return stalledNanos;
   }
 
   /**

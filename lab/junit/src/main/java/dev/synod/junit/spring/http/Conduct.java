@@ -8,35 +8,53 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 
 /**
- * What a transport does by itself with the redirects and cookies of a response.
+ * What a transport does by itself with the redirects, cookies and delay of a response.
  *
  * @param unknown the class of a transport whose settings cannot be read; otherwise null
  * @param cookies a {@link CookieHandler} or Apache's cookie store; null if cookies are not kept
+ * @param timeout how long it waits for a response; zero if it has no limit, and null if that is
+ *     unknown, as in the clients whose connection pools and handlers have limits of their own
  */
-record Conduct(@Nullable String unknown, boolean followsRedirects, @Nullable Object cookies) {
+record Conduct(
+    @Nullable String unknown,
+    boolean followsRedirects,
+    @Nullable Object cookies,
+    @Nullable Duration timeout) {
 
-  /** The conduct of a transport that leaves both to the layers above it. */
-  static final Conduct PASSIVE = new Conduct(null, false, null);
+  /** Returns that of a transport that leaves redirects and cookies to the layers above it. */
+  static Conduct passive(Duration timeout) {
+    return new Conduct(null, false, null, timeout);
+  }
 
-  /** Reads the settings of a request factory, a connector or the JDK's client. */
+  /** Returns that of the JDK's client, whose requests have their own timeouts. */
+  static Conduct of(HttpClient jdk, Duration timeout) {
+    boolean follows = jdk.followRedirects() != HttpClient.Redirect.NEVER;
+    return new Conduct(null, follows, jdk.cookieHandler().orElse(null), timeout);
+  }
+
+  /** Reads the settings of a request factory or a connector. */
   static Conduct of(Object transport, Exchange.Request request) {
-    if (transport instanceof HttpClient jdk) {
-      boolean follows = jdk.followRedirects() != HttpClient.Redirect.NEVER;
-      return new Conduct(null, follows, jdk.cookieHandler().orElse(null));
-    }
     if (is(transport, "JdkClientHttpRequestFactory") || is(transport, "JdkClientHttpConnector")) {
-      return of(Fields.require(transport, "httpClient", HttpClient.class), request);
+      // The connector has had a timeout only since Spring 6.2.
+      Duration timeout =
+          Fields.has(transport, "readTimeout")
+              ? Fields.get(transport, "readTimeout", Duration.class)
+              : null;
+      return of(
+          Fields.require(transport, "httpClient", HttpClient.class),
+          Objects.requireNonNullElse(timeout, Duration.ZERO));
     }
     if (is(transport, "SimpleClientHttpRequestFactory")) {
-      return new Conduct(
-          null, urlConnectionFollows(transport, request), CookieHandler.getDefault());
+      return ofUrlConnection(transport, request);
     }
     if (is(transport, "HttpComponentsClientHttpRequestFactory")) {
       return ofApache(transport, request);
@@ -46,9 +64,9 @@ record Conduct(@Nullable String unknown, boolean followsRedirects, @Nullable Obj
         && Fields.get(transport, "httpClient") != null) {
       Object netty = Fields.require(transport, "httpClient", Object.class);
       Object settings = Fields.call(netty, "configuration", Object.class);
-      return new Conduct(null, Fields.get(settings, "followRedirectPredicate") != null, null);
+      return new Conduct(null, Fields.get(settings, "followRedirectPredicate") != null, null, null);
     }
-    return new Conduct(transport.getClass().getName(), false, null);
+    return new Conduct(transport.getClass().getName(), false, null, null);
   }
 
   /** Compares names, because not all versions of Spring have all of these classes. */
@@ -61,11 +79,15 @@ record Conduct(@Nullable String unknown, boolean followsRedirects, @Nullable Obj
   }
 
   /** Subclasses decide in {@code prepareConnection}, so it gets one that never connects. */
-  private static boolean urlConnectionFollows(Object factory, Exchange.Request request) {
+  private static Conduct ofUrlConnection(Object factory, Exchange.Request request) {
     try {
       var probe = (HttpURLConnection) request.uri().toURL().openConnection(Proxy.NO_PROXY);
       Fields.invoke(factory, "prepareConnection", probe, request.writes() ? "POST" : "GET");
-      return probe.getInstanceFollowRedirects();
+      return new Conduct(
+          null,
+          probe.getInstanceFollowRedirects(),
+          CookieHandler.getDefault(),
+          Duration.ofMillis(probe.getReadTimeout()));
     } catch (IOException malformed) {
       throw new UncheckedIOException(malformed);
     }
@@ -74,7 +96,7 @@ record Conduct(@Nullable String unknown, boolean followsRedirects, @Nullable Obj
   private static Conduct ofApache(Object factory, Exchange.Request request) {
     Object client = Fields.require(factory, "httpClient", Object.class);
     if (!is(client, "InternalHttpClient")) {
-      return new Conduct(client.getClass().getName(), false, null);
+      return new Conduct(client.getClass().getName(), false, null, null);
     }
     HttpMethod method = HttpMethod.valueOf(request.method());
     URI uri = request.uri();
@@ -89,7 +111,7 @@ record Conduct(@Nullable String unknown, boolean followsRedirects, @Nullable Obj
     boolean keeps =
         !"ignore".equals(Fields.invoke(config, "getCookieSpec"))
             && chain.stream().anyMatch(part -> is(part, "RequestAddCookies"));
-    return new Conduct(null, follows, keeps ? Fields.get(client, "cookieStore") : null);
+    return new Conduct(null, follows, keeps ? Fields.get(client, "cookieStore") : null, null);
   }
 
   /** Returns the handlers and the request interceptors of an Apache client. */

@@ -7,6 +7,7 @@ import feign.Request;
 import feign.Response;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,7 +49,8 @@ final class FeignClients implements ClientSearch.Library {
       request.headers().forEach((name, values) -> sent.put(name, new ArrayList<>(values)));
       byte[] body = Objects.requireNonNullElse(request.body(), new byte[0]);
       String method = request.httpMethod().name();
-      Conduct conduct = new Conduct(null, options.isFollowRedirects(), null);
+      Duration timeout = Duration.ofMillis(options.readTimeoutMillis());
+      Conduct conduct = new Conduct(null, options.isFollowRedirects(), null, timeout);
       Exchange.Response response =
           exchange.send(
               new Exchange.Request(method, uri, sent, body), Transport.with(original, conduct));

@@ -11,6 +11,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,8 @@ final class JdkClients {
     sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody()).subscribe(body);
     var request =
         new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), get(body.all));
-    Services.Answer answer = Services.of(threads).follow(request, Transport.of(client));
+    Conduct conduct = Conduct.of(client, sent.timeout().orElse(Duration.ZERO));
+    Services.Answer answer = Services.of(threads).follow(request, Transport.with(client, conduct));
     Exchange.Response response = answer.response();
     Head head =
         new Head(response.status(), HttpHeaders.of(response.headers(), (name, value) -> true));

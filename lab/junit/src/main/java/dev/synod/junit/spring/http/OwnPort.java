@@ -11,12 +11,17 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Objects;
 
 /** The web server of an instance during one run, as its clients see it. */
 final class OwnPort {
 
-  /** Clients rarely have a shorter timeout, and the delays at switch points stay below it. */
-  private static final long SLOW_NANOS = 1_000_000_000;
+  /** The layers above a transport can have timeouts too, but rarely shorter ones. */
+  private static final Duration SLOW = Duration.ofSeconds(1);
+
+  /** A transport whose timeout cannot be read is assumed to wait at least this long. */
+  private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(10);
 
   private final RunThreads threads;
   private final Node node;
@@ -34,7 +39,8 @@ final class OwnPort {
   }
 
   /** Sends one request, and waits for the thread of the instance that serves it. */
-  Exchange.Response send(Exchange.Request request, Transport transport, Callers callers)
+  Exchange.Response send(
+      Exchange.Request request, Transport transport, Conduct conduct, Callers callers)
       throws IOException {
     server.requireSimulable(request.uri());
     callers.sendsRequest();
@@ -58,7 +64,7 @@ final class OwnPort {
     }
     ServedRequest served = ServedRequest.start(threads, node, server, request, callers);
     if (fault == null) {
-      return receive(request, served);
+      return receive(request, served, conduct);
     }
     // A client may also give up, and try again, while the server is still at work.
     if (!threads.faults().takesSecondForm()) {
@@ -68,14 +74,29 @@ final class OwnPort {
     throw transport.timeOut();
   }
 
-  private Exchange.Response receive(Exchange.Request request, ServedRequest served)
-      throws IOException {
+  /** Waits for a response, and names a timeout that the application itself may have exceeded. */
+  private void await(Exchange.Request request, ServedRequest served, Conduct conduct) {
     long sent = threads.now();
+    long stalled = threads.faults().stalledNanos();
     served.await();
-    if (threads.now() - sent >= SLOW_NANOS && !threads.faults().counts().containsKey(Fault.PAUSE)) {
-      String route = routeOf(request);
-      threads.scope().caveat("the client's timeout for " + route + ", which took a second or more");
+    long elapsed = threads.now() - sent;
+    long own = elapsed - (threads.faults().stalledNanos() - stalled);
+    Duration timeout = Objects.requireNonNullElse(conduct.timeout(), SHORTEST_TIMEOUT);
+    boolean brief = timeout.isPositive() && timeout.compareTo(SLOW) < 0;
+    if ((brief ? own >= timeout.toNanos() : elapsed >= SLOW.toNanos())
+        && !threads.faults().counts().containsKey(Fault.PAUSE)) {
+      String time = brief ? timeout.toMillis() + " ms" : "a second";
+      threads
+          .scope()
+          .caveat(
+              "the client's timeout for %s, which took %s or more"
+                  .formatted(routeOf(request), time));
     }
+  }
+
+  private Exchange.Response receive(Exchange.Request request, ServedRequest served, Conduct conduct)
+      throws IOException {
+    await(request, served, conduct);
     Runner me = threads.me();
     if (served.hasMetFault()) {
       me.meetFault();

@@ -9,6 +9,8 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ final class RequestSocket extends Socket {
 
   private final RunThreads threads;
   private final ByteArrayOutputStream request = new ByteArrayOutputStream();
+  private Duration timeout = Duration.ZERO;
   private @Nullable String origin;
   private @Nullable InputStream response;
 
@@ -31,6 +34,12 @@ final class RequestSocket extends Socket {
     InetSocketAddress server = (InetSocketAddress) address;
     String host = server.getHostString();
     origin = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + server.getPort();
+  }
+
+  @Override
+  public void setSoTimeout(int millis) throws SocketException {
+    super.setSoTimeout(millis);
+    timeout = Duration.ofMillis(millis);
   }
 
   @Override
@@ -62,7 +71,7 @@ final class RequestSocket extends Socket {
     if (response == null) {
       Exchange.Request sent = Wire.readRequest(String.valueOf(origin), request.toByteArray());
       Exchange.Response received =
-          Services.of(threads).send(sent, Transport.with(this, Conduct.PASSIVE));
+          Services.of(threads).send(sent, Transport.with(this, Conduct.passive(timeout)));
       response = new ByteArrayInputStream(Wire.write(received));
     }
     return response;

@@ -65,9 +65,11 @@ final class Services {
       if (port == null) {
         return new Answer(request, sendToStub(request, transport));
       }
-      var navigation = new Navigation(threads, threads.outside(() -> transport.conduct(first)));
+      Conduct conduct = threads.outside(() -> transport.conduct(first));
+      var navigation = new Navigation(threads, conduct);
       Exchange.Response response =
-          port.send(navigation.withCookies(request), transport, Objects.requireNonNull(callers));
+          port.send(
+              navigation.withCookies(request), transport, conduct, Objects.requireNonNull(callers));
       Optional<Exchange.Request> next = navigation.next(request, response);
       if (next.isEmpty()) {
         return new Answer(request, response);

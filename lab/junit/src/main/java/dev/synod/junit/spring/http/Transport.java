@@ -29,10 +29,6 @@ final class Transport {
     this.conduct = conduct;
   }
 
-  static Transport of(Object given) {
-    return of(given, () -> given);
-  }
-
   /**
    * Returns the transport of a builder.
    *

@@ -85,8 +85,10 @@ class OwnPortTest {
             "POST /store/purchase/*, because",
             "a successful POST /store/add/*, because",
             "the client's timeout for GET /store/slow,",
+            "the client's timeout for GET /store/wait/hasty, which took 200 ms or more",
+            "the client's timeout for GET /store/wait/unknown, which took 10 ms or more",
             "the requests that use beans directly")
-        .doesNotContain("the client's timeout for POST");
+        .doesNotContain("the client's timeout for POST", "/wait/patient");
     assertThat(printed.toString(UTF_8).contains("the expiry of HTTP sessions"))
         .isEqualTo(!Installation.isInstalled());
   }

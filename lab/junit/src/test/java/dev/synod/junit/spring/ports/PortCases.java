@@ -46,6 +46,8 @@ class PortCases {
   private final RestTemplate custom =
       new RestTemplate(
           (uri, method) -> new SimpleClientHttpRequestFactory().createRequest(uri, method));
+  private final RestTemplate hasty = Transports.waiting(200);
+  private final RestTemplate patient = Transports.waiting(800);
   private WebTestClient web;
   private String session;
 
@@ -196,6 +198,13 @@ class PortCases {
     run.request("ann", () -> post("/purchase/7"));
     run.request("cat", () -> post("/add/" + "x".repeat(21) + "1"));
     run.request("dan", () -> rest.getForObject(store + "/slow", String.class));
+    run.request(
+        "eve",
+        () -> {
+          hasty.getForObject(store + "/wait/hasty", String.class);
+          patient.getForObject(store + "/wait/patient", String.class);
+          custom.getForObject(store + "/wait/unknown", String.class);
+        });
     run.request("bob", () -> stock.add("bob"));
     run.settle(Duration.ofHours(1));
   }

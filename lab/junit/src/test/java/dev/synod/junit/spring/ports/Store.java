@@ -184,6 +184,11 @@ class Store {
       return new DeferredResult<>(5_000L, "late");
     }
 
+    @GetMapping("/wait/{client}")
+    DeferredResult<String> waits() {
+      return new DeferredResult<>(300L, "late");
+    }
+
     @GetMapping("/pooled")
     Callable<String> pooled() {
       return () -> "pooled";

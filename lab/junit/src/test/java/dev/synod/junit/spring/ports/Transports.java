@@ -40,6 +40,12 @@ final class Transports {
     return all;
   }
 
+  static RestTemplate waiting(int timeoutMillis) {
+    var factory = new SimpleClientHttpRequestFactory();
+    factory.setReadTimeout(timeoutMillis);
+    return with(factory);
+  }
+
   static RestTemplate named(String factory) {
     Class<?> type = ClassUtils.resolveClassName("org.springframework.http.client." + factory, null);
     return with((ClientHttpRequestFactory) BeanUtils.instantiateClass(type));

@@ -22,18 +22,24 @@ final class Catalog {
 
   /**
    * Each row has a kind, a name and a text. The kind of a trigger is its event, and checks and
-   * defaults count as triggers, because they can call routines.
+   * defaults count as triggers, because they can call routines. The timeouts in the definition of a
+   * routine precede its body as statements.
    */
   private static final String POSTGRESQL =
       """
-      with own as (select c.* from pg_class c where relkind in ('r', 'p', 'v', 'm') and %s)
+      with own as (select c.* from pg_class c where relkind in ('r', 'p', 'v', 'm') and %s),
+        timeouts as (select oid as routine, string_agg('set ' || setting || '; ', '') as code
+          from pg_proc, unnest(proconfig) setting where setting like '%%timeout=%%' group by oid)
       select 'table', relname::text, '' from own where relkind <> 'v'
       union all select 'view', relname, pg_get_viewdef(oid) from own where relkind = 'v'
-      union all select 'routine', proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid))
-      from pg_proc p join pg_language l on l.oid = prolang
+      union all select 'routine', proname,
+        concat(code, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)))
+      from pg_proc p join pg_language l on l.oid = prolang left join timeouts on routine = p.oid
       where prokind in ('f', 'p') and lanname not in ('c', 'internal') and %s
-      union all select event, relname, prosrc
+      union all select case when tginitdeferred then 'deferred ' else '' end || event, relname,
+        concat(code, prosrc)
       from own c join pg_trigger on tgrelid = c.oid join pg_proc p on p.oid = tgfoid
+        left join timeouts on routine = p.oid
         join (values ('insert', 4), ('delete', 8), ('update', 16)) e (event, mask)
           on tgtype & mask <> 0
       where not tgisinternal
@@ -136,6 +142,11 @@ final class Catalog {
   /** Returns the code that runs when a table gets an insert, an update or a delete. */
   List<Tokens> triggers(String event, String table) {
     return definitions(event, table);
+  }
+
+  /** Returns the code that runs when a transaction with such a change commits. */
+  List<Tokens> deferredTriggers(String event, String table) {
+    return definitions("deferred " + event, table);
   }
 
   private List<Tokens> definitions(String kind, String name) {

@@ -1,14 +1,17 @@
 package dev.synod.junit.jdbc;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 
 /**
  * What a statement may do to the data, also through views, routines and triggers.
  *
  * @param text the statement as the application sent it
+ * @param ignoredTimeouts the caveats for the timeouts that its routines and triggers set
  */
-record Footprint(String text, Set<String> tables, Rows rows, Set<Trait> traits) {
+record Footprint(
+    String text, Set<String> tables, Rows rows, Set<Trait> traits, List<String> ignoredTimeouts) {
 
   /** How a statement finds its rows. */
   enum Rows {
@@ -42,6 +45,8 @@ record Footprint(String text, Set<String> tables, Rows rows, Set<Trait> traits) 
     GENERATES_KEY,
     /** It runs further statements that use tables. */
     RUNS_STATEMENTS,
+    /** The commit of its transaction runs such statements, in a deferred trigger. */
+    DEFERS_STATEMENTS,
     /** Without a transaction, it commits before it ends. */
     COMMITS
   }

@@ -3,6 +3,7 @@ package dev.synod.junit.jdbc;
 import dev.synod.junit.jdbc.Footprint.Rows;
 import dev.synod.junit.jdbc.Footprint.Trait;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -45,6 +46,11 @@ final class Footprints {
   private final Set<String> tables = new HashSet<>();
   private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   private final Set<String> followed = new HashSet<>();
+  private final List<String> ignoredTimeouts = new ArrayList<>();
+  private final Deque<Tokens> deferredTriggers = new ArrayDeque<>();
+
+  /** Whether the code that is being read runs at the commit. */
+  private boolean deferred;
 
   /** How often a table or a view is named, except to add a row that conflicts with no other. */
   private int uses;
@@ -63,10 +69,16 @@ final class Footprints {
   private Footprint describe(Sql sql) {
     Tokens tokens = sql.tokens();
     boolean script = sql.isScript() && !sql.verb().equals("do");
-    if (script || sql.verb().equals("do")) {
+    if (script) {
       runs(List.of(tokens));
+    } else if (sql.verb().equals("do")) {
+      calls(List.of(tokens));
     } else if (sql.accessesData()) {
       read(tokens, true);
+    }
+    deferred = true;
+    while (!deferredTriggers.isEmpty()) {
+      calls(List.of(deferredTriggers.remove()));
     }
     boolean postgres = catalog.product == Product.POSTGRESQL;
     boolean procedure = sql.verb().equals("call") && catalog.product == Product.MYSQL;
@@ -80,7 +92,12 @@ final class Footprints {
     if (sql.writes() && (sql.verb().equals("with") || hasSeveralTuples(tokens))) {
       traits.add(Trait.HIDES_COUNT);
     }
-    return new Footprint(sql.text(), tables, rows, traits);
+    return new Footprint(sql.text(), tables, rows, traits, ignoredTimeouts);
+  }
+
+  private void calls(List<Tokens> routines) {
+    routines.forEach(code -> ignoredTimeouts.addAll(IgnoredTimeouts.setWithin(code)));
+    runs(routines);
   }
 
   private void runs(List<Tokens> definitions) {
@@ -98,7 +115,7 @@ final class Footprints {
       }
     }
     if (uses > before) {
-      traits.add(Trait.RUNS_STATEMENTS);
+      traits.add(deferred ? Trait.DEFERS_STATEMENTS : Trait.RUNS_STATEMENTS);
     }
   }
 
@@ -116,7 +133,7 @@ final class Footprints {
         target = isStatement && target.isEmpty() && catalog.isTable(name) ? name : target;
       }
       if ((tokens.is(at + 1, "(") || tokens.is(before, "call")) && followed.add(name + "()")) {
-        runs(catalog.routines(name));
+        calls(catalog.routines(name));
       }
       readLockClause(tokens, at);
       if (word.equals("(")) {
@@ -175,7 +192,8 @@ final class Footprints {
     }
     for (String event : events) {
       if (followed.add(event + " " + name)) {
-        runs(catalog.triggers(event, name));
+        calls(catalog.triggers(event, name));
+        deferredTriggers.addAll(catalog.deferredTriggers(event, name));
       }
     }
   }
@@ -231,7 +249,11 @@ final class Footprints {
   private Rows rows(Sql sql) {
     Tokens tokens = sql.tokens();
     boolean nested = indexOf(tokens, "select", 1) < tokens.size() || sql.mentions("using");
-    if (target.isEmpty() || uses > 1 || nested || traits.contains(Trait.RUNS_STATEMENTS)) {
+    if (target.isEmpty()
+        || uses > 1
+        || nested
+        || traits.contains(Trait.RUNS_STATEMENTS)
+        || traits.contains(Trait.DEFERS_STATEMENTS)) {
       return Rows.SEARCHED;
     }
     if (INSERTS.contains(sql.verb()) || (sql.verb().equals("select") && sql.mentions("insert"))) {

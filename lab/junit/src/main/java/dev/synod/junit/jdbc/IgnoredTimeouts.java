@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds timeouts that end a connection in production but not in virtual time, as caveats. */
+/** Finds timeouts that expire in production but not in virtual time, as caveats. */
 final class IgnoredTimeouts {
 
   private static final String WAIT_TIMEOUT = "wait_timeout";
@@ -23,6 +24,15 @@ final class IgnoredTimeouts {
           "idle_readonly_transaction_timeout",
           "idle_write_transaction_timeout",
           WAIT_TIMEOUT);
+
+  /** These expire in virtual time only if the application's own statement sets them. */
+  private static final List<String> OF_STATEMENTS =
+      List.of(
+          "lock_timeout",
+          "statement_timeout",
+          "innodb_lock_wait_timeout",
+          "max_execution_time",
+          "max_statement_time");
 
   private static final String LISTED = " in ('" + String.join("', '", NAMES) + "')";
   private static final Pattern OFF = Pattern.compile("0+(\\.0*)?\\s*[a-z]*|default");
@@ -56,18 +66,47 @@ final class IgnoredTimeouts {
     if (!sql.mentions("set_config") && Collections.disjoint(sql.names(), NAMES)) {
       return List.of();
     }
-    Tokens tokens = sql.tokens();
     List<String> caveats = new ArrayList<>();
-    for (int at = 0; at < tokens.size(); at++) {
-      if (tokens.calls(at, "set_config")) {
-        int second = tokens.endOfArgument(at + 2) + 1;
-        add(value(tokens, at + 2, parameters), value(tokens, second, parameters), caveats);
-      } else if (NAMES.contains(tokens.name(at)) && isAssigned(tokens, at)) {
-        int value = tokens.is(at + 1, ":") ? at + 3 : at + 2;
-        add(tokens.name(at), value(tokens, value, parameters), caveats);
+    assignments(sql.tokens(), parameters, (name, value) -> add(name, value, caveats));
+    return caveats;
+  }
+
+  /** Returns those that the code of a routine or trigger turns on, also with dynamic SQL. */
+  static List<String> setWithin(Tokens code) {
+    List<String> caveats = new ArrayList<>();
+    assignments(
+        code,
+        index -> null,
+        (name, value) -> {
+          add(name, value, caveats);
+          if (OF_STATEMENTS.contains(name) && !OFF.matcher(value).matches()) {
+            caveats.add(
+                "the effect of "
+                    + name
+                    + ", which a routine sets, so it does not expire in virtual time");
+          }
+        });
+    for (int at = 0; at < code.size(); at++) {
+      if (code.isString(at) && code.at(at).startsWith("'set ")) {
+        caveats.addAll(
+            setWithin(new Tokens(code.string(at).replace("''", "'"), Tokens.Syntax.STANDARD)));
       }
     }
     return caveats;
+  }
+
+  private static void assignments(
+      Tokens tokens, IntFunction<@Nullable Object> parameters, BiConsumer<String, String> found) {
+    for (int at = 0; at < tokens.size(); at++) {
+      if (tokens.calls(at, "set_config")) {
+        int second = tokens.endOfArgument(at + 2) + 1;
+        found.accept(value(tokens, at + 2, parameters), value(tokens, second, parameters));
+      } else if ((NAMES.contains(tokens.name(at)) || OF_STATEMENTS.contains(tokens.name(at)))
+          && isAssigned(tokens, at)) {
+        int value = tokens.is(at + 1, ":") ? at + 3 : at + 2;
+        found.accept(tokens.name(at), value(tokens, value, parameters));
+      }
+    }
   }
 
   /** Returns the one that a call of {@code setNetworkTimeout} turns on. */

@@ -1,6 +1,8 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.jdbc.Footprint.Trait;
+import dev.synod.junit.jdbc.Overlaps.Use;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
@@ -10,7 +12,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,10 @@ final class Lease {
   private final RunThreads threads;
   private final StatementFaults faults;
   private final int number;
+
+  /** The distinct writes of the latest transaction. */
+  private final Set<Use> uncommitted = new LinkedHashSet<>();
+
   private long transaction;
   private boolean wrote;
   private boolean closed;
@@ -179,6 +187,7 @@ final class Lease {
       session.transactionStart = run.now();
       session.inTransaction = !commits;
       wrote = false;
+      uncommitted.clear();
     }
   }
 
@@ -187,11 +196,23 @@ final class Lease {
     if (sql.writes()) {
       threads.steps().write(sql.text());
     }
+    threads.outside(() -> {
+      noteFootprint(sql);
+      return true;
+    });
     borrowing.beforeStatement(this, sql);
     session.changed |= sql.changesSession();
     session.locked |= calls || sql.locksSession();
     if (writes || sql.defines()) {
       run.written.addAll(sql.names());
+    }
+  }
+
+  private void noteFootprint(Sql sql) {
+    Footprint footprint = run.database.footprint(sql);
+    footprint.ignoredTimeouts().forEach(threads.scope()::caveat);
+    if (footprint.has(Trait.WRITES)) {
+      uncommitted.add(new Use(footprint, isolation, false, transaction));
     }
   }
 
@@ -242,6 +263,12 @@ final class Lease {
       throw fail(fault, () -> "loses its connection before COMMIT");
     }
     boolean commits = commit && !session.aborted;
+    if (commits) {
+      threads.outside(() -> {
+        reviewDeferredTriggers();
+        return true;
+      });
+    }
     Runner me = threads.me();
     Execution done =
         run.waits.execute(
@@ -255,6 +282,21 @@ final class Lease {
       finish(null, fault);
     }
     return done.job().get();
+  }
+
+  private void reviewDeferredTriggers() {
+    for (Use use : uncommitted) {
+      if (use.has(Trait.DEFERS_STATEMENTS)) {
+        List<Use> concurrent = new ArrayList<>();
+        for (Lease other : run.leases) {
+          if (!other.equals(this)) {
+            concurrent.addAll(other.session.inTransaction ? other.uncommitted : List.of());
+            concurrent.addAll(other.transmission == null ? List.of() : other.transmission.uses());
+          }
+        }
+        run.database.overlaps.reviewCommit(use, concurrent, threads.scope());
+      }
+    }
   }
 
   /** Sets, releases or rolls back to a savepoint. */

@@ -53,6 +53,8 @@ final class Overlaps {
 
   private enum Limit {
     ROUTINE("interleavings within %s, because routines, triggers and scripts run as one step"),
+    COMMIT(
+        "interleavings within the COMMIT after %s, because it runs deferred triggers in one step"),
     BATCH(
         "interleavings within the batch %s, because a batch has at most "
             + Batch.MOST_STEPS
@@ -141,6 +143,19 @@ final class Overlaps {
   }
 
   /**
+   * Reports the deferred triggers of a statement whose transaction is about to commit.
+   *
+   * @param concurrent what other threads are ready to send, or have written and not yet committed
+   */
+  void reviewCommit(Use use, Collection<Use> concurrent, TestScope scope) {
+    if (concurrent.stream()
+        .anyMatch(
+            one -> use.footprint().sharesTableWith(one.footprint()) && fitsWithin(use, one))) {
+      report(Limit.COMMIT, use.footprint().text(), scope);
+    }
+  }
+
+  /**
    * Whether a condition has so far acted like a primary key. The text of the rivals cannot tell,
    * because an object-relational mapper assigns all columns, including those that stay the same.
    */
@@ -165,6 +180,10 @@ final class Overlaps {
     Predicate<Predicate<Use>> any = rule -> rivals.stream().anyMatch(rule);
     return switch (limit) {
       case ROUTINE -> own.has(Trait.RUNS_STATEMENTS) && any.test(one -> fitsWithin(use, one));
+      case COMMIT ->
+          use.autoCommit()
+              && own.has(Trait.DEFERS_STATEMENTS)
+              && any.test(one -> fitsWithin(use, one));
       case BATCH ->
           outcome.entries() > 1
               && any.test(one ->

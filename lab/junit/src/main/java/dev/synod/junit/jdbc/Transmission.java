@@ -176,7 +176,7 @@ final class Transmission {
     return waiting;
   }
 
-  private List<Use> uses() {
+  List<Use> uses() {
     if (uses == null) {
       uses = payload.statements().stream().limit(MOST_STATEMENTS).map(this::use).toList();
     }

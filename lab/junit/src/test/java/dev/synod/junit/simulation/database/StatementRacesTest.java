@@ -13,8 +13,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Coverage;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
 import dev.synod.junit.simulation.database.DatabaseContract.Use;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +60,17 @@ class StatementRacesTest {
             + " return (select count(*) from numbered); end $$",
         "create table checked (seat int check (free(seat)))",
         "create table numbered (seat int default next_seat(), guest int)",
+        "create table duty (guard int primary key)",
+        "insert into duty values (1), (2)",
+        "create function guarded() returns trigger language plpgsql as $$ begin if not exists"
+            + " (select from duty) then raise exception 'last guard'; end if; return old; end $$",
+        "create constraint trigger guarded after delete on duty deferrable initially deferred"
+            + " for each row execute function guarded()",
+        "create function hasty() returns int language sql set lock_timeout = '1h' as 'select 1'",
+        "create function limited() returns void language plpgsql as $$ begin"
+            + " execute 'set local statement_timeout = 3600000'; end $$",
+        "create function unlimited() returns void language plpgsql as $$ begin"
+            + " set local lock_timeout = 0; end $$",
         "create procedure pay() language plpgsql as $$ begin"
             + " update account set balance = balance + 1 where id = 2; commit; end $$");
   }
@@ -136,6 +150,95 @@ class StatementRacesTest {
     race(postgres, 3, outcomes, "table ticket", buy, buy);
     assertThat(outcomes).contains("[ok, 23505] [1]", "[23505, ok] [1]");
     assertThat(outcomes).allMatch(outcome -> outcome.contains("ok") && outcome.endsWith(" [1]"));
+  }
+
+  private static Use leaving(int guard) {
+    return database ->
+        transaction(
+            database, connection -> update(connection, "delete from duty where guard = ?", guard));
+  }
+
+  @Test
+  void aDeferredTriggerBelongsToTheCommit() {
+    Coverage coverage = race(postgres, 2, new HashSet<>(), "table duty", leaving(1), leaving(2));
+    assertThat(coverage.allInterleavings()).isEmpty();
+    assertThat(coverage.caveats())
+        .anyMatch(caveat -> caveat.contains("within the COMMIT after `delete from duty"))
+        .noneMatch(caveat -> caveat.contains("within `delete"));
+    assertThat(race(postgres, 1, new HashSet<>(), BALANCES, leaving(1), sending(ALL)).caveats())
+        .noneMatch(caveat -> caveat.contains("COMMIT"));
+
+    assertThatThrownBy(() ->
+            withoutFaults(1)
+                .run(run -> {
+                  leaving(1).of(run.jdbc(postgres));
+                  leaving(2).of(run.jdbc(postgres));
+                }))
+        .hasMessageFindingMatch("COMMIT.*last guard");
+  }
+
+  private static List<String> caveatsOf(String... statements) {
+    return withoutFaults(1).explore(run -> script(run.jdbc(postgres), statements)).caveats();
+  }
+
+  @Test
+  void theReportNamesTheTimeoutsThatARoutineSets() {
+    assertThat(caveatsOf("select hasty()", "select limited()"))
+        .satisfiesExactlyInAnyOrder(
+            caveat -> assertThat(caveat).contains("lock_timeout, which a routine sets"),
+            caveat -> assertThat(caveat).contains("statement_timeout, which a routine sets"));
+    assertThat(caveatsOf("select unlimited()", "set lock_timeout = '1s'; select 1")).isEmpty();
+  }
+
+  @Test
+  void aStatementKeepsItsParametersIfItIsSentAgainAfterABatch() {
+    Set<String> retried = new HashSet<>();
+    Simulation.seeds(2)
+        .withFaults(Fault.STATEMENT_TIMEOUT)
+        .withFaultLimit(1)
+        .explore(run -> {
+          DataSource database = run.jdbc(H2);
+          var request = run.request("ann", () -> batchThenRetry(database));
+          if (request.succeeded() && request.result()) {
+            retried.add(column(database, BALANCES).toString());
+          }
+        });
+    assertThat(retried).containsExactly("[1, 2]");
+  }
+
+  /** Returns whether the statement after the batch had to be repeated. */
+  private static boolean batchThenRetry(DataSource database) throws SQLException {
+    try (Connection connection = database.getConnection();
+        var update = connection.prepareStatement("update account set balance = id where id = ?")) {
+      update.setInt(1, 1);
+      update.addBatch();
+      update.setInt(1, 2);
+      update.executeBatch();
+      try {
+        update.executeUpdate();
+        return false;
+      } catch (SQLException timeout) {
+        return update.executeUpdate() == 1;
+      }
+    }
+  }
+
+  @Test
+  void anEmptyBatchHasNoWarningsOfTheDividedOneBeforeIt() {
+    Set<String> outcomes = new HashSet<>();
+    Use batches =
+        database -> {
+          try (Connection connection = database.getConnection();
+              var statement = connection.createStatement()) {
+            statement.addBatch("do $$ begin raise warning 'one'; end $$");
+            statement.addBatch("do $$ begin raise warning 'two'; end $$");
+            statement.executeBatch();
+            outcomes.add(statement.getWarnings().getMessage());
+            outcomes.add(statement.executeBatch().length + " " + statement.getWarnings());
+          }
+        };
+    race(postgres, 1, new HashSet<>(), BALANCES, batches, sending("select 1"));
+    assertThat(outcomes).containsExactlyInAnyOrder("one", "0 null");
   }
 
   @Test

@@ -101,6 +101,18 @@ class ConsumersTest {
   }
 
   @Test
+  void aTopicWithTheMostPartitionsIsNotSaidToHaveFew() throws Exception {
+    Design design =
+        design(
+            "{id: w, endpoints: [{id: run, rate: 10000000, ownMs: 5m, consumes:"
+                + " {topic: t}}]}");
+
+    assertThat(design.undecided())
+        .map(Design.Undecided::reason)
+        .anyMatch(each -> each.contains("`t` cannot have more than 2,147,483,647 partitions"));
+  }
+
+  @Test
   void aKeyThatNeedsMoreThanOneThreadIsUndecidedAndNeverCatchesUp() throws Exception {
     String clicks =
         "dataClasses: [{id: clicks, key: 'customer,id', columns: [{name: customer, hottest: %s}],"

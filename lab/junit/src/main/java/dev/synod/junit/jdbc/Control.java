@@ -84,13 +84,16 @@ record Control(Connection connection) {
       String first = "select 1 as one from " + table + " limit " + (limit + 1);
       rows += Long.parseLong(value("select count(*) from (" + first + ") t"));
       if (rows > limit) {
-        throw new UncontrolledException(
-            ("The database has more than %s rows, counted up to the table %s. A simulation"
-                    + " copies the data for each seed, so use a small database,"
-                    + " or raise the limit with -D%s.")
-                .formatted(limit, table, ROW_LIMIT));
+        throw new UncontrolledException(tooManyRows(table));
       }
     }
+  }
+
+  static String tooManyRows(String table) {
+    return ("The database has more than %s rows, counted up to the table %s. A simulation"
+            + " copies the data for each seed, so use a small database,"
+            + " or raise the limit with -D%s.")
+        .formatted(rowLimit(), table, ROW_LIMIT);
   }
 
   static UncontrolledException otherClient(String client) {

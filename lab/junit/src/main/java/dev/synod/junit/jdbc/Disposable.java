@@ -49,12 +49,14 @@ final class Disposable {
 
   /** Whether the database ends with this JVM, or is on a host that the user has listed. */
   static boolean isImplied(Login login, DataSource source) {
-    return login.url.startsWith("jdbc:h2:mem:")
-        || Hosts.isRemote(login.url)
-        || Login.layers(source).stream()
-            .flatMap(
-                layer -> Stream.of("url", "jdbcUrl").map(url -> Reflection.property(layer, url)))
-            .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
+    return login.url.startsWith("jdbc:h2:mem:") || Hosts.isRemote(login.url) || isContainer(source);
+  }
+
+  /** Whether Testcontainers' driver has started the server, and stops it with its last client. */
+  static boolean isContainer(DataSource source) {
+    return Login.layers(source).stream()
+        .flatMap(layer -> Stream.of("url", "jdbcUrl").map(url -> Reflection.property(layer, url)))
+        .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
   }
 
   static boolean isMigrationHistory(String table) {

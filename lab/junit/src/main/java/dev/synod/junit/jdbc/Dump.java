@@ -1,17 +1,28 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows of one database at one moment, in a form in which they can be loaded again.
- *
- * @param tables all tables, also empty ones, each after those that it refers to unless they form a
- *     cycle. A table that has not changed is the same object as in the previous dump.
- */
+/** The rows and counters of one database at one moment, in a form that can be loaded again. */
 @Internal
-public record Dump(List<Table> tables) {
+public final class Dump {
+
+  /** New IDs begin above a multiple of this, so that a reader can tell them from loaded ones. */
+  private static final long NEW_IDS = 1_000_000;
+
+  /** Each counter has a range of its own, so that an ID shows which table it belongs to. */
+  private static final long IDS_PER_COUNTER = 10_000;
+
+  /** Longer keys are random or contain the time, and no counter reaches them. */
+  private static final Pattern COUNTED_KEY = Pattern.compile("\\d{1,8}");
+
+  /** Where the engine has no sequences, Hibernate counts in a column of this name. */
+  private static final String HIBERNATE_COUNTER = "next_val";
 
   /** What the text of a value means. */
   public enum Kind {
@@ -42,12 +53,129 @@ public record Dump(List<Table> tables) {
    */
   public record Table(String name, List<Column> columns, List<List<@Nullable String>> rows) {}
 
+  private final Layout layout;
+  private final List<Table> tables;
+  private final List<Counter> counters;
+
+  /** The tables are in the order of the layout. */
+  Dump(Layout layout, List<Table> tables, List<Counter> counters) {
+    this.layout = layout;
+    this.tables = List.copyOf(tables);
+    this.counters = List.copyOf(counters);
+  }
+
+  /**
+   * Returns all tables, also empty ones, each after those that it refers to unless they form a
+   * cycle. A table that has not changed is the same object as in the previous dump.
+   */
+  public List<Table> tables() {
+    return tables;
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
+  List<Counter> counters() {
+    return counters;
+  }
+
+  /** Returns the same rows, with counters whose values are large and differ from all keys. */
+  public Dump withNewIds() {
+    long start = (largestKey() / NEW_IDS + 1) * NEW_IDS;
+    List<Counter> moved = new ArrayList<>();
+    for (Counter counter : counters) {
+      start += IDS_PER_COUNTER;
+      moved.add(counter.atLeast(start));
+    }
+    List<Table> all = new ArrayList<>();
+    for (Table table : tables) {
+      int at = counterColumn(table);
+      if (at < 0) {
+        all.add(table);
+        continue;
+      }
+      List<List<@Nullable String>> rows = new ArrayList<>();
+      for (List<@Nullable String> row : table.rows()) {
+        start += IDS_PER_COUNTER;
+        List<@Nullable String> copy = new ArrayList<>(row);
+        if (count(row.get(at)) > 0 && count(row.get(at)) < start) {
+          copy.set(at, Long.toString(start));
+        }
+        rows.add(copy);
+      }
+      all.add(new Table(table.name(), table.columns(), rows));
+    }
+    return new Dump(layout, all, moved);
+  }
+
+  /** Returns a dump without rows, except for the history of migrations and for counters. */
+  public Dump emptied() {
+    List<Table> all = new ArrayList<>();
+    for (Table table : tables) {
+      boolean kept = Disposable.isMigrationHistory(table.name()) || counterColumn(table) >= 0;
+      all.add(kept ? table : new Table(table.name(), table.columns(), List.of()));
+    }
+    return new Dump(layout, all, counters);
+  }
+
+  private static int counterColumn(Table table) {
+    List<String> names = table.columns().stream().map(Column::name).toList();
+    return names.size() <= 2 ? names.indexOf(HIBERNATE_COUNTER) : -1;
+  }
+
+  private long largestKey() {
+    long largest = 0;
+    for (Table table : tables) {
+      for (int at = 0; at < table.columns().size(); at++) {
+        Column column = table.columns().get(at);
+        if (column.key() && column.kind() == Kind.NUMBER) {
+          for (List<@Nullable String> row : table.rows()) {
+            largest = Math.max(largest, count(row.get(at)));
+          }
+        }
+      }
+    }
+    return largest;
+  }
+
+  private static long count(@Nullable String value) {
+    String text = Objects.requireNonNullElse(value, "");
+    return COUNTED_KEY.matcher(text).matches() ? Long.parseLong(text) : 0;
+  }
+
   /**
    * Returns SQL statements that replace the rows of a database with these, for the set-up of a
    * test. They must run in this order, on one connection. They leave the history of migrations
-   * alone, and move the sequences past the loaded keys.
+   * alone, and move the counters as {@link #withNewIds} does. Triggers fire as usual.
    */
   public List<String> statements() {
-    return List.of();
+    Dump loaded = withNewIds();
+    List<String> names = new ArrayList<>();
+    List<String> inserts = new ArrayList<>();
+    for (int at = 0; at < tables.size(); at++) {
+      Layout.Table table = layout.tables().get(at);
+      if (!Disposable.isMigrationHistory(table.name())) {
+        names.add(table.sql());
+        inserts.addAll(RowText.inserts(layout.product(), table, loaded.tables.get(at).rows()));
+      }
+    }
+    List<String> all = new ArrayList<>();
+    if (layout.product() != Product.POSTGRESQL) {
+      String checks =
+          layout.product() == Product.H2
+              ? "set referential_integrity "
+              : "set foreign_key_checks = ";
+      all.add(checks + false);
+      names.reversed().forEach(name -> all.add("delete from " + name));
+      all.addAll(inserts);
+      all.add(checks + true);
+    } else if (!names.isEmpty()) {
+      all.add(names.stream().collect(Collectors.joining(", ", "truncate ", "")));
+      boolean together = layout.hasCycle() && !inserts.isEmpty();
+      all.addAll(together ? List.of(PostgresData.together(inserts)) : inserts);
+    }
+    loaded.counters.forEach(counter -> all.add(counter.statement()));
+    return all;
   }
 }

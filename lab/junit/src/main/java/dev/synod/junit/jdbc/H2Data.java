@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -162,14 +163,13 @@ final class H2Data {
         changed.add(table);
       }
     }
-    Object checked = Reflection.get(database, "getReferentialIntegrity");
-    Reflection.call(database, "setReferentialIntegrity", false);
-    try {
-      for (Table table : changed) {
-        restore(table);
-      }
-    } finally {
-      Reflection.call(database, "setReferentialIntegrity", checked);
+    for (Table table : changed) {
+      refill(
+          table.table,
+          List.of(
+              "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT * FROM %s"
+                  .formatted(table.name, table.columns, table.copy)));
+      table.version = table.currentVersion();
     }
     // An identity column has a sequence too. Some modes advance it when a row is inserted.
     for (Sequence saved : sequences) {
@@ -185,22 +185,34 @@ final class H2Data {
     }
   }
 
-  private void restore(Table table) throws SQLException {
-    Object triggers = Reflection.read(table.table, "triggers");
-    // A stored row may violate a constraint that was added with NOCHECK.
-    Object constraints = Reflection.read(table.table, "constraints");
-    Reflection.write(table.table, "triggers", null);
-    Reflection.write(table.table, "constraints", null);
-    try {
-      control.execute("TRUNCATE TABLE " + table.name);
-      control.execute(
-          "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT * FROM %s"
-              .formatted(table.name, table.columns, table.copy));
-    } finally {
-      Reflection.write(table.table, "triggers", triggers);
-      Reflection.write(table.table, "constraints", constraints);
+  /** Replaces the rows of tables outside a simulation, given the inserts by their quoted names. */
+  void load(Map<String, List<String>> inserts) throws SQLException {
+    for (Object table : objects("getAllTablesAndViews", session)) {
+      List<String> own = inserts.get(name(table));
+      if (own != null) {
+        refill(table, own);
+      }
     }
-    table.version = table.currentVersion();
+  }
+
+  private void refill(Object table, List<String> inserts) throws SQLException {
+    Object checked = Reflection.get(database, "getReferentialIntegrity");
+    Object triggers = Reflection.read(table, "triggers");
+    // A stored row may violate a constraint that was added with NOCHECK.
+    Object constraints = Reflection.read(table, "constraints");
+    Reflection.call(database, "setReferentialIntegrity", false);
+    Reflection.write(table, "triggers", null);
+    Reflection.write(table, "constraints", null);
+    try {
+      control.execute("TRUNCATE TABLE " + name(table));
+      for (String insert : inserts) {
+        control.execute(insert);
+      }
+    } finally {
+      Reflection.write(table, "triggers", triggers);
+      Reflection.write(table, "constraints", constraints);
+      Reflection.call(database, "setReferentialIntegrity", checked);
+    }
   }
 
   void dropCopies() throws SQLException {

@@ -179,6 +179,10 @@ final class PostgresClone implements Clone {
 
   /** The server would wait five seconds for other sessions, and admit no new ones meanwhile. */
   private boolean copyFiles(Control from, DataSource source, int polls) throws SQLException {
+    if (Disposable.isContainer(source)) {
+      // Closing the connections of the pool would stop the server.
+      return false;
+    }
     Session.Action refill = Hikari.stopFilling(source);
     try {
       if (!becomesUnused(from, source, polls)) {

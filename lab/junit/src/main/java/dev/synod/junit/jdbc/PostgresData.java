@@ -3,6 +3,7 @@ package dev.synod.junit.jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -134,6 +135,14 @@ final class PostgresData {
   void check() throws SQLException {
     checkOtherWriters(List.of());
     began = control.value("select clock_timestamp()::text");
+    readTables();
+    policies.withAllRows(() -> {
+      control.checkSize(tables.stream().map(Table::scope).toList());
+      mark();
+    });
+  }
+
+  private void readTables() throws SQLException {
     for (List<String> row : control.rows(TABLES)) {
       if (!row.get(4).isEmpty()) {
         tables.add(
@@ -141,10 +150,6 @@ final class PostgresData {
       }
     }
     policies = PostgresPolicies.of(control);
-    policies.withAllRows(() -> {
-      control.checkSize(tables.stream().map(Table::scope).toList());
-      mark();
-    });
   }
 
   private void mark() throws SQLException {
@@ -233,25 +238,53 @@ final class PostgresData {
 
   private void restore(Set<String> oids) throws SQLException {
     List<Table> chosen = tables.stream().filter(table -> oids.contains(table.oid())).toList();
-    StringBuilder script = new StringBuilder(sequenceReset);
-    if (!chosen.isEmpty()) {
-      List<List<String>> off = triggers.stream().filter(row -> oids.contains(row.get(0))).toList();
-      script.append(policies.lift());
-      off.forEach(row -> script.append(row.get(1)));
-      script.append("truncate ");
-      script.append(chosen.stream().map(Table::scope).collect(Collectors.joining(", ")));
-      script.append("; with ");
-      script.append(chosen.stream().map(PostgresData::fill).collect(Collectors.joining(", ")));
-      script.append(" select 1; set constraints all immediate;");
-      off.forEach(row -> script.append(row.get(2)));
-      script.append(policies.restore());
-    }
+    String script =
+        sequenceReset + refill(chosen, chosen.stream().map(PostgresData::fill).toList());
     if (!script.isEmpty()) {
-      inTransaction(control, () -> control.execute(script.toString()));
+      inTransaction(control, () -> control.execute(script));
     }
     if (!chosen.isEmpty()) {
       versions = readVersions();
     }
+  }
+
+  /** Returns the script that empties tables and runs inserts, to which no trigger applies. */
+  private String refill(List<Table> chosen, List<String> inserts) {
+    if (chosen.isEmpty()) {
+      return "";
+    }
+    Set<String> oids = chosen.stream().map(Table::oid).collect(Collectors.toSet());
+    List<List<String>> off = triggers.stream().filter(row -> oids.contains(row.get(0))).toList();
+    StringBuilder script = new StringBuilder(policies.lift());
+    off.forEach(row -> script.append(row.get(1)));
+    script.append("truncate ");
+    script.append(chosen.stream().map(Table::scope).collect(Collectors.joining(", ")));
+    script.append("; ").append(inserts.isEmpty() ? "" : together(inserts) + ";");
+    script.append("set constraints all immediate;");
+    off.forEach(row -> script.append(row.get(2)));
+    return script.append(policies.restore()).toString();
+  }
+
+  /** Returns one statement for several inserts, so that their foreign keys may form cycles. */
+  static String together(List<String> inserts) {
+    return IntStream.range(0, inserts.size())
+        .mapToObj(at -> "synod_" + at + " as (" + inserts.get(at) + ")")
+        .collect(Collectors.joining(",\n", "with ", "\nselect 1"));
+  }
+
+  /**
+   * Replaces the rows of tables, outside a simulation.
+   *
+   * @param inserts by the names of the tables, which include those that refer to any of them
+   */
+  void load(Map<String, List<String>> inserts) throws SQLException {
+    readTables();
+    triggers = control.rows(TRIGGERS);
+    String script =
+        refill(
+            tables.stream().filter(table -> inserts.containsKey(table.name())).toList(),
+            inserts.values().stream().flatMap(List::stream).toList());
+    inTransaction(control, () -> control.execute(script));
   }
 
   private List<String> readVersions() throws SQLException {
@@ -261,7 +294,7 @@ final class PostgresData {
   }
 
   private static String fill(Table table) {
-    return "t%1$s as (insert into %2$s (%3$s) overriding system value table synod_copy_%1$s)"
+    return "insert into %2$s (%3$s) overriding system value table synod_copy_%1$s"
         .formatted(table.oid(), table.name(), table.columns());
   }
 }

@@ -139,7 +139,9 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
 
   private Connection clocked(Connection connection) throws SQLException {
     Sandbox current = sandbox.get();
-    return current == null ? connection : current.clocked(target, connection);
+    return current == null
+        ? connection
+        : Journal.watch(current, target, current.clocked(target, connection));
   }
 
   private Connection guarded(Connection real, DataSource origin) {

@@ -4,13 +4,15 @@ import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.hook.InstanceHook;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.SmartContextLoader;
@@ -30,7 +32,8 @@ final class Application {
   private final List<Class<?>> remoteTypes;
   private final OwnCode own;
   private final List<InstanceHook> hooks;
-  private final List<InstanceContext> instances = new ArrayList<>();
+  private final @Nullable HuntedContext hunt;
+  private final List<InstanceContext> instances = new CopyOnWriteArrayList<>();
   private volatile @Nullable RunThreads run;
   private volatile @Nullable Sandbox sandbox;
 
@@ -42,29 +45,54 @@ final class Application {
 
   private volatile @Nullable Thread closer;
 
-  private Application(MergedContextConfiguration configuration, List<Class<?>> remoteTypes) {
+  private Application(
+      MergedContextConfiguration configuration, List<Class<?>> remoteTypes, boolean hunted) {
     this.configuration = configuration;
     this.remoteTypes = remoteTypes;
     this.own = new OwnCode(configuration.getTestClass(), List.of());
+    this.hunt = hunted ? new HuntedContext(this) : null;
     this.hooks = InstanceHooks.of(remoteTypes);
   }
 
-  /** Makes a context that is about to be refreshed an instance of an application. */
+  /**
+   * Makes a context that is about to be refreshed an instance of an application.
+   *
+   * @param hunted whether its tests are ordinary ones, which a hunt records
+   */
   static void prepare(
       ConfigurableApplicationContext context,
       MergedContextConfiguration configuration,
-      List<Class<?>> remoteTypes) {
+      List<Class<?>> remoteTypes,
+      boolean hunted) {
     Application application = STARTING.get();
     if (application == null) {
-      application = new Application(configuration, remoteTypes);
+      application = new Application(configuration, remoteTypes, hunted);
     } else {
       keepSchemaAndPorts(context);
     }
     context.getBeanFactory().registerSingleton(BEAN, application);
     InstanceContext instance = new InstanceContext(application, context);
-    application.instances.add(instance);
-    instance.install();
-    application.hooks.forEach(hook -> hook.install(context));
+    application.add(instance);
+  }
+
+  private void add(InstanceContext instance) {
+    instances.add(instance);
+    Runnable install =
+        () -> {
+          instance.install();
+          hooks.forEach(hook -> hook.install(instance.context()));
+        };
+    if (hunt == null || instance.number() > 1) {
+      install.run();
+      return;
+    }
+    instance
+        .context()
+        .addBeanFactoryPostProcessor(definitions -> {
+          if (hunt.admits(definitions)) {
+            install.run();
+          }
+        });
   }
 
   private static void keepSchemaAndPorts(ConfigurableApplicationContext context) {
@@ -90,6 +118,10 @@ final class Application {
     context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(BEAN, values));
   }
 
+  static Optional<Application> find(ApplicationContext context) {
+    return context.containsBean(BEAN) ? Optional.of(of(context)) : Optional.empty();
+  }
+
   static Application of(ApplicationContext context) {
     if (!context.containsBean(BEAN)) {
       throw new IllegalStateException(
@@ -97,6 +129,22 @@ final class Application {
               + " default context customizers, use MergeMode.MERGE_WITH_DEFAULTS.");
     }
     return context.getBean(BEAN, Application.class);
+  }
+
+  /** Returns its part in a hunt, unless it belongs to simulated tests. */
+  Optional<HuntedContext> hunt() {
+    return Optional.ofNullable(hunt);
+  }
+
+  /** Tells a sandbox the user of the migrations, who may own the tables. */
+  void nameMigrator(Sandbox sandbox) {
+    Environment properties = instances.getFirst().context().getEnvironment();
+    for (String tool : List.of("spring.liquibase.", "spring.flyway.")) {
+      String user = properties.getProperty(tool + "user", "");
+      if (!user.isEmpty()) {
+        sandbox.migratesAs(new Sandbox.User(user, properties.getProperty(tool + "password")));
+      }
+    }
   }
 
   /** Starts instances until there are this many. */

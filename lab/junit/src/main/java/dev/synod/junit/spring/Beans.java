@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
@@ -62,6 +63,10 @@ final class Beans {
 
   /** Otherwise the first seed would create them, and so differ from all others. */
   void createLazyBeans() {
+    createLazyBeans(type -> application.owns(type) || CacheManager.class.isAssignableFrom(type));
+  }
+
+  void createLazyBeans(Predicate<Class<?>> selected) {
     for (String name : factory.getBeanDefinitionNames()) {
       BeanDefinition definition = factory.getBeanDefinition(name);
       if (definition.isSingleton()
@@ -69,8 +74,7 @@ final class Beans {
           && !factory.containsSingleton(name)) {
         try {
           Class<?> type = factory.getType(name, false);
-          if (type != null
-              && (application.owns(type) || CacheManager.class.isAssignableFrom(type))) {
+          if (type != null && selected.test(type)) {
             factory.getBean(name);
           }
         } catch (BeansException unusable) {

@@ -5,6 +5,7 @@ import dev.synod.junit.spring.workers.Workers;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
@@ -12,6 +13,8 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -26,6 +29,9 @@ import org.springframework.scheduling.TaskScheduler;
 final class InstanceContext
     implements InstantiationAwareBeanPostProcessor, ApplicationListener<ApplicationEvent>, Ordered {
 
+  private static final String BOOT_LOADER =
+      "org.springframework.boot.test.context.SpringBootContextLoader";
+
   private final Application application;
   private final ConfigurableApplicationContext context;
   private final int number;
@@ -35,6 +41,10 @@ final class InstanceContext
   private final Startup startup;
   private final StarterBeans starter;
   private final Workers workers;
+
+  /** Null unless this is the instance whose ordinary tests a hunt records. */
+  private final @Nullable HuntedContext hunt;
+
   private boolean connected;
 
   @SuppressWarnings("NullAway") // The data sources call back only after the construction.
@@ -43,9 +53,10 @@ final class InstanceContext
     this.application = application;
     this.context = context;
     this.number = earlier.size() + 1;
+    this.hunt = number == 1 ? application.hunt().orElse(null) : null;
     this.beans = new Beans(application, context.getBeanFactory());
     this.workers = new Workers(application::owns, beans::has, beans::singletons);
-    this.jobs = new Jobs(context.getBeanFactory(), workers);
+    this.jobs = new Jobs(context.getBeanFactory(), workers, hunt == null ? null : new RealJobs());
     this.starter = new StarterBeans(context);
     this.startup = new Startup(application, context, beans, workers);
     this.dataSources =
@@ -61,6 +72,9 @@ final class InstanceContext
     context.addApplicationListener(this);
     workers.watch();
     if (factory instanceof DefaultSingletonBeanRegistry registry) {
+      if (hunt != null) {
+        registry.registerDisposableBean(HuntedContext.class.getName(), hunt::closed);
+      }
       // It is destroyed last, and also if the startup fails, which no event announces.
       registry.registerDisposableBean(Workers.class.getName(), workers::close);
     }
@@ -98,6 +112,9 @@ final class InstanceContext
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (hunt != null && name.endsWith(AutowireCapableBeanFactory.ORIGINAL_INSTANCE_SUFFIX)) {
+      hunt.injects(bean);
+    }
     beans.created(name, bean);
     startup.initializing(name, bean);
     return bean;
@@ -133,8 +150,40 @@ final class InstanceContext
         && !own.getApplicationContext().equals(context)) {
       return;
     }
+    if (hunt != null) {
+      observeInHunt(hunt, event);
+    } else {
+      observe(event, beans::createLazyBeans);
+    }
+  }
+
+  private void observeInHunt(HuntedContext hunt, ApplicationEvent event) {
+    if (event instanceof ContextClosedEvent) {
+      try {
+        hunt.closes();
+      } finally {
+        observe(event, () -> {});
+      }
+      return;
+    }
+    hunt.tolerate(() -> observe(event, () -> beans.createLazyBeans(HuntedContext::createsSchema)));
+    if (endsStartup(event)) {
+      hunt.resume();
+    }
+  }
+
+  /** Spring Boot announces that it accepts traffic after its runners and all other events. */
+  private boolean endsStartup(ApplicationEvent event) {
+    return Reflection.is(application.configuration().getContextLoader().getClass(), BOOT_LOADER)
+        ? event instanceof AvailabilityChangeEvent<?> change
+            && change.getState() == ReadinessState.ACCEPTING_TRAFFIC
+            && change.getSource().equals(context)
+        : event instanceof ContextRefreshedEvent;
+  }
+
+  private void observe(ApplicationEvent event, Runnable createLazyBeans) {
     if (event instanceof ContextRefreshedEvent) {
-      beans.createLazyBeans();
+      createLazyBeans.run();
       jobs.refreshed();
     } else if (event instanceof ContextClosedEvent) {
       workers.beginClose();

@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A scheduled job as the application sees it. It may outlive runs, so each has its own state. */
@@ -36,6 +38,9 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
   private final Job job;
   private final Pool pool;
   private final Progress outsideRuns = new Progress();
+  private final AtomicReference<@Nullable Supplier<@Nullable ScheduledFuture<?>>> realStart =
+      new AtomicReference<>();
+  private volatile @Nullable ScheduledFuture<?> real;
   private boolean hasRun;
 
   JobFuture(Job job, Pool pool) {
@@ -58,9 +63,27 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
         : threads.resources().attached(this, Progress.class, Progress::new);
   }
 
-  /** Whether a real thread has cancelled the job, which then runs in no simulation. */
+  /** Whether the job has been cancelled or has ended really, and so runs in no simulation. */
   boolean isCancelledForGood() {
-    return outsideRuns.cancelled;
+    ScheduledFuture<?> started = real;
+    return outsideRuns.cancelled || (started != null && started.isDone() && !job.repeats());
+  }
+
+  /** Names the way to a real scheduler, whose future is then the one that real threads see. */
+  void runsReally(Supplier<@Nullable ScheduledFuture<?>> start) {
+    realStart.set(start);
+  }
+
+  /** Passes the job to that scheduler, unless that has been done. */
+  void startReally() {
+    Supplier<@Nullable ScheduledFuture<?>> start = realStart.getAndSet(null);
+    if (start != null && !outsideRuns.cancelled) {
+      real = start.get();
+    }
+  }
+
+  private @Nullable ScheduledFuture<?> callersReal() {
+    return RunThreads.current() == null ? real : null;
   }
 
   void runs() {
@@ -82,6 +105,10 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
     }
     Progress progress = progress();
     progress.cancelled = true;
+    ScheduledFuture<?> started = callersReal();
+    if (started != null) {
+      return started.cancel(mayInterruptIfRunning);
+    }
     RunThreads threads = RunThreads.current();
     if (threads != null) {
       threads.wake(progress.waiters);
@@ -96,7 +123,8 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
 
   @Override
   public boolean isDone() {
-    return progress().cancelled || progress().ended;
+    ScheduledFuture<?> started = callersReal();
+    return started != null ? started.isDone() : progress().cancelled || progress().ended;
   }
 
   @Override
@@ -117,8 +145,7 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
   private boolean await(long nanos) throws InterruptedException, ExecutionException {
     RunThreads threads = RunThreads.current();
     if (threads == null) {
-      throw new IllegalStateException(
-          "in a @Simulated test, scheduled tasks run only within the simulation");
+      return awaitReally(nanos);
     }
     Progress progress = progress();
     threads.await(
@@ -132,8 +159,27 @@ final class JobFuture implements ScheduledFuture<@Nullable Object> {
     return progress.ended;
   }
 
+  private boolean awaitReally(long nanos) throws InterruptedException, ExecutionException {
+    startReally();
+    ScheduledFuture<?> started = real;
+    if (started == null) {
+      throw new IllegalStateException(
+          "in a @Simulated test, scheduled tasks run only within the simulation");
+    }
+    try {
+      started.get(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (TimeoutException late) {
+      return false;
+    }
+  }
+
   @Override
   public long getDelay(TimeUnit unit) {
+    ScheduledFuture<?> started = callersReal();
+    if (started != null) {
+      return started.getDelay(unit);
+    }
     RunThreads threads = RunThreads.current();
     long nanos = threads == null ? 0 : progress().dueNanos - threads.now();
     return unit.convert(nanos, TimeUnit.NANOSECONDS);

@@ -22,6 +22,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -30,7 +31,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * The scheduled tasks of an instance. None of them reaches a real scheduler: those that real
- * threads schedule are kept for each run, and those of simulated threads belong to their run.
+ * threads schedule are kept for each run, and those of simulated threads belong to their run. Only
+ * in a hunt do the former also run really, for the ordinary tests.
  */
 final class Jobs {
 
@@ -49,10 +51,16 @@ final class Jobs {
   private final ConfigurableListableBeanFactory beans;
   private final Workers workers;
   private final List<Kept> kept = new CopyOnWriteArrayList<>();
+  private final @Nullable RealJobs real;
+
+  /** Set while a job goes to a real scheduler, which may pass it on to a controlled bean. */
+  private final ThreadLocal<Boolean> passesOn = ThreadLocal.withInitial(() -> false);
+
   private volatile Period phase = Period.CONFIGURATION;
   private volatile @Nullable Instant reading;
 
-  Jobs(ConfigurableListableBeanFactory beans, Workers workers) {
+  Jobs(ConfigurableListableBeanFactory beans, Workers workers, @Nullable RealJobs real) {
+    this.real = real;
     this.workers = workers;
     this.beans = beans;
   }
@@ -65,13 +73,15 @@ final class Jobs {
 
   private void configure(ScheduledTaskRegistrar registrar) {
     TaskScheduler configured = registrar.getScheduler();
-    JobFuture.Pool pool = poolOf(configured != null ? configured : defaultScheduler());
+    Object usual = configured != null ? configured : defaultScheduler();
+    JobFuture.Pool pool = poolOf(usual);
+    Object target = usual == null && real != null ? ownScheduler() : usual;
     MethodInterceptor scheduler =
         call ->
             switch (call.getMethod().getName()) {
               case "getClock" -> ((InstantSource) this::readClock).withZone(ZoneId.systemDefault());
               case "toString" -> Jobs.class.getName();
-              default -> schedule(call.getMethod(), call.getArguments(), pool, false);
+              default -> schedule(call.getMethod(), call.getArguments(), pool, false, target);
             };
     registrar.setTaskScheduler(ProxyFactory.getProxy(TaskScheduler.class, scheduler));
   }
@@ -121,25 +131,70 @@ final class Jobs {
         call ->
             call.getMethod().getName().startsWith("schedule")
                     && call.getMethod().getReturnType() == ScheduledFuture.class
-                ? schedule(call.getMethod(), call.getArguments(), pool, true)
+                    && !passesOn.get()
+                ? schedule(call.getMethod(), call.getArguments(), pool, true, scheduler)
                 : call.proceed());
   }
 
   private JobFuture schedule(
-      Method method, @Nullable Object[] arguments, JobFuture.Pool pool, boolean ofBean) {
+      Method method,
+      @Nullable Object[] arguments,
+      JobFuture.Pool pool,
+      boolean ofBean,
+      @Nullable Object scheduler) {
     Period period = ofBean ? phase : Period.CONFIGURATION;
     RunThreads threads = RunThreads.current();
     if (threads == null) {
       Instant now = Objects.requireNonNullElseGet(ofBean ? null : reading, Instant::now);
       reading = null;
       JobFuture job = new JobFuture(Job.of(method, arguments, now), pool);
-      kept.add(new Kept(job, period, ofBean ? workers.origin() : null));
+      // What one ordinary test schedules does not belong in the trials of another.
+      if (real == null || period != Period.SET_UP) {
+        kept.add(new Kept(job, period, ofBean ? workers.origin() : null));
+      }
+      if (real != null && scheduler != null) {
+        @Nullable Object[] gated = arguments.clone();
+        gated[0] = real.gated(job.job());
+        job.runsReally(() -> passOn(scheduler, method, gated));
+        real.add(job);
+      }
       return job;
     }
     Instant now = threads.instant();
     JobFuture job = new JobFuture(Job.of(method, arguments, now), pool);
     timers(threads).start(job);
     return job;
+  }
+
+  private @Nullable ScheduledFuture<?> passOn(
+      Object scheduler, Method method, @Nullable Object[] arguments) {
+    passesOn.set(true);
+    try {
+      ReflectionUtils.makeAccessible(method);
+      // A trigger that is never due has no future.
+      return ReflectionUtils.invokeMethod(method, scheduler, arguments)
+              instanceof ScheduledFuture<?> future
+          ? future
+          : null;
+    } finally {
+      passesOn.remove();
+    }
+  }
+
+  /** Before Spring 6.1, the registrar creates a scheduler if the application has none. */
+  private TaskScheduler ownScheduler() {
+    ThreadPoolTaskScheduler own = new ThreadPoolTaskScheduler();
+    own.setDaemon(true);
+    own.initialize();
+    if (beans instanceof DefaultSingletonBeanRegistry registry) {
+      registry.registerDisposableBean(RealJobs.class.getName(), own);
+    }
+    return own;
+  }
+
+  /** Returns the real side of the jobs, which exists only in a hunt. */
+  Optional<RealJobs> real() {
+    return Optional.ofNullable(real);
   }
 
   private Timers timers(RunThreads threads) {

@@ -1,5 +1,7 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.spring.remote.Fields;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,26 @@ final class Mocks {
     return details(object)
         .map(mock ->
             Reflection.get(Reflection.get(mock, "getMockHandler"), "getInvocationContainer"));
+  }
+
+  /**
+   * Gives a mock the stubs of an earlier moment. A reset replaces the object that holds them.
+   *
+   * @param earlier what {@link #stubsAndInvocations} returned then
+   */
+  @SuppressWarnings("ReferenceEquality") // Without a reset, it is the very same list.
+  static void restoreStubs(Object mock, Object earlier) {
+    List<Object> stubs = stubsIn(stubsAndInvocations(mock).orElseThrow());
+    List<Object> wanted = stubsIn(earlier);
+    if (stubs != wanted) {
+      stubs.clear();
+      stubs.addAll(wanted);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // Only elements of such a list are added.
+  private static List<Object> stubsIn(Object container) {
+    return Fields.require(container, "stubbed", List.class);
   }
 
   private static Optional<Object> details(Object object) {

@@ -1,6 +1,9 @@
 package dev.synod.junit.spring;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.TooManyRows;
+import java.sql.SQLException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +24,31 @@ public record Obstacle(Kind kind, String reason) {
     TOO_MANY_ROWS,
     /** A bean cannot be put under the control of a simulation. */
     BEANS,
-    /** The context has been closed. */
+    /** The context has not started, has been closed, or is busy with a trial. */
     CLOSED,
     /** The second instance does not start. */
     SECOND_INSTANCE,
     /** The instances would share a static field or lock, which real ones do not. */
     STATIC_STATE
+  }
+
+  /** Takes the reason from an error of Synod's own. */
+  static Obstacle of(Kind kind, Throwable failure) {
+    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    return new Obstacle(kind, message.lines().findFirst().orElse(""));
+  }
+
+  /** Only Synod's own errors lack an SQL state. Those of a server may quote the values of a row. */
+  static Obstacle of(SQLException failure) {
+    if (failure.getSQLState() == null) {
+      return of(failure instanceof TooManyRows ? Kind.TOO_MANY_ROWS : Kind.DATABASE, failure);
+    }
+    String reason = "The rows of the test could not be read or loaded (SQL state %s).";
+    return new Obstacle(Kind.DATABASE, reason.formatted(failure.getSQLState()));
+  }
+
+  Met met(@Nullable Throwable cause) {
+    return new Met(kind, reason, cause);
   }
 
   /** Ends an operation that has met an obstacle. */
@@ -35,7 +57,7 @@ public record Obstacle(Kind kind, String reason) {
 
     private final Kind kind;
 
-    Met(Kind kind, String reason, @Nullable Throwable cause) {
+    private Met(Kind kind, String reason, @Nullable Throwable cause) {
       super(reason, cause);
       this.kind = kind;
     }

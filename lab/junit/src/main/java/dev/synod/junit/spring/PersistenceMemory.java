@@ -43,7 +43,7 @@ final class PersistenceMemory {
     }
   }
 
-  private static Collection<?> beansOf(ListableBeanFactory beans, String type) {
+  static Collection<?> beansOf(ListableBeanFactory beans, String type) {
     return Reflection.type(type)
         .<Collection<?>>map(found -> beans.getBeansOfType(found, false, true).values())
         .orElse(List.of());

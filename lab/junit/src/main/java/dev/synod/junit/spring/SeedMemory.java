@@ -26,6 +26,23 @@ final class SeedMemory {
           + " be wrong. Test with one instance or, if this does not affect the test, name it in"
           + " @Simulated(ignoring)";
 
+  /** Ends a simulation whose instances would share a static field or lock. */
+  static final class SharedStatic extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    private final String finding;
+
+    private SharedStatic(String finding) {
+      super(finding + SHARED_STATICS);
+      this.finding = finding;
+    }
+
+    /** Names the member and what it does, without advice. */
+    String finding() {
+      return finding;
+    }
+  }
+
   private final Application application;
   private final List<InstanceContext> instances;
   private final List<String> ignored;
@@ -115,7 +132,7 @@ final class SeedMemory {
 
   private void refuse(String member, String problem) {
     if (!isIgnored(member)) {
-      throw new IllegalStateException(member + problem + SHARED_STATICS);
+      throw new SharedStatic(member + problem);
     }
   }
 

@@ -20,6 +20,9 @@ import org.springframework.util.ReflectionUtils;
  */
 record Settings(List<Simulated> annotations) {
 
+  /** The settings of a hunt, whose tests have no annotations. */
+  static final Settings NONE = new Settings(List.of());
+
   private static final int DEFAULT_SEEDS = 1000;
   private static final int MOST_INSTANCES = 5;
   private static final String NOW = "now";

@@ -1,10 +1,18 @@
 package dev.synod.junit.spring;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.Dump;
+import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.spring.Obstacle.Kind;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /** The application of ordinary tests, as a hunt uses it. There is one for each context. */
@@ -14,7 +22,16 @@ public final class SimulatedApplication {
   /** The system property that turns a test run into a hunt, and names its result directory. */
   public static final String PROPERTY = "synod.hunt";
 
-  private SimulatedApplication() {}
+  private static final String SPRING_BOOT = "org.springframework.boot.SpringApplication";
+
+  private final HuntedContext hunt;
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile boolean staged;
+  private StateMemory.@Nullable Roots roots;
+
+  SimulatedApplication(HuntedContext hunt) {
+    this.hunt = hunt;
+  }
 
   /** Whether the tests of this JVM run for a hunt. */
   public static boolean isHunting() {
@@ -22,21 +39,26 @@ public final class SimulatedApplication {
   }
 
   /**
-   * Whether a test class takes part in a hunt. One with {@link Simulated} tests does not, and runs
-   * as usual.
+   * Whether a test class takes part in a hunt. One with {@link Simulated} tests does not: those are
+   * skipped, and its other tests run as usual.
    */
   public static boolean takesPart(Class<?> testClass) {
-    return isHunting() && Settings.anywhereIn(testClass).isEmpty();
+    return isHunting()
+        && Reflection.type(SPRING_BOOT).isPresent()
+        && Settings.anywhereIn(testClass).isEmpty();
   }
 
   /** Returns the application of a context whose test class {@link #takesPart}. */
   public static SimulatedApplication of(ApplicationContext context) {
-    return new SimulatedApplication();
+    return Application.find(context)
+        .flatMap(Application::hunt)
+        .orElseThrow(() -> new IllegalStateException("the context was not prepared for a hunt"))
+        .facade;
   }
 
   /** Says why nothing can be simulated in this context, whose tests still run. */
   public Optional<Obstacle> obstacle() {
-    return Optional.empty();
+    return hunt.obstacle();
   }
 
   /**
@@ -45,7 +67,34 @@ public final class SimulatedApplication {
    * @throws Obstacle.Met if that is not possible
    */
   public State capture() {
-    throw new UnsupportedOperationException();
+    if (staged) {
+      throw new Obstacle(Kind.CLOSED, "The context was busy with a trial.").met(null);
+    }
+    Journal journal = hunt.tests();
+    lock.lock();
+    try {
+      List<Dump> rows = journal.dump(hunt.sources(), TestTransaction::flush);
+      StateMemory memory = memory();
+      return new State(hunt, Instant.now(), rows, memory, ThreadContext.capture().withoutUser());
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    } catch (RuntimeException failure) {
+      throw Obstacle.of(Kind.BEANS, failure).met(failure);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean isStaged() {
+    return staged;
+  }
+
+  private StateMemory memory() {
+    InstanceContext first = hunt.first();
+    if (roots == null || !roots.isCurrent(first)) {
+      roots = StateMemory.Roots.of(first);
+    }
+    return StateMemory.of(first, roots);
   }
 
   /**
@@ -54,28 +103,50 @@ public final class SimulatedApplication {
    * @throws Obstacle.Met if there is none
    */
   public Schema schema() {
-    throw new UnsupportedOperationException();
+    try {
+      String engine = hunt.tests().engine(hunt.sources().getFirst());
+      return Schemas.of(hunt.first().context(), engine);
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    }
   }
 
   /**
    * Passes each statement of a real thread to a listener, in that thread and before it executes.
    * The statements of {@link #capture} are left out, including those of its flush.
    */
-  public void observeStatements(Consumer<ObservedStatement> listener) {}
+  public void observeStatements(Consumer<ObservedStatement> listener) {
+    hunt.listeners.add(listener);
+  }
 
   /**
    * Runs an action when the context is about to close, as for {@code @DirtiesContext}, while its
    * states can still be staged. It does not run when the JVM exits.
    */
-  public void beforeClose(Runnable action) {}
+  public void beforeClose(Runnable action) {
+    hunt.beforeClose.add(action);
+  }
 
   /**
    * Puts the application into a state, on a clone of its databases, for the duration of some work.
-   * No test may be running meanwhile.
+   * No test may be running meanwhile. The real threads of jobs and workers rest until the next test
+   * begins.
    *
    * @throws Obstacle.Met if the state cannot be restored
    */
   public <T> T with(State state, Function<Stage, T> work) {
-    throw new UnsupportedOperationException();
+    if (!state.owner().equals(hunt)) {
+      throw new IllegalArgumentException("the state belongs to another context");
+    }
+    if (staged) {
+      throw new IllegalStateException("the application is in another state already");
+    }
+    hunt.tests();
+    staged = true;
+    try {
+      return Stage.with(state, work);
+    } finally {
+      staged = false;
+    }
   }
 }

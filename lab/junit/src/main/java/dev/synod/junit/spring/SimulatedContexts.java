@@ -8,24 +8,30 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** Prepares the contexts of {@link Simulated} tests. Spring finds it in spring.factories. */
+/**
+ * Prepares the contexts of {@link Simulated} tests and of a hunt. Spring finds it in
+ * spring.factories.
+ */
 final class SimulatedContexts implements ContextCustomizerFactory {
 
   /** Spring shares a context between tests whose customizers are equal. */
-  private record Customizer(List<Class<?>> remote) implements ContextCustomizer {
+  private record Customizer(List<Class<?>> remote, boolean hunted) implements ContextCustomizer {
 
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-      Application.prepare(context, configuration, remote);
+      Application.prepare(context, configuration, remote, hunted);
     }
   }
 
   @Override
   public @Nullable ContextCustomizer createContextCustomizer(
       Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
+    if (SimulatedApplication.takesPart(testClass)) {
+      return new Customizer(List.of(), true);
+    }
     return Settings.anywhereIn(testClass).isEmpty()
         ? null
-        : new Customizer(Settings.remoteTypes(testClass));
+        : new Customizer(Settings.remoteTypes(testClass), false);
   }
 }

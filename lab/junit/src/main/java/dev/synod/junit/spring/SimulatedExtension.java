@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -21,12 +23,24 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /** Replaces the one call of a test method with a simulation that calls it for each seed. */
 final class SimulatedExtension
-    implements TestInstancePostProcessor,
+    implements ExecutionCondition,
+        TestInstancePostProcessor,
         BeforeAllCallback,
         BeforeEachCallback,
         AfterEachCallback,
         ParameterResolver,
         InvocationInterceptor {
+
+  /** A hunt has a budget, and these tests have their own invariants. */
+  @Override
+  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    boolean skipped =
+        SimulatedApplication.isHunting()
+            && context.getTestMethod().filter(SimulatedExtension::isSimulated).isPresent();
+    return skipped
+        ? ConditionEvaluationResult.disabled("A hunt does not run simulated tests")
+        : ConditionEvaluationResult.enabled(null);
+  }
 
   @Override
   public void beforeAll(ExtensionContext context) {

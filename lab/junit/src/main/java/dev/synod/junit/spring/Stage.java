@@ -4,6 +4,19 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.jdbc.Dump;
+import dev.synod.junit.jdbc.Journal;
+import dev.synod.junit.spring.Obstacle.Kind;
+import dev.synod.junit.time.StartTime;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanCreationException;
 
 /** An application that has been put into a {@link State}, from which each run starts. */
 @Internal
@@ -17,7 +30,75 @@ public final class Stage {
     void run(SimulatedRun run, Instances instances) throws Exception;
   }
 
-  Stage() {}
+  private static final String CONSTRAINT_VIOLATION = "23";
+
+  private final HuntedContext hunt;
+  private final Application application;
+  private final Journal journal;
+  private final State state;
+  private boolean left;
+
+  private Stage(HuntedContext hunt, State state) {
+    this.hunt = hunt;
+    this.application = hunt.application();
+    this.journal = hunt.trials();
+    this.state = state;
+  }
+
+  /** Does some work in a state, and then gives the application its rows and memory back. */
+  static <T> T with(State state, Function<Stage, T> work) {
+    HuntedContext hunt = state.owner();
+    InstanceContext first = hunt.first();
+    // Otherwise the first run would create them, and so differ from all others.
+    first.beans().createLazyBeans();
+    hunt.pause();
+    Stage stage = new Stage(hunt, state);
+    List<Dump> shared = stage.rowsOfTests();
+    StateMemory present = StateMemory.of(first, StateMemory.Roots.of(first));
+    hunt.application().use(stage.journal.sandbox());
+    try {
+      stage.enter();
+      return work.apply(stage);
+    } finally {
+      stage.left = true;
+      hunt.application().use(hunt.tests().sandbox());
+      hunt.application().forgetData();
+      present.restore();
+      stage.load(shared);
+      stage.journal.rest();
+    }
+  }
+
+  /** Returns the rows that the tests need back, if a database is disposable and has no clone. */
+  private List<Dump> rowsOfTests() {
+    try {
+      return journal.hasOnlyClones(hunt.sources())
+          ? List.of()
+          : hunt.tests().dump(hunt.sources(), () -> {});
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    }
+  }
+
+  private void enter() {
+    load(state.databases().stream().map(Dump::withNewIds).toList());
+    try {
+      application.forgetData();
+      state.memory().restore();
+      // The state has recorded the flags and permits of workers that were running.
+      hunt.first().workers().reset();
+    } catch (IllegalStateException failure) {
+      throw Obstacle.of(Kind.BEANS, failure).met(failure);
+    }
+  }
+
+  private void load(List<Dump> dumps) {
+    try {
+      journal.load(hunt.sources(), dumps);
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    }
+  }
 
   /**
    * Runs a simulation as a {@link Simulated} method does, and prints nothing.
@@ -29,6 +110,92 @@ public final class Stage {
    * @throws IllegalStateException if the code cannot be simulated
    */
   public PassReport simulate(String name, int instances, Simulation simulation, Body body) {
-    throw new UnsupportedOperationException();
+    if (instances < 1 || instances > 2) {
+      throw new IllegalArgumentException("instances: found " + instances + ", expected 1 or 2");
+    }
+    if (left) {
+      throw new IllegalStateException("the application has left this state");
+    }
+    if (instances == 2) {
+      requireSecondInstance();
+    }
+    application.beginTest();
+    Class<?> test = application.configuration().getTestClass();
+    Exploration exploration =
+        new Exploration(
+            application.instances().subList(0, instances),
+            Settings.NONE,
+            new Exploration.Subject(test, name, List.of(), List.of(), state.context(), body));
+    Instant start = state.time().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    PassReport passed;
+    try {
+      passed =
+          exploration.search(
+              simulation.with(
+                  new StartTime(start, StartTime.Origin.COMPUTED, true, "", List.of(), null)));
+    } catch (SeedMemory.SharedStatic shared) {
+      String reason = ". Two instances in one JVM would share it, but real ones do not.";
+      throw new Obstacle(Kind.STATIC_STATE, shared.finding() + reason).met(shared);
+    }
+    if (exploration.idleInstance().isPresent()) {
+      throw new IllegalStateException("the second instance executed no statement or remote call");
+    }
+    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
+    hunt.first().jobs().caveat().ifPresent(caveats::add);
+    return passed.withCaveats(caveats);
+  }
+
+  private void requireSecondInstance() {
+    if (application.instances().size() == 1 && hunt.obstacleOfSecondInstance().isEmpty()) {
+      try {
+        startSecondInstance();
+      } catch (IllegalStateException | LinkageError failure) {
+        hunt.refuseSecondInstance(new Obstacle(Kind.SECOND_INSTANCE, explain(failure)));
+      } finally {
+        // Its startup may have changed rows, mocks, fakes and static fields.
+        enter();
+      }
+    }
+    hunt.obstacleOfSecondInstance()
+        .ifPresent(found -> {
+          throw found.met(null);
+        });
+  }
+
+  private void startSecondInstance() {
+    try {
+      application.startInstances(2);
+    } catch (IllegalStateException failure) {
+      if (causes(failure).noneMatch(Stage::violatesConstraint)) {
+        throw failure;
+      }
+      // Many applications insert sample rows at each start, and expect empty tables.
+      load(state.databases().stream().map(Dump::emptied).toList());
+      application.startInstances(2);
+    }
+  }
+
+  private static boolean violatesConstraint(Throwable failure) {
+    return failure instanceof SQLException sql
+        && String.valueOf(sql.getSQLState()).startsWith(CONSTRAINT_VIOLATION);
+  }
+
+  /** The messages of the exceptions are left out, because they may quote rows or settings. */
+  private static String explain(Throwable failure) {
+    List<Throwable> causes = causes(failure).toList();
+    String place =
+        causes.reversed().stream()
+            .filter(BeanCreationException.class::isInstance)
+            .map(cause -> ((BeanCreationException) cause).getBeanName())
+            .filter(Objects::nonNull)
+            .findFirst()
+            .map(bean -> "the bean '" + bean + "'")
+            .orElse("its startup code");
+    return "A second instance does not start beside the first, because %s throws %s."
+        .formatted(place, causes.getLast().getClass().getSimpleName());
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(50);
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.patterns.task.TaskQueues;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +12,15 @@ import org.springframework.core.env.MapPropertySource;
 
 /**
  * The background work of Synod's own Spring Boot starter: saga recovery, leader elections and task
- * workers. It never starts on real threads, and an instance starts it in each run.
+ * workers. An instance starts it in each run. It starts on real threads only for the ordinary tests
+ * of a hunt.
  */
 final class StarterBeans {
 
   private static final String PACKAGE = "dev.synod.spring.";
   private static final String WORKERS = "synod.tasks.workers-enabled";
+
+  private static final Duration LONGEST_TASK = Duration.ofSeconds(20);
 
   private static final List<String> SIMULATED = List.of("saga.Recoveries", "election.Campaigns");
 
@@ -25,6 +29,7 @@ final class StarterBeans {
 
   private final ConfigurableApplicationContext context;
   private final List<Runnable> background = new ArrayList<>();
+  private final List<Runnable> stops = new ArrayList<>();
   private final boolean workers;
 
   StarterBeans(ConfigurableApplicationContext context) {
@@ -51,6 +56,7 @@ final class StarterBeans {
   Object defer(String name, Object bean) {
     if (bean instanceof TaskQueues queues && name.equals("synodTaskQueues") && workers) {
       background.add(queues::start);
+      stops.add(() -> stop(queues));
     }
     String type = bean.getClass().getName();
     if (!(bean instanceof SmartLifecycle lifecycle) || !type.startsWith(PACKAGE)) {
@@ -58,6 +64,7 @@ final class StarterBeans {
     }
     if (SIMULATED.contains(type.substring(PACKAGE.length()))) {
       background.add(lifecycle::start);
+      stops.add(lifecycle::stop);
     } else if (!OMITTED.contains(type.substring(PACKAGE.length()))) {
       return bean;
     }
@@ -68,6 +75,22 @@ final class StarterBeans {
   /** Returns what starts the background work, in a simulated thread. */
   List<Runnable> background() {
     return background;
+  }
+
+  void startReally() {
+    background.forEach(Runnable::run);
+  }
+
+  void stopReally() {
+    stops.reversed().forEach(Runnable::run);
+  }
+
+  private static void stop(TaskQueues queues) {
+    try {
+      queues.stop(LONGEST_TASK);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   void requireSimulable() {

@@ -9,12 +9,23 @@ import java.util.List;
 @Internal
 public final class State {
 
+  private final HuntedContext owner;
   private final Instant time;
   private final List<Dump> databases;
+  private final StateMemory memory;
+  private final ThreadContext context;
 
-  State(Instant time, List<Dump> databases) {
+  State(
+      HuntedContext owner,
+      Instant time,
+      List<Dump> databases,
+      StateMemory memory,
+      ThreadContext context) {
+    this.owner = owner;
     this.time = time;
-    this.databases = databases;
+    this.databases = List.copyOf(databases);
+    this.memory = memory;
+    this.context = context;
   }
 
   /** Returns the real time of the capture. Runs start at the next full second. */
@@ -25,5 +36,17 @@ public final class State {
   /** Returns the rows of each database, of which most applications have one. */
   public List<Dump> databases() {
     return databases;
+  }
+
+  HuntedContext owner() {
+    return owner;
+  }
+
+  StateMemory memory() {
+    return memory;
+  }
+
+  ThreadContext context() {
+    return context;
   }
 }

@@ -44,6 +44,11 @@ final class ThreadContext {
         WEB && Servlets.inRequest());
   }
 
+  /** Returns this context for threads that bring users of their own. */
+  ThreadContext withoutUser() {
+    return new ThreadContext(null, inRequest);
+  }
+
   /** Returns work that runs in this context, and in a servlet request of its own. */
   <T> Callable<T> around(ApplicationContext application, Callable<T> work) {
     return () -> {

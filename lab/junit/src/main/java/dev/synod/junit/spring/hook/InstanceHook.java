@@ -12,6 +12,12 @@ public interface InstanceHook {
   /** Prepares the context of an instance before it is refreshed. */
   void install(ConfigurableApplicationContext context);
 
+  /** A hunt is about to simulate the application, whose real threads must rest meanwhile. */
+  default void beginTrials() {}
+
+  /** The ordinary tests of a hunt continue. */
+  default void endTrials() {}
+
   /** Joins a run. The test's main thread calls this once per instance, before the test body. */
   default void attach(Node instance, ApplicationContext context) {}
 

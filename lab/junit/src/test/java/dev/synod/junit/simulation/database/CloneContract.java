@@ -51,6 +51,11 @@ abstract class CloneContract {
   }
 
   @Test
+  void aDumpRestoresOddValuesAndCyclesWithoutTriggersAndAlsoAsStatements() throws SQLException {
+    Dumps.assertRestored(database("dump"));
+  }
+
+  @Test
   void keepsWhatAnotherClientCommitsToTheSameTable() throws SQLException {
     DataSource source = database("shared", ITEM, ROW);
     try (Connection other = source.getConnection()) {

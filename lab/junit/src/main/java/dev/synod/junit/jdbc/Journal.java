@@ -1,0 +1,195 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.core.api.Internal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+
+/**
+ * Follows what real threads do in the databases of a sandbox, and dumps and loads their rows. This
+ * class is thread-safe.
+ */
+@Internal
+public final class Journal implements AutoCloseable {
+
+  private static final Map<Sandbox, Journal> OPEN = new ConcurrentHashMap<>();
+
+  private final Sandbox sandbox;
+  private final Consumer<ObservedStatement> listener;
+  private final Map<Product.Identity, WatchedDatabase> databases = new ConcurrentHashMap<>();
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private Journal(Sandbox sandbox, Consumer<ObservedStatement> listener) {
+    this.sandbox = sandbox;
+    this.listener = listener;
+  }
+
+  /**
+   * Opens a sandbox, which closes with its journal.
+   *
+   * @param listener gets each statement that accesses data, except for those of a flush
+   */
+  public static Journal open(Consumer<ObservedStatement> listener) {
+    return of(Sandbox.forRuns(), listener);
+  }
+
+  /** Opens a sandbox whose clones are made from those of this one. */
+  public Journal child() {
+    return of(Sandbox.within(sandbox), statement -> {});
+  }
+
+  private static Journal of(Sandbox sandbox, Consumer<ObservedStatement> listener) {
+    Journal journal = new Journal(sandbox, listener);
+    OPEN.put(sandbox, journal);
+    return journal;
+  }
+
+  /** Returns the sandbox that it follows. */
+  public Sandbox sandbox() {
+    return sandbox;
+  }
+
+  /** Returns a new connection of a real thread, which the sandbox's journal follows, if any. */
+  static Connection watch(Sandbox sandbox, DataSource target, Connection connection)
+      throws SQLException {
+    Journal journal = OPEN.get(sandbox);
+    return journal == null ? connection : journal.database(sandbox.route(target)).watch(connection);
+  }
+
+  private WatchedDatabase database(Sandbox.Route route) {
+    return databases.computeIfAbsent(
+        route.login().database, key -> new WatchedDatabase(route, this::report));
+  }
+
+  private void report(ObservedStatement statement) {
+    if (!lock.isHeldByCurrentThread()) {
+      listener.accept(statement);
+    }
+  }
+
+  private List<WatchedDatabase> databases(List<SimulatedDataSource> sources) throws SQLException {
+    List<WatchedDatabase> all = new ArrayList<>();
+    for (SimulatedDataSource source : sources) {
+      all.add(database(sandbox.route(source.target())));
+    }
+    return all.stream().distinct().toList();
+  }
+
+  /**
+   * Returns the rows of each database, as the calling thread's transaction sees them.
+   *
+   * @param flush first sends the changes that the transaction holds back. If that fails, it is
+   *     undone, and the transaction continues.
+   * @throws TooManyRows if a simulation could not copy them
+   */
+  public List<Dump> dump(List<SimulatedDataSource> sources, Runnable flush) throws SQLException {
+    lock.lock();
+    try {
+      List<WatchedDatabase> all = databases(sources);
+      flush(all, flush);
+      List<Dump> dumps = new ArrayList<>();
+      for (WatchedDatabase database : all) {
+        dumps.add(database.dump());
+      }
+      return dumps;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static void flush(List<WatchedDatabase> databases, Runnable flush) throws SQLException {
+    Map<WatchedConnection, Savepoint> savepoints = new HashMap<>();
+    for (WatchedConnection connection : transactions(databases)) {
+      savepoints.put(connection, connection.real().setSavepoint());
+    }
+    try {
+      flush.run();
+    } catch (RuntimeException testsOwnBusiness) {
+      for (WatchedConnection connection : transactions(databases)) {
+        Savepoint before = savepoints.get(connection);
+        if (before == null) {
+          connection.real().rollback();
+        } else {
+          connection.real().rollback(before);
+        }
+      }
+    }
+    for (Map.Entry<WatchedConnection, Savepoint> each : savepoints.entrySet()) {
+      each.getKey().real().releaseSavepoint(each.getValue());
+    }
+  }
+
+  private static List<WatchedConnection> transactions(List<WatchedDatabase> databases)
+      throws SQLException {
+    List<WatchedConnection> all = new ArrayList<>();
+    for (WatchedDatabase database : databases) {
+      all.addAll(database.transactions());
+    }
+    return all;
+  }
+
+  /** Replaces the rows and counters of each database with those of a dump of the same sources. */
+  public void load(List<SimulatedDataSource> sources, List<Dump> dumps) throws SQLException {
+    lock.lock();
+    try {
+      List<WatchedDatabase> all = databases(sources);
+      for (int at = 0; at < dumps.size(); at++) {
+        all.get(at).load(dumps.get(at));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether each of the databases is a clone, as opposed to a disposable original. */
+  public boolean hasOnlyClones(List<SimulatedDataSource> sources) throws SQLException {
+    return databases(sources).stream().allMatch(WatchedDatabase::isCloned);
+  }
+
+  /** Returns the name of a database's engine. */
+  public String engine(SimulatedDataSource source) throws SQLException {
+    lock.lock();
+    try {
+      return database(sandbox.route(source.target())).engine();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns a number that changes whenever a schema may have changed. */
+  public int schemaVersion() {
+    return databases.values().stream().mapToInt(WatchedDatabase::definitions).sum();
+  }
+
+  /** Closes the idle connections, of which a server admits only so many. */
+  public void rest() {
+    lock.lock();
+    try {
+      for (WatchedDatabase database : databases.values()) {
+        try {
+          database.rest();
+        } catch (SQLException gone) {
+          // A container may have stopped, which has closed the connection too.
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    OPEN.remove(sandbox);
+    try (sandbox) {
+      rest();
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.synod.junit.jdbc;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** A connection of a real thread, whose statements a {@link Journal} follows. */
+final class WatchedConnection {
+
+  /** The tables that it may have changed in its present transaction. */
+  final Set<String> written = ConcurrentHashMap.newKeySet();
+
+  private final Connection real;
+  private final WatchedDatabase database;
+  private final Thread borrower = Thread.currentThread();
+
+  WatchedConnection(Connection real, WatchedDatabase database) {
+    this.real = real;
+    this.database = database;
+  }
+
+  /** Whether it has a transaction of the calling thread. */
+  boolean isCallersTransaction() throws SQLException {
+    return Thread.currentThread().equals(borrower) && !real.isClosed() && !real.getAutoCommit();
+  }
+
+  /** Runs queries whose failure does not abort the transaction, and whose locks do not last. */
+  <T> T quietly(Source.Query<T> queries) throws SQLException {
+    if (real.getAutoCommit() || database.product() != Product.POSTGRESQL) {
+      return queries.on(new Control(real));
+    }
+    Savepoint before = real.setSavepoint();
+    try {
+      return queries.on(new Control(real));
+    } finally {
+      real.rollback(before);
+      real.releaseSavepoint(before);
+    }
+  }
+
+  Connection real() {
+    return real;
+  }
+
+  /** Returns the connection as the application sees it. */
+  Connection proxy() {
+    return Reflection.proxy(Connection.class, this::callConnection);
+  }
+
+  private @Nullable Object callConnection(Object proxy, Method method, @Nullable Object[] values)
+      throws SQLException {
+    String name = method.getName();
+    if (name.equals("equals")) {
+      return DriverObject.isSame(proxy, values[0]);
+    }
+    boolean ends =
+        switch (name) {
+          case "commit", "close", "abort" -> true;
+          case "rollback" -> method.getParameterCount() == 0;
+          case "setAutoCommit" -> Boolean.TRUE.equals(values[0]);
+          default -> false;
+        };
+    try {
+      Object result = Reflection.invoke(real, method, values);
+      return result instanceof Statement statement && !name.equals("unwrap")
+          ? watch(statement, method.getReturnType(), proxy, text(method, values))
+          : result;
+    } finally {
+      if (ends) {
+        database.endTransaction(this, name.equals("close") || name.equals("abort"));
+      }
+    }
+  }
+
+  private Object watch(
+      Statement statement, Class<?> type, Object connection, @Nullable String prepared) {
+    List<String> batch = new ArrayList<>();
+    return Reflection.proxy(
+        type,
+        (proxy, method, values) -> {
+          String name = method.getName();
+          if (name.equals("equals")) {
+            return DriverObject.isSame(proxy, values[0]);
+          } else if (name.equals("getConnection")) {
+            return connection;
+          } else if (name.equals("clearBatch")) {
+            batch.clear();
+          } else if (name.equals("addBatch") && text(method, values) instanceof String added) {
+            batch.add(added);
+          } else if (name.startsWith("execute")) {
+            String given = text(method, values);
+            String text = given == null ? prepared : given;
+            List<String> texts = text == null ? List.copyOf(batch) : List.of(text);
+            batch.removeIf(each -> text == null);
+            return execute(texts, () -> Reflection.invoke(statement, method, values));
+          }
+          return Reflection.invoke(statement, method, values);
+        });
+  }
+
+  private @Nullable Object execute(List<String> texts, Execution execution) throws SQLException {
+    boolean autoCommit = real.getAutoCommit();
+    texts.forEach(text -> database.executes(this, text));
+    try {
+      return execution.run();
+    } finally {
+      if (autoCommit) {
+        database.endTransaction(this, false);
+      }
+    }
+  }
+
+  private interface Execution {
+    @Nullable Object run() throws SQLException;
+  }
+
+  private static @Nullable String text(Method method, @Nullable Object[] values) {
+    return method.getParameterCount() > 0 && values[0] instanceof String text ? text : null;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.FrameworkProcesses;
+import dev.synod.junit.PassReport;
+import dev.synod.junit.SimulatedRun;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.run.Node;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.workers.Crew;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One simulation of an application, for a test method or for a trial of a hunt. Each run starts
+ * from the rows and the memory that the instances have when the search begins.
+ */
+final class Exploration {
+
+  /**
+   * What is simulated.
+   *
+   * @param tests the test object and those that enclose it, whose fields are restored
+   * @param holders the objects that may hold the test's HTTP clients
+   * @param context is given to the main thread of each run
+   */
+  record Subject(
+      Class<?> testClass,
+      String name,
+      List<Object> tests,
+      List<Object> holders,
+      ThreadContext context,
+      Stage.Body body) {}
+
+  private final Application application;
+  private final List<InstanceContext> instances;
+  private final Settings settings;
+  private final Subject subject;
+  private final Requests requests;
+
+  /** The instances that have taken a step in any run; the main thread counts for the first. */
+  private final Set<InstanceContext> active = new HashSet<>();
+
+  private final Map<InstanceContext, Crew> crews = new HashMap<>();
+
+  /** Stops the workers of instances that have started. */
+  Exploration(List<InstanceContext> instances, Settings settings, Subject subject) {
+    this.application = instances.getFirst().application();
+    this.instances = instances;
+    this.settings = settings;
+    this.subject = subject;
+    this.requests = new Requests(application, subject.holders());
+    instances.forEach(instance -> instance.requireSimulable(settings));
+    for (InstanceContext instance : instances) {
+      instance.stopWorkers();
+      crews.put(instance, instance.workers().crew());
+    }
+  }
+
+  /** Runs the simulation, and restores the memory afterwards. */
+  PassReport search(Simulation simulation) {
+    SeedMemory memory = new SeedMemory(instances, subject.tests(), settings);
+    try {
+      return requests.search(() ->
+          simulation.report(subject.testClass(), subject.name(), run -> runSeed(run, memory)));
+    } finally {
+      application.simulates(null);
+      memory.restore();
+    }
+  }
+
+  /** Whether no instance has executed a statement or a remote call. */
+  boolean wasIdle() {
+    return active.isEmpty();
+  }
+
+  /** Returns a further instance that has done neither. */
+  Optional<InstanceContext> idleInstance() {
+    return instances.stream().skip(1).filter(each -> !active.contains(each)).findFirst();
+  }
+
+  private void runSeed(SimulatedRun run, SeedMemory memory) throws Exception {
+    RunThreads threads = Objects.requireNonNull(RunThreads.current());
+    application.simulates(threads);
+    memory.beginRun(threads);
+    List<Instance> running = new ArrayList<>();
+    List<InstanceRun> runs = new ArrayList<>();
+    for (InstanceContext each : instances) {
+      String name = instances.size() == 1 ? "application" : "instance " + each.number();
+      Node node = new Node(threads, name, Node.Crash.UNWINDS);
+      runs.add(
+          InstanceRun.begin(
+              threads, node, each, memory, settings, Objects.requireNonNull(crews.get(each))));
+      running.add(new Instance(each.context(), FrameworkProcesses.add(run, node)));
+      threads
+          .resources()
+          .onEnd(() -> {
+            if (each.number() == 1 ? !threads.steps().isEmpty() : threads.steps().hasStepIn(node)) {
+              active.add(each);
+            }
+          });
+    }
+    requests.begin(threads, runs);
+    subject
+        .context()
+        .around(
+            instances.getFirst().context(),
+            () -> {
+              subject.body().run(run, new Instances(running));
+              return true;
+            })
+        .call();
+  }
+}

@@ -1,0 +1,256 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.jdbc.Journal;
+import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.Obstacle.Kind;
+import dev.synod.junit.spring.hook.InstanceHook;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * The life of an application whose ordinary tests a hunt records.
+ *
+ * <p>The context starts on the real database, as that of any simulated test does. All of its tests
+ * then share one clone, so each finds the rows that it would find without Synod. Its trials have a
+ * second clone. If the application cannot be simulated, its tests run as they always do.
+ */
+final class HuntedContext {
+
+  /** Creating one of these may create the schema, which later contexts need too. */
+  private static final List<String> DATABASE_BEANS =
+      List.of(
+          "javax.sql.DataSource",
+          "jakarta.persistence.EntityManagerFactory",
+          "javax.persistence.EntityManagerFactory",
+          "org.springframework.jdbc.core.JdbcOperations");
+
+  final SimulatedApplication facade = new SimulatedApplication(this);
+  final List<Consumer<ObservedStatement>> listeners = new CopyOnWriteArrayList<>();
+  final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
+
+  private final Application application;
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile @Nullable Obstacle obstacle;
+  private volatile @Nullable Journal tests;
+  private volatile boolean running;
+  private boolean prepared;
+  private volatile boolean begun;
+  private @Nullable Journal trials;
+  private int schemaOfTrials;
+  private @Nullable Obstacle ofSecondInstance;
+
+  HuntedContext(Application application) {
+    this.application = application;
+  }
+
+  Application application() {
+    return application;
+  }
+
+  InstanceContext first() {
+    return application.instances().getFirst();
+  }
+
+  List<SimulatedDataSource> sources() {
+    return first().dataSources().wrappers();
+  }
+
+  /** Decides whether the context is prepared. Without a database, it stays exactly as it is. */
+  boolean admits(ConfigurableListableBeanFactory definitions) {
+    prepared = definitions.getBeanNamesForType(DataSource.class, true, false).length > 0;
+    if (!prepared) {
+      obstacle = noDatabase();
+    }
+    return prepared;
+  }
+
+  private static Obstacle noDatabase() {
+    return new Obstacle(Kind.NO_DATABASE, "The context of these tests has no DataSource bean.");
+  }
+
+  static boolean createsSchema(Class<?> bean) {
+    return DATABASE_BEANS.stream().anyMatch(type -> Reflection.is(bean, type));
+  }
+
+  /** Does a part of the preparation, whose failure must not keep the context from starting. */
+  void tolerate(Runnable preparation) {
+    try {
+      preparation.run();
+    } catch (RuntimeException | LinkageError failure) {
+      obstacle = Obstacle.of(Kind.BEANS, failure);
+    }
+  }
+
+  /** The context has started, or a test is about to use it again. */
+  void resume() {
+    lock.lock();
+    try {
+      if (!prepared || application.isClosed() || facade.isStaged()) {
+        return;
+      }
+      // Spring may have stopped and started the context while another was in use.
+      first().workers().unwatch();
+      if (!begun) {
+        begun = true;
+        begin();
+      } else if (!running) {
+        application.hooks().forEach(InstanceHook::endTrials);
+      }
+      if (!running) {
+        running = true;
+        first().workers().release();
+        first().jobs().real().ifPresent(RealJobs::resume);
+        first().starter().startReally();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** A test that has replaced Spring's default listeners announces itself only in this way. */
+  void injects(Object test) {
+    if (begun && application.owns(test.getClass()) && RunThreads.current() == null) {
+      resume();
+    }
+  }
+
+  private void begin() {
+    first().beginTest();
+    tolerate(() -> first().requireSimulable(Settings.NONE));
+    if (obstacle == null && sources().isEmpty()) {
+      obstacle = noDatabase();
+    }
+    if (obstacle == null) {
+      try {
+        Journal journal = open(null);
+        tests = journal;
+        application.use(journal.sandbox());
+      } catch (Obstacle.Met met) {
+        obstacle = met.obstacle();
+      }
+    }
+  }
+
+  private Journal open(@Nullable Journal parent) {
+    Journal journal =
+        parent == null
+            ? Journal.open(statement -> listeners.forEach(each -> each.accept(statement)))
+            : parent.child();
+    try {
+      application.nameMigrator(journal.sandbox());
+      sources().forEach(journal.sandbox()::add);
+      return journal;
+    } catch (RuntimeException failure) {
+      journal.close();
+      throw Obstacle.of(Kind.DATABASE, failure).met(failure);
+    }
+  }
+
+  Optional<Obstacle> obstacle() {
+    if (obstacle == null && tests == null) {
+      return Optional.of(new Obstacle(Kind.CLOSED, "The context has not started yet."));
+    }
+    return Optional.ofNullable(obstacle);
+  }
+
+  /** Returns the journal of the tests' clones. */
+  Journal tests() {
+    obstacle()
+        .ifPresent(found -> {
+          throw found.met(null);
+        });
+    return Objects.requireNonNull(tests);
+  }
+
+  /** Stops the real threads of the application. They rest until the next test begins. */
+  void pause() {
+    lock.lock();
+    try {
+      if (running) {
+        running = false;
+        application.hooks().forEach(InstanceHook::beginTrials);
+        first().jobs().real().ifPresent(RealJobs::pause);
+        first().starter().stopReally();
+        first().stopWorkers();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns the journal of the trials' clones, which last as long as the schema of the tests. */
+  Journal trials() {
+    Journal parent = tests();
+    if (trials != null && schemaOfTrials != parent.schemaVersion()) {
+      closeTrials();
+    }
+    if (trials == null) {
+      parent.rest();
+      schemaOfTrials = parent.schemaVersion();
+      trials = open(parent);
+    }
+    return trials;
+  }
+
+  /** Returns what keeps the second instance from starting, once that is known. */
+  Optional<Obstacle> obstacleOfSecondInstance() {
+    return Optional.ofNullable(ofSecondInstance);
+  }
+
+  void refuseSecondInstance(Obstacle reason) {
+    ofSecondInstance = reason;
+  }
+
+  /** Spring keeps the context for later classes, which should find free connections meanwhile. */
+  void rest() {
+    Optional.ofNullable(tests).ifPresent(Journal::rest);
+  }
+
+  /** The context is about to close. */
+  void closes() {
+    if (!isExiting()) {
+      beforeClose.forEach(Runnable::run);
+    }
+    if (running) {
+      first().starter().stopReally();
+    }
+    if (obstacle == null) {
+      obstacle = new Obstacle(Kind.CLOSED, "The context was closed before its trials could run.");
+    }
+  }
+
+  private static boolean isExiting() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(new Thread(() -> {}));
+      return false;
+    } catch (IllegalStateException inProgress) {
+      return true;
+    }
+  }
+
+  /** The beans have been destroyed. A thread that outlives them finds no database any more. */
+  void closed() {
+    try {
+      closeTrials();
+    } finally {
+      Optional.ofNullable(tests).ifPresent(Journal::close);
+    }
+  }
+
+  private void closeTrials() {
+    Journal closed = trials;
+    trials = null;
+    if (closed != null) {
+      closed.close();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.spring.memory.Snapshot;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.Predicate;
+
+/**
+ * The memory of the first instance at one moment: its beans, fakes and caches, and the stubs of its
+ * mocks. Unlike {@link SeedMemory}, it is recorded while real workers run, so it leaves theirs out.
+ */
+final class StateMemory {
+
+  /** Real threads may change a collection while it is being read. */
+  private static final int ATTEMPTS = 5;
+
+  /**
+   * The beans of a context. Finding them takes longer than recording their memory.
+   *
+   * @param singletons how many singletons the context had
+   */
+  record Roots(int singletons, List<Object> beans, List<Object> mocks) {
+
+    static Roots of(InstanceContext instance) {
+      int singletons = instance.context().getBeanFactory().getSingletonCount();
+      List<Object> beans = new ArrayList<>(instance.beans().singletons().values());
+      // Neither the JVM's properties nor the threads of Synod's own starter belong to a state.
+      beans.removeIf(bean ->
+          bean instanceof Properties
+              || (bean.getClass().getName().startsWith("dev.synod.")
+                  && !instance.application().owns(bean.getClass())));
+      List<Object> mocks =
+          beans.stream().filter(bean -> Mocks.stubsAndInvocations(bean).isPresent()).toList();
+      return new Roots(singletons, beans, mocks);
+    }
+
+    boolean isCurrent(InstanceContext instance) {
+      return singletons == instance.context().getBeanFactory().getSingletonCount();
+    }
+  }
+
+  private final List<Object> beans;
+  private final IdentityHashMap<Object, Object> stubs = new IdentityHashMap<>();
+  private final List<Snapshot> snapshots;
+
+  private StateMemory(InstanceContext instance, Roots roots) {
+    this.beans = roots.beans();
+    List<Object> all = new ArrayList<>(beans);
+    for (Object mock : roots.mocks()) {
+      Mocks.stubsAndInvocations(mock).ifPresent(container -> stubs.put(mock, container));
+    }
+    all.addAll(stubs.values());
+    all.addAll(SimulatedCaches.entriesOf(beans));
+    Predicate<Class<?>> own = instance.application()::owns;
+    Snapshot fields = Snapshot.of(all, own, instance.beans()::has);
+    snapshots = List.of(Snapshot.ofStatics(fields.classes(), own, instance.beans()::has), fields);
+  }
+
+  static StateMemory of(InstanceContext instance, Roots roots) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new StateMemory(instance, roots);
+      } catch (ConcurrentModificationException busy) {
+        if (attempt == ATTEMPTS) {
+          throw new IllegalStateException("a real thread keeps changing the beans' memory", busy);
+        }
+      }
+    }
+  }
+
+  void restore() {
+    SimulatedCaches.clear(beans);
+    snapshots.forEach(Snapshot::restore);
+    stubs.forEach(Mocks::restoreStubs);
+  }
+}

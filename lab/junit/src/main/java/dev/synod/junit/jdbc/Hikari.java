@@ -1,8 +1,15 @@
 package dev.synod.junit.jdbc;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +17,31 @@ import org.jspecify.annotations.Nullable;
 final class Hikari {
 
   private static final String TYPE = "com.zaxxer.hikari.HikariDataSource";
+  private static final int LONGEST_CLOSE_SECONDS = 10;
+
+  /** Creates the threads of a copy, and knows them. */
+  private record Threads(ThreadFactory factory, Queue<Thread> all) implements ThreadFactory {
+    @Override
+    public Thread newThread(Runnable work) {
+      Thread thread = factory.newThread(work);
+      all.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+      all.add(thread);
+      return thread;
+    }
+
+    /**
+     * The pool sleeps for 30 ms after it has opened a connection, and a shutdown waits for that.
+     */
+    void wake() {
+      for (Thread thread : all) {
+        // An interrupt anywhere else could close the files of an embedded database.
+        if (Arrays.stream(thread.getStackTrace())
+            .anyMatch(frame -> frame.getMethodName().equals("quietlySleep"))) {
+          thread.interrupt();
+        }
+      }
+    }
+  }
 
   private Hikari() {}
 
@@ -41,6 +73,13 @@ final class Hikari {
     Reflection.call(copy, "setRegisterMbeans", false);
     Reflection.call(copy, "setLeakDetectionThreshold", 0L);
     Reflection.call(copy, "setMinimumIdle", 0);
+    ThreadFactory factory =
+        switch (Reflection.call(pool, "getThreadFactory")) {
+          case Threads ofCopy -> ofCopy.factory();
+          case ThreadFactory configured -> configured;
+          case null, default -> Thread.ofPlatform().name("synod-hikari").daemon().factory();
+        };
+    Reflection.call(copy, "setThreadFactory", new Threads(factory, new ConcurrentLinkedQueue<>()));
     return copy;
   }
 
@@ -54,6 +93,32 @@ final class Hikari {
     }
     Reflection.call(copy, "setDataSource", connections);
     return copy;
+  }
+
+  /**
+   * Closes a copy. Its shutdown holds a monitor while it waits ten seconds for the thread that
+   * closes evicted connections, and that thread may need the monitor, so it has to finish first.
+   */
+  static void close(DataSource copy) {
+    Object pool = Reflection.call(copy, "getHikariPoolMXBean");
+    if (pool != null
+        && Reflection.read(pool, "closeConnectionExecutor") instanceof ThreadPoolExecutor closer
+        && !closer.isShutdown()
+        && closer.getPoolSize() > 0) {
+      CountDownLatch idle = new CountDownLatch(1);
+      closer.execute(idle::countDown);
+      try {
+        boolean unused = idle.await(LONGEST_CLOSE_SECONDS, TimeUnit.SECONDS);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (pool != null
+        && Reflection.get(pool, "getThreadsAwaitingConnection").equals(0)
+        && Reflection.call(copy, "getThreadFactory") instanceof Threads threads) {
+      threads.wake();
+    }
+    Reflection.call(copy, "close");
   }
 
   /** Returns the running pool of a DataSource or of one that it wraps, if there is one. */

@@ -248,7 +248,7 @@ public final class Sandbox implements AutoCloseable {
       return connections;
     }
     DataSource pool = Hikari.redirect(target, connections);
-    cleanUp.push(() -> Reflection.call(pool, "close"));
+    cleanUp.push(() -> Hikari.close(pool));
     return pool;
   }
 

@@ -151,7 +151,7 @@ final class Source {
 
   void close() {
     if (copy != null) {
-      Reflection.call(copy, "close");
+      Hikari.close(copy);
     }
   }
 

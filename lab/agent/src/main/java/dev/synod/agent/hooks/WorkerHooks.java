@@ -1,6 +1,10 @@
 package dev.synod.agent.hooks;
 
+import java.lang.reflect.Method;
 import java.util.TimerTask;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,24 @@ public final class WorkerHooks {
 
     /** A trigger of Quartz has fired in a simulated thread, with this context for its job. */
     void jobBegins(Object context);
+
+    /** A simulated thread has given Quartz a trigger. */
+    void triggerAdded(Object trigger);
+
+    /** A simulated thread has taken the trigger with this key from Quartz. */
+    void triggerRemoved(Object key);
+
+    /** Returns whether a task that has left the queue of a {@code ForkJoinPool} must not run. */
+    boolean skips(Object task);
+
+    /** The application's code, or the future of its task, has caught this in a real thread. */
+    void meets(Throwable failure);
+
+    /** A task has thrown in a simulated thread, and its future is about to keep the exception. */
+    void futureFails(Object task, Throwable failure);
+
+    /** An {@code @Async} method has thrown in a simulated thread, and Spring will only log that. */
+    void asyncMethodThrew(Throwable failure);
 
     /** A thread of a pool or timer begins a task or, without one, has ended it. */
     void runs(@Nullable Object task);
@@ -105,6 +127,93 @@ public final class WorkerHooks {
     Observer current = observer();
     if (current != null && task != null) {
       current.forks(pool, task);
+    }
+  }
+
+  /** Begins {@code ForkJoinTask.fork}. Within a pool, that only divides the work of a task. */
+  public static void forkAlone(Object task) {
+    if (observer() != null && !ForkJoinTask.inForkJoinPool()) {
+      forkLater(ForkJoinPool.commonPool(), task);
+    }
+  }
+
+  /** Begins the start of a virtual thread that has a continuation, and so cannot be held. */
+  public static void startVirtual(Object thread) {
+    Observer current = observer();
+    if (current != null && !current.watches()) {
+      current.holdsThread((Thread) thread);
+    }
+  }
+
+  /** Intercepts a task of a {@code CompletableFuture} in a {@code ForkJoinPool}. */
+  public static @Nullable Boolean exec(Object task) {
+    Observer current = observer();
+    return (current != null && current.skips(task)) ? false : null;
+  }
+
+  /** Begins the handlers in the application's code. */
+  public static void handles(Throwable failure) {
+    Observer current = observer();
+    if (current != null) {
+      current.meets(failure);
+    }
+  }
+
+  /** Precedes the completion of a task's future with the task's exception. */
+  public static void taskFails(Object task, Throwable failure) {
+    handles(failure);
+    ControlledThread me = ControlledThread.current();
+    Observer current = observer;
+    if (me != null && current != null) {
+      try {
+        me.suspend();
+        current.futureFails(task, failure);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Begins Spring's handling of what an {@code @Async} method has thrown. */
+  public static void asyncFails(Object aspect, Throwable failure, Method method) {
+    handles(failure);
+    ControlledThread me = ControlledThread.current();
+    Observer current = observer;
+    if (me != null && current != null && !Future.class.isAssignableFrom(method.getReturnType())) {
+      try {
+        me.suspend();
+        current.asyncMethodThrew(failure);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Follows the addition of a trigger to Quartz. */
+  public static void triggerAdded(Object scheduler, Object trigger) {
+    ControlledThread me = ControlledThread.current();
+    Observer current = observer;
+    if (me != null && current != null) {
+      try {
+        me.suspend();
+        current.triggerAdded(trigger);
+      } finally {
+        me.resume();
+      }
+    }
+  }
+
+  /** Follows the removal of a trigger from Quartz. */
+  public static void triggerRemoved(Object scheduler, @Nullable Object key) {
+    ControlledThread me = ControlledThread.current();
+    Observer current = observer;
+    if (me != null && current != null && key != null) {
+      try {
+        me.suspend();
+        current.triggerRemoved(key);
+      } finally {
+        me.resume();
+      }
     }
   }
 

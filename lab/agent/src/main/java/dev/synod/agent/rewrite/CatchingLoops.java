@@ -19,24 +19,27 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
  * Lets an error end a worker whose loop catches every {@code Throwable}, as those of Quartz do. The
- * thread would otherwise outlive its run, and keep the monitors that the next run needs.
+ * thread would otherwise outlive its run, and keep the monitors that the next run needs. It also
+ * shows what the project's code catches, because a worker may give up after that.
  */
 final class CatchingLoops {
 
   private static final Hook CAUGHT = Hook.of(WorkerHooks.class, "caught");
+  private static final Hook HANDLES = Hook.of(WorkerHooks.class, "handles");
 
   /** The handler of a try-with-resources statement shows itself within this many instructions. */
   private static final int LOOK_AHEAD = 12;
 
   private CatchingLoops() {}
 
-  /** Returns whether a method catches errors by their type. */
-  static boolean mayOccurIn(ClassReader reader, ClassMember method) {
+  /** Returns whether a method catches errors by their type or, in the project, anything. */
+  static boolean mayOccurIn(ClassReader reader, ClassMember method, @Nullable Origin origin) {
     int handlers = reader.readUnsignedShort(method.codeEnd());
     for (int index = 0; index < handlers; index++) {
       int type = method.codeEnd() + 2 + 8 * index + 6;
       if (reader.readUnsignedShort(type) != 0
-          && isError(reader.readClass(type, new char[reader.getMaxStringLength()]))) {
+          && (origin == Origin.PROJECT
+              || isError(reader.readClass(type, new char[reader.getMaxStringLength()])))) {
         return true;
       }
     }
@@ -47,20 +50,31 @@ final class CatchingLoops {
     return "java/lang/Throwable".equals(type) || "java/lang/Error".equals(type);
   }
 
-  static void rewrite(MethodNode method) {
+  static void rewrite(MethodNode method, Origin origin) {
     Set<LabelNode> done = new HashSet<>();
+    Set<LabelNode> shown = new HashSet<>();
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
       if (isError(block.type)
           && done.add(block.handler)
           && !cleansUp(block.handler)
           && isInLoop(method.instructions, block)) {
-        AbstractInsnNode first = block.handler;
-        while (first.getOpcode() < 0) {
-          first = first.getNext();
-        }
-        method.instructions.insertBefore(first, Bodies.code(new InsnNode(DUP), CAUGHT.call()));
+        begin(method, block.handler, CAUGHT);
+      }
+      if (origin == Origin.PROJECT
+          && block.type != null
+          && shown.add(block.handler)
+          && !cleansUp(block.handler)) {
+        begin(method, block.handler, HANDLES);
       }
     }
+  }
+
+  private static void begin(MethodNode method, LabelNode handler, Hook hook) {
+    AbstractInsnNode first = handler;
+    while (first.getOpcode() < 0) {
+      first = first.getNext();
+    }
+    method.instructions.insertBefore(first, Bodies.code(new InsnNode(DUP), hook.call()));
   }
 
   private static boolean cleansUp(LabelNode handler) {

@@ -181,7 +181,7 @@ final class ClassRewrite {
 
   private boolean isSpecial(ClassMember method) {
     return (method.access() & ACC_SYNCHRONIZED) != 0
-        || (points != null && CatchingLoops.mayOccurIn(reader, method))
+        || (points != null && CatchingLoops.mayOccurIn(reader, method, origin))
         || runsOnlyWhenCold(method.name(), method.descriptor())
         || mayBeginThread(method.name(), method.descriptor())
         || isCalledUnpredictably(method.name(), method.descriptor());
@@ -230,7 +230,7 @@ final class ClassRewrite {
   private void rewrite(MethodNode method, Origin from) {
     // An object under construction is not yet shared, and frameworks create some only once.
     if (points != null && !method.name.startsWith("<")) {
-      CatchingLoops.rewrite(method);
+      CatchingLoops.rewrite(method, from);
       points.insert(owner, method);
     }
     if (objects != null) {

@@ -2,12 +2,16 @@ package dev.synod.agent.rewrite;
 
 import static dev.synod.agent.rewrite.Bodies.code;
 import static dev.synod.agent.rewrite.Rule.intercept;
+import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.SWAP;
 
 import dev.synod.agent.hooks.WorkerHooks;
+import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** The rules that show which tasks real threads start and run, and that let such threads end. */
 final class WorkerRules {
@@ -17,10 +21,50 @@ final class WorkerRules {
   private static final String SCHEDULED = CONCURRENT + "ScheduledThreadPoolExecutor";
   private static final String TIMER = "java/util/Timer";
   private static final String LOCK_SUPPORT = CONCURRENT + "locks/LockSupport";
+  private static final String QUARTZ = "org/quartz/core/QuartzScheduler";
+  private static final String ASYNC_ASPECT =
+      "org/springframework/aop/interceptor/AsyncExecutionAspectSupport";
+  private static final List<String> ASYNC_TASKS =
+      List.of(
+          CONCURRENT + "CompletableFuture$AsyncRun", CONCURRENT + "CompletableFuture$AsyncSupply");
 
   private WorkerRules() {}
 
   static List<Rule> all() {
+    List<Rule> rules = new ArrayList<>(ofPools());
+    rules.addAll(ofFailures());
+    // Older versions of Quartz misspell the rest of this name.
+    rules.add(intercept(QUARTZ, "notifySchedulerListenersSch", hook("triggerAdded")));
+    rules.add(intercept("java/lang/VirtualThread", "start(L", hook("startVirtual")));
+    rules.add(intercept(QUARTZ, "notifySchedulerListenersUnscheduled(", hook("triggerRemoved")));
+    rules.add(intercept(CONCURRENT + "ForkJoinTask", "fork(", hook("forkAlone")));
+    ASYNC_TASKS.forEach(type -> rules.add(intercept(type, "exec(", hook("exec"))));
+    return rules;
+  }
+
+  /** These exceptions never reach a handler of uncaught exceptions. */
+  private static List<Rule> ofFailures() {
+    Hook fails = hook("taskFails");
+    List<Rule> rules = new ArrayList<>();
+    rules.add(intercept(CONCURRENT + "FutureTask", "setException(", fails));
+    rules.add(intercept(ASYNC_ASPECT, "handleError(", hook("asyncFails")));
+    for (String type : ASYNC_TASKS) {
+      rules.add(
+          new Rule.Edit(
+              type,
+              "run(",
+              (owner, method) -> {
+                for (MethodInsnNode call : Bodies.calls(method, "completeThrowable")) {
+                  VarInsnNode task = new VarInsnNode(ALOAD, 0);
+                  method.instructions.insertBefore(
+                      call, code(new InsnNode(DUP), task, new InsnNode(SWAP), fails.call()));
+                }
+              }));
+    }
+    return rules;
+  }
+
+  private static List<Rule> ofPools() {
     Hook interrupted = hook("interrupted");
     Hook sqlFails = hook("sqlFails");
     Hook fork = hook("fork");

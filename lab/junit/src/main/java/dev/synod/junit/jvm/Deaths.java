@@ -44,6 +44,12 @@ record Deaths(RunThreads threads, CurrentTask task) {
     threads.record(() -> died("the periodic task", failure));
   }
 
+  /** Records an exception that ends a task of the calling thread, and that nobody receives. */
+  void ofTask(Throwable failure, boolean ofWorker) {
+    threads.steps().threw(failure);
+    threads.record(() -> died(ofWorker ? "the worker" : "", failure));
+  }
+
   private Event.Died died(String work, Throwable failure) {
     String exception = failure.getClass().getSimpleName();
     if (work.isEmpty()) {

@@ -29,6 +29,18 @@ public final class WorkerThreads {
     }
   }
 
+  /**
+   * Reports an exception that ends the calling thread's task, and is only logged or stored.
+   *
+   * @param ofWorker whether the task is known to be a worker, which then never runs again
+   */
+  public static void taskThrew(Throwable failure, boolean ofWorker) {
+    ThreadLink me = linkOf(Thread.currentThread());
+    if (me != null && !me.runner.isKilled() && !(failure instanceof InterruptedException)) {
+      new Deaths(me.run.threads, me.task).ofTask(failure, ofWorker || me.task.isLoop());
+    }
+  }
+
   /** Returns what {@link System#nanoTime} returns to the application's code in this thread. */
   public static long nanoTime() {
     return ClockHooks.nanoTime();

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.workers.OrdinaryTests;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -82,6 +83,9 @@ final class RealClients {
             switch (method.getName()) {
               case "doFilter" -> {
                 refuseRealThread(application);
+                if (RunThreads.current() == null) {
+                  OrdinaryTests.serve(application.instances().getFirst().workers());
+                }
                 yield Reflection.callThrowing(arguments[2], "doFilter", arguments[0], arguments[1]);
               }
               case "getOrder" -> Ordered.HIGHEST_PRECEDENCE;

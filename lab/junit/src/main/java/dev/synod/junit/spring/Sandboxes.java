@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.spring.workers.OrdinaryTests;
 import dev.synod.junit.time.SetUpClock;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -146,8 +147,17 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     }
     InstanceContext first = application.instances().getFirst();
     first.workers().beginSetUp();
+    Runnable watched =
+        first
+            .workers()
+            .encodedTimes()
+            .watchOtherThreads(Objects.requireNonNull(test).getTestClass());
     // Workers that have begun on the clone must not continue on the real database.
-    return ofClass == null ? first.workers()::unwatch : first::stopWorkers;
+    Runnable end = ofClass == null ? first.workers()::unwatch : first::stopWorkers;
+    return () -> {
+      watched.run();
+      end.run();
+    };
   }
 
   private static void nameMigrator(@Nullable Sandbox sandbox, TestContext context) {
@@ -229,6 +239,9 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     try {
       if (clock != null) {
         clock.leaveJvm();
+      }
+      if (application != null) {
+        OrdinaryTests.end(application.instances().getFirst().workers());
       }
       if (ofMethod != null && application != null && !application.isClosed()) {
         // They would continue on the clone of the class, from which those of later tests are made.

@@ -173,7 +173,7 @@ final class Startup {
       case SINGLETONS -> names.stream().anyMatch(name -> isLateLoader(context.getBean(name)));
       case LIFECYCLE -> names.stream().anyMatch(name -> lifecycles.repeats(name, skipped));
       case STARTED -> true;
-      case OTHER, SET_UP -> false;
+      case OTHER, SET_UP, ORDINARY_TEST -> false;
     };
   }
 

@@ -4,6 +4,7 @@ import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.escape.ReachableCode;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.spring.memory.Snapshot;
+import dev.synod.junit.time.EncodedTimes;
 import dev.synod.junit.time.NanoTimeReaders;
 import dev.synod.junit.time.SetUpClock;
 import dev.synod.junit.time.StartTime;
@@ -15,8 +16,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +59,13 @@ final class TestClock {
     // The agent reaches the set-up of the class only if the start is known before the method is.
     boolean agent = SetUpClock.reachesJvm();
     boolean ofClass = !agent || Settings.startOf(type).isEmpty();
-    this.clockRead = findClockRead(ofClass, !agent).map(place -> place + " reads the real clock");
+    List<Class<?>> classes =
+        Stream.<Class<?>>iterate(type, Objects::nonNull, TestClock::enclosing).toList();
+    EncodedTimes tokens = application.instances().getFirst().workers().encodedTimes();
+    this.clockRead =
+        findClockRead(ofClass, !agent)
+            .map(place -> place + " reads the real clock")
+            .or(() -> tokens.evidenceOfSetUps(classes));
     if (!settings.startsNow()) {
       choose(test);
     }

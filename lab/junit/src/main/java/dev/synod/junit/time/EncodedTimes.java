@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 
 /**
@@ -31,6 +34,9 @@ public final class EncodedTimes {
           "org/jose4j/",
           "org/springframework/security/oauth2/jwt/");
 
+  /** Its cookie is a token whose time is out of reach too. */
+  private static final String SESSION = "org/apache/catalina/session/StandardSession";
+
   private static final List<String> ENCODERS =
       List.of("java/util/Base64$Encoder", "javax/crypto/Mac", "javax/crypto/Cipher");
 
@@ -44,6 +50,15 @@ public final class EncodedTimes {
    */
   private record Read(String reader, Class<?> test) {}
 
+  /** The set-up of a class, for which a web server's threads may issue tokens. */
+  private record SetUp(EncodedTimes times, Class<?> test) {}
+
+  /** Simulated classes run one at a time. */
+  private static final AtomicReference<@Nullable SetUp> SET_UP = new AtomicReference<>();
+
+  /** Looking at the stack loads classes, which may read the clock. */
+  private static final Set<Long> LOOKING = ConcurrentHashMap.newKeySet();
+
   private final Predicate<Class<?>> own;
   private final Map<Class<?>, Boolean> encoders = new ConcurrentHashMap<>();
   private final Set<Read> reads = ConcurrentHashMap.newKeySet();
@@ -55,17 +70,55 @@ public final class EncodedTimes {
 
   /** Is called by the agent's hook while a startup or a set-up reads the real time of day. */
   public void noteRead(BooleanSupplier inStartup) {
-    Class<?> reader =
-        STACK.walk(frames ->
-            frames
-                .<Class<?>>map(StackFrame::getDeclaringClass)
-                .dropWhile(type -> type.getClassLoader() != null)
-                .dropWhile(type -> type.getClassLoader() == null)
-                .findFirst()
-                .orElse(Object.class));
-    if (!encoders.computeIfAbsent(reader, this::encodes)) {
+    ifEncoded(reader -> note(reader, inStartup));
+  }
+
+  /** Ascribes the reads of all other threads to the set-up of a class, until the result runs. */
+  public Runnable watchOtherThreads(Class<?> test) {
+    SET_UP.set(new SetUp(this, test));
+    return () -> SET_UP.set(null);
+  }
+
+  /** Is called by the agent's hook while any other thread reads the real time of day. */
+  public static void noteReadOfOtherThread() {
+    SetUp setUp = SET_UP.get();
+    if (setUp != null) {
+      setUp.times.ifEncoded(reader -> {
+        if (!expiresSessions()) {
+          setUp.times.reads.add(new Read(reader.getName(), setUp.test));
+        }
+      });
+    }
+  }
+
+  /** Tomcat does so once a minute, whatever a set-up does. */
+  private static boolean expiresSessions() {
+    return STACK.walk(frames -> frames.anyMatch(at -> at.getMethodName().equals("processExpires")));
+  }
+
+  private void ifEncoded(Consumer<Class<?>> action) {
+    long me = Thread.currentThread().threadId();
+    if (!LOOKING.add(me)) {
       return;
     }
+    try {
+      Class<?> reader =
+          STACK.walk(frames ->
+              frames
+                  .<Class<?>>map(StackFrame::getDeclaringClass)
+                  .dropWhile(type -> type.getClassLoader() != null)
+                  .dropWhile(type -> type.getClassLoader() == null)
+                  .findFirst()
+                  .orElse(Object.class));
+      if (encoders.computeIfAbsent(reader, this::encodes)) {
+        action.accept(reader);
+      }
+    } finally {
+      LOOKING.remove(me);
+    }
+  }
+
+  private void note(Class<?> reader, BooleanSupplier inStartup) {
     List<StackFrame> project =
         STACK.walk(frames -> frames.filter(frame -> own.test(frame.getDeclaringClass())).toList());
     if (!project.isEmpty() && inStartup.getAsBoolean()) {
@@ -79,7 +132,7 @@ public final class EncodedTimes {
   private boolean encodes(Class<?> type) {
     String name = type.getName().replace('.', '/');
     if (!own.test(type)) {
-      return JWT.stream().anyMatch(name::startsWith);
+      return name.equals(SESSION) || JWT.stream().anyMatch(name::startsWith);
     }
     // A class file contains the names of the classes that it uses.
     try (InputStream file = type.getResourceAsStream("/" + name + ".class")) {
@@ -100,8 +153,18 @@ public final class EncodedTimes {
 
   /** Names a reader that concerns these test objects, in a clause that continues "because". */
   public Optional<String> evidence(List<Object> tests) {
+    return evidence(type -> tests.stream().anyMatch(type::isInstance));
+  }
+
+  /** Names a reader in the set-up of one of these test classes, in a clause of that kind. */
+  public Optional<String> evidenceOfSetUps(List<Class<?>> tests) {
+    return evidence(
+        type -> type != Object.class && tests.stream().anyMatch(type::isAssignableFrom));
+  }
+
+  private Optional<String> evidence(Predicate<Class<?>> concerns) {
     return reads.stream()
-        .filter(read -> tests.stream().anyMatch(read.test::isInstance))
+        .filter(read -> concerns.test(read.test))
         .map(read ->
             "%s read the real clock in %s and may have put the time into a token"
                 .formatted(read.reader, read.test == Object.class ? "the startup" : "@BeforeAll"))

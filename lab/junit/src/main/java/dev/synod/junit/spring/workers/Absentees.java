@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountedCompleter;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the background work of an instance that may take no part in the runs of a test. */
@@ -22,8 +24,11 @@ final class Absentees {
   /** The SQLState class of a violated constraint. */
   private static final String CONSTRAINT = "23";
 
+  /** A chain of causes can be a cycle. */
+  private static final int MOST_CAUSES = 20;
+
   /** A task of a {@code ForkJoinPool}, with the futures that show whether it has ended. */
-  private record Fork(String name, List<Future<?>> futures) {
+  private record Fork(String name, Class<?> code, List<Future<?>> futures) {
     boolean isOver() {
       return futures.stream().allMatch(Future::isDone);
     }
@@ -54,7 +59,9 @@ final class Absentees {
     if (payload == null || !payload.own() || !(task instanceof Future<?> future)) {
       return;
     }
-    List<Future<?>> futures = new ArrayList<>(List.of(future));
+    List<Future<?>> futures = new ArrayList<>();
+    // Of the tasks that complete each other, only the last one is ever done.
+    futures.add(future instanceof CountedCompleter<?> part ? part.getRoot() : future);
     // The task of a delayed executor ends as soon as it has passed the work on.
     for (Object wrapper : payload.wrappers()) {
       if (wrapper instanceof CompletableFuture.AsynchronousCompletionTask
@@ -63,10 +70,21 @@ final class Absentees {
         futures.add(result);
       }
     }
-    Origin from =
-        Objects.requireNonNullElse(origin.get(), new Origin(Phase.SET_UP, List.of(), Set.of()));
     forks.removeIf(Fork::isOver);
-    forks.add(new Fork("a task in " + payload.name() + " " + from.text(), futures));
+    // A recursive task forks many like itself, and finding an origin is slow.
+    Class<?> code = payload.object().getClass();
+    String name =
+        forks.stream()
+            .filter(each -> each.code == code)
+            .map(Fork::name)
+            .findFirst()
+            .orElseGet(() -> name(payload, origin.get()));
+    forks.add(new Fork(name, code, futures));
+  }
+
+  private static String name(Payload payload, @Nullable Origin origin) {
+    Origin from = Objects.requireNonNullElse(origin, new Origin(Phase.SET_UP, List.of(), Set.of()));
+    return "a task in " + payload.name() + " " + from.text();
   }
 
   /**
@@ -77,10 +95,15 @@ final class Absentees {
   List<String> sentences(List<Worker> workers, List<Worker> others) {
     List<String> sentences = new ArrayList<>();
     for (Worker worker : workers) {
+      Throwable error = worker.error;
       if (worker.role == Role.REAL && worker.isPending()) {
         sentences.add(worker.name() + ", which waits for real input or is never idle");
       } else if (hasGivenUp(worker)) {
         sentences.add(worker.name() + ", which ended after an SQL error before the test began");
+      } else if (error != null && endedAfter(worker, error, workers)) {
+        sentences.add(
+            "%s, which ended after the exception %s before the test began"
+                .formatted(worker.name(), error.getClass().getSimpleName()));
       }
     }
     for (Worker other : others) {
@@ -100,6 +123,17 @@ final class Absentees {
         && worker.parent == null
         && error != null
         && !String.valueOf(error.getSQLState()).startsWith(CONSTRAINT);
+  }
+
+  /** An interrupt asks a worker to end, and the errors of the database have their own rule. */
+  private static boolean endedAfter(Worker worker, Throwable error, List<Worker> workers) {
+    return !(error instanceof InterruptedException)
+        && Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+            .limit(MOST_CAUSES)
+            .noneMatch(SQLException.class::isInstance)
+        && workers.stream()
+            .filter(each -> each.root().equals(worker))
+            .allMatch(each -> each.role == Role.TRANSIENT);
   }
 
   /** Returns the names of the triggers that Quartz has now. */

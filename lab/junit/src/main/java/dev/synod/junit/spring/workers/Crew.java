@@ -54,7 +54,7 @@ public final class Crew {
   /** Joins a run, and reports what takes no part in it. */
   public void begin(RunThreads threads) {
     real.forEach(sentence -> threads.scope().caveat(Gap.THREAD, sentence));
-    triggers.forEach(name -> threads.scope().caveatUnless(false, Quartz.neverDue(name)));
+    RunWork.of(threads).join(simulated, triggers);
     threads
         .resources()
         .onEnd(() -> {

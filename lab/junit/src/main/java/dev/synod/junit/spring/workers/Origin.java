@@ -26,13 +26,20 @@ public record Origin(Phase phase, List<String> beans, Set<String> methods) {
     /** Any other code that runs while the context starts. */
     OTHER,
     /** The set-up of a simulated test. */
-    SET_UP
+    SET_UP,
+    /** A test that is not simulated. */
+    ORDINARY_TEST
   }
+
+  static final Origin ORDINARY_TEST = new Origin(Phase.ORDINARY_TEST, List.of(), Set.of());
 
   /** Continues a sentence about a thread or a task. */
   String text() {
     if (phase == Phase.SET_UP) {
       return "of the set-up";
+    }
+    if (phase == Phase.ORDINARY_TEST) {
+      return "of an ordinary test";
     }
     return beans.isEmpty() ? "of the startup" : "of the bean " + String.join(" or ", beans);
   }

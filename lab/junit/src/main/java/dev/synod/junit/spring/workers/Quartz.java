@@ -72,7 +72,11 @@ final class Quartz {
 
   /** Returns the key of the trigger that has fired a job with this context. */
   static String triggerOf(Object context) {
-    return call(call(context, "getTrigger"), "getKey").toString();
+    return keyOf(call(context, "getTrigger"));
+  }
+
+  static String keyOf(Object trigger) {
+    return call(trigger, "getKey").toString();
   }
 
   static String neverDue(String trigger) {

@@ -1,7 +1,8 @@
 package dev.synod.junit.spring.workers;
 
 import dev.synod.agent.hooks.WorkerHooks;
-import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.jvm.WorkerThreads;
+import dev.synod.junit.time.EncodedTimes;
 import java.io.Serial;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -55,29 +56,20 @@ final class RealWork implements WorkerHooks.Observer {
     final @Nullable Worker worker;
     long delay = -1;
     int errors;
-    boolean inClockHook;
     volatile boolean stopping;
 
     Watch(Workers workers, @Nullable Worker worker) {
       this.workers = workers;
       this.worker = worker;
     }
-  }
 
-  /** Tasks and threads may override {@code equals}. */
-  private record Key(Object object) {
-    @Override
-    @SuppressWarnings("ReferenceEquality") // Only the identity counts.
-    public boolean equals(Object other) {
-      return other instanceof Key key && key.object == object;
-    }
-
-    @Override
-    public int hashCode() {
-      return System.identityHashCode(object);
+    @Nullable Origin origin() {
+      return worker == null ? workers.origin() : worker.origin;
     }
   }
 
+  final Leftovers leftovers = new Leftovers();
+  final Withdrawn withdrawn = new Withdrawn();
   private final Map<Key, Watch> threads = new ConcurrentHashMap<>();
   private final Map<Key, Watch> tasks = new ConcurrentHashMap<>();
 
@@ -86,7 +78,7 @@ final class RealWork implements WorkerHooks.Observer {
   /** Reports what the calling thread starts to these workers. */
   void watch(Workers workers) {
     // Hooks must not load classes, since class loading calls hooks.
-    threads.put(new Key(Thread.currentThread()), new Watch(workers, null));
+    threads.put(Key.ofCaller(), new Watch(workers, null));
     WorkerHooks.observe(this);
   }
 
@@ -116,10 +108,10 @@ final class RealWork implements WorkerHooks.Observer {
 
   /** Starts a worker again. What this starts first is the worker itself, or stands in for it. */
   void start(Workers workers, Worker worker) {
-    Key me = new Key(Thread.currentThread());
+    Key me = Key.ofCaller();
     Watch before = threads.remove(me);
     try {
-      worker.rewind();
+      worker.rewindForWaiters();
       if (worker.work instanceof Work.OfThread thread) {
         thread.startReally(carrier -> follow(workers, worker, carrier));
       } else {
@@ -153,7 +145,7 @@ final class RealWork implements WorkerHooks.Observer {
   }
 
   private @Nullable Watch me() {
-    return threads.isEmpty() ? null : threads.get(new Key(Thread.currentThread()));
+    return threads.isEmpty() ? null : threads.get(Key.ofCaller());
   }
 
   @Override
@@ -171,8 +163,11 @@ final class RealWork implements WorkerHooks.Observer {
 
   @Override
   public boolean holdsThread(Thread thread) {
-    return watches()
-        && StackWalker.getInstance()
+    if (!watches()) {
+      leftovers.starts(new Work.OfThread(thread, List.of(), null));
+      return false;
+    }
+    return StackWalker.getInstance()
             .walk(frames ->
                 frames.noneMatch(
                     frame -> POOLS.contains(frame.getClassName() + "." + frame.getMethodName())))
@@ -183,9 +178,12 @@ final class RealWork implements WorkerHooks.Observer {
   public boolean holdsTask(Object pool, Runnable task) {
     Watch me = me();
     // The hooks do not show which thread of a ForkJoinPool runs any other task.
-    if (me == null
-        || (pool instanceof ForkJoinPool
-            && !(task instanceof CompletableFuture.AsynchronousCompletionTask))) {
+    if (pool instanceof ForkJoinPool
+        && !(task instanceof CompletableFuture.AsynchronousCompletionTask)) {
+      return false;
+    }
+    if (me == null) {
+      leftovers.starts(new Work.InPool((Executor) pool, task));
       return false;
     }
     if (pool instanceof ScheduledThreadPoolExecutor scheduler
@@ -213,6 +211,7 @@ final class RealWork implements WorkerHooks.Observer {
   public boolean holdsTimerTask(Object timer, TimerTask task, long time, long period) {
     Watch me = me();
     if (me == null) {
+      leftovers.starts(new Work.InTimer((Timer) timer, task, 0, period));
       return false;
     }
     long untilDate = TimeUnit.MILLISECONDS.toNanos(Math.max(0, time - System.currentTimeMillis()));
@@ -234,12 +233,12 @@ final class RealWork implements WorkerHooks.Observer {
   @Override
   public void forks(Object pool, Object task) {
     Watch me = me();
+    Workers workers = me == null ? leftovers.ofCaller() : me.workers;
     // The tasks of a CompletableFuture are workers, and those of virtual threads are the JDK's.
-    if (me != null
+    if (workers != null
         && !(task instanceof CompletableFuture.AsynchronousCompletionTask)
         && !((ForkJoinPool) pool).getFactory().getClass().getName().startsWith("java.lang.")) {
-      Worker parent = me.worker;
-      me.workers.absentees.forks(task, () -> parent == null ? me.workers.origin() : parent.origin);
+      workers.absentees.forks(task, me == null ? () -> Origin.ORDINARY_TEST : me::origin);
     }
   }
 
@@ -257,27 +256,54 @@ final class RealWork implements WorkerHooks.Observer {
   @Override
   public void readsClock() {
     Watch me = me();
-    // Looking at the stack loads classes, which may read the clock.
-    if (me != null && me.worker == null && !me.inClockHook) {
-      me.inClockHook = true;
-      try {
-        me.workers.encodedTimes().noteRead(() -> me.workers.origin() != null);
-      } finally {
-        me.inClockHook = false;
-      }
+    if (me != null && me.worker == null) {
+      me.workers.encodedTimes().noteRead(() -> me.workers.origin() != null);
+    } else if (me == null) {
+      EncodedTimes.noteReadOfOtherThread();
     }
   }
 
   @Override
   public void jobBegins(Object context) {
-    RunThreads run = RunThreads.current();
-    if (run != null) {
-      run.scope().caveatUnless(true, Quartz.neverDue(Quartz.triggerOf(context)));
+    RunWork.inRun(run -> run.jobBegins(context));
+  }
+
+  @Override
+  public void triggerAdded(Object trigger) {
+    RunWork.inRun(run -> run.triggerAdded(trigger));
+  }
+
+  @Override
+  public void triggerRemoved(Object key) {
+    RunWork.inRun(run -> run.triggerRemoved(key));
+  }
+
+  @Override
+  public void futureFails(Object task, Throwable failure) {
+    RunWork.inRun(run -> run.futureFails(task, failure));
+  }
+
+  @Override
+  public void asyncMethodThrew(Throwable failure) {
+    WorkerThreads.taskThrew(failure, false);
+  }
+
+  @Override
+  public boolean skips(Object task) {
+    return withdrawn.skips(task, () -> runs(task));
+  }
+
+  @Override
+  public void meets(Throwable failure) {
+    Watch me = me();
+    if (me != null && me.worker != null && !me.stopping) {
+      me.worker.root().error = failure;
     }
   }
 
   @Override
   public void runs(@Nullable Object task) {
+    leftovers.runs(task);
     if (tasks.isEmpty() && threads.isEmpty()) {
       return;
     }
@@ -287,7 +313,7 @@ final class RealWork implements WorkerHooks.Observer {
       follow(queued.workers, queued.worker, Thread.currentThread());
       queued.worker.queued = false;
     } else if (task == null && me != null && me.worker != null && isTask(me.worker)) {
-      threads.remove(new Key(Thread.currentThread()));
+      threads.remove(Key.ofCaller());
       me.worker.queued = me.worker.work.repeats();
       me.worker.thread = null;
     }
@@ -299,6 +325,7 @@ final class RealWork implements WorkerHooks.Observer {
 
   @Override
   public boolean swallows(Throwable failure) {
+    meets(failure);
     Watch me = me();
     if (me != null && me.worker != null && !me.stopping) {
       me.worker.failed = true;
@@ -308,10 +335,7 @@ final class RealWork implements WorkerHooks.Observer {
 
   @Override
   public void jobThrew(Throwable failure) {
-    RunThreads run = RunThreads.current();
-    if (run != null && !run.me().isKilled()) {
-      run.steps().threw(failure);
-    }
+    RunWork.inRun(run -> run.jobThrew(failure));
   }
 
   @Override

@@ -46,6 +46,10 @@ record Slot(Object owner, Field field) {
     throw unsupported(type, name, null);
   }
 
+  boolean is(Class<?> type, String name) {
+    return field.getDeclaringClass() == type && field.getName().equals(name);
+  }
+
   boolean isFinal() {
     return Modifier.isFinal(field.getModifiers());
   }

@@ -4,6 +4,7 @@ import dev.synod.junit.spring.workers.Worker.Role;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -70,6 +71,8 @@ final class Stopping {
     }
     if (worker.queued && (worker.work.withdraw() || worker.work.isOver())) {
       worker.queued = false;
+    } else if (worker.work instanceof Work.InPool task && task.pool() instanceof ForkJoinPool) {
+      RealWork.JVM.withdrawn.add(worker);
     }
     // An error would end the timer's one thread, which ordinary tests need.
     if (worker.isRunning() && !(worker.work instanceof Work.InTimer)) {

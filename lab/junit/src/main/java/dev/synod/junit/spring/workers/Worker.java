@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,9 @@ final class Worker {
   /** The latest error of the database in its real thread, which it may have caught. */
   volatile @Nullable SQLException sqlError;
 
+  /** The latest exception that has ended or been caught in its real thread, or its successors'. */
+  volatile @Nullable Throwable error;
+
   /** The memory of the application's worker before it ran. */
   @Nullable Snapshot atStart;
 
@@ -90,6 +94,13 @@ final class Worker {
   /** Makes a task as it was before it ran. It remains the same object, so its future works. */
   void rewind() {
     saved.forEach(each -> each.slot.set(each.value));
+  }
+
+  /** The same, except that the real threads that wait for its future go on waiting for it. */
+  void rewindForWaiters() {
+    saved.stream()
+        .filter(each -> !each.slot.is(FutureTask.class, "waiters"))
+        .forEach(each -> each.slot.set(each.value));
   }
 
   /** Returns what puts a task back into its present state. */
@@ -144,6 +155,10 @@ final class Worker {
 
   /** Returns a noun phrase that is the same in each JVM. */
   String name() {
+    return name(work, payload, origin);
+  }
+
+  static String name(Work work, Payload payload, Origin origin) {
     String what =
         work.subject() instanceof Thread started && !started.getName().matches("(Thread-\\d+)?")
             ? "the thread \"" + started.getName() + "\""

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Workers {
 
-  private final Predicate<Class<?>> own;
+  final Predicate<Class<?>> own;
   private final Predicate<Object> isBean;
   private final Origins origins;
   private final EncodedTimes encodedTimes;
@@ -118,6 +118,7 @@ public final class Workers {
     unwatch();
     workers.forEach(RealWork.JVM::forget);
     others.forEach(RealWork.JVM::forget);
+    RealWork.JVM.leftovers.close(this);
   }
 
   /** The context begins to create a bean. */
@@ -247,6 +248,7 @@ public final class Workers {
   /** Lets real threads run the workers, as an ordinary test expects. */
   public void release() {
     locked(() -> setReleased(true));
+    RealWork.JVM.leftovers.begin(this);
   }
 
   /** Returns the previous value. */
@@ -312,6 +314,7 @@ public final class Workers {
   public Crew crew() {
     List<Worker> all = workers.stream().filter(each -> !each.work.isCancelled()).toList();
     List<String> real = new ArrayList<>(absentees.sentences(workers, others));
+    real.addAll(RealWork.JVM.leftovers.sentences(this));
     if (awaited && !jars.isEmpty()) {
       real.add(
           "the work that the real threads of libraries took while the startup or a set-up waited");

@@ -51,11 +51,30 @@ class SmallApplicationsTest {
         .containsPattern("\"poller\" of the bean \\S+, which ended after an SQL error")
         .contains("not checked: the Quartz trigger DEFAULT.after3600, which was never due")
         .contains("Tokens read the real clock in the startup")
-        .doesNotContain("SmallCases.Finished", "DEFAULT.after0");
+        .doesNotContain("SmallCases.Finished", "DEFAULT.after0")
+        .containsOnlyOnce("the Quartz trigger that SmallCases.java:");
   }
 
   @Test
-  void aLoginOnTheRealClockIsNamed(CapturedOutput output) {
+  void workThatEndsOrStaysRealUnnoticedIsNamed(CapturedOutput output) {
+    Launch.passes(LostWorkCases.class, "ordinary");
+    Launch.passes(LostWorkCases.class, "breaks");
+    assertThat(output.getOut())
+        .contains("1 ArithmeticException", "1 ArrayStoreException", "1 ClassCastException")
+        .contains("1 NegativeArraySizeException")
+        .containsPattern("\"catches\" of the bean \\S+, which ended after the exception Unsupp")
+        .containsPattern("\"dies\" of the bean \\S+, which ended after the exception Unsupp")
+        .containsPattern("LostWorkCases.Waits of the bean \\S+Quitters, which stays real")
+        .contains("the thread \"forgotten\" of an ordinary test, which stays real")
+        .contains("a virtual thread in LostWorkCases.java of an ordinary test")
+        .contains("a task in SmallCases.Delayed of an ordinary test")
+        .doesNotContain("SecurityException", "\"done\"", "SmallCases.Finished");
+  }
+
+  @Test
+  void theRunsFollowALoginOnTheRealClockUnlessTheTestSetsItsStart(CapturedOutput output) {
+    Launch.passes(WithLogin.class, "hasAFreshToken");
+    assertThat(output.getOut()).doesNotContain("read the real clock");
     Launch.passes(WithLogin.class, "counts");
     assertThat(output.getOut())
         .containsPattern("Tokens read the real clock in @BeforeAll.*start = \"now\"");
@@ -67,6 +86,11 @@ class SmallApplicationsTest {
     Launch.passes(AroundTheTest.class, "counts");
     assertThat(output.getOut())
         .contains("a task in SmallCases.AroundTheTest of the set-up", "the desk has closed");
+  }
+
+  @Test
+  void aWorkerInTheQueueOfAForkJoinPoolRunsOnlyInTheSimulation() {
+    Launch.passes(CrowdedPoolCases.class, "runs");
   }
 
   @Test

@@ -32,6 +32,7 @@ import org.quartz.Job;
 import org.quartz.JobBuilder;
 import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
+import org.quartz.Trigger;
 import org.quartz.TriggerBuilder;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -274,6 +275,17 @@ final class SmallCases {
       quartz.scheduleJob(
           JobBuilder.newJob(Fails.class).withIdentity("job").build(),
           TriggerBuilder.newTrigger().withIdentity("now").build());
+      for (int hours = 1; hours <= 2; hours++) {
+        quartz.scheduleJob(
+            JobBuilder.newJob(Idle.class).build(),
+            TriggerBuilder.newTrigger()
+                .startAt(Date.from(Instant.now().plusSeconds(3_600L * hours)))
+                .build());
+      }
+      Trigger cancelled =
+          TriggerBuilder.newTrigger().startAt(Date.from(Instant.now().plusSeconds(60))).build();
+      quartz.scheduleJob(JobBuilder.newJob(Idle.class).build(), cancelled);
+      quartz.unscheduleJob(cancelled.getKey());
       database.update(BOOK);
       run.settle(Duration.ofMillis(200));
       assertThat(count("booking")).isZero();
@@ -311,8 +323,9 @@ final class SmallCases {
     void close() throws Exception {
       closed.countDown();
       clerk.shutdown();
+      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
       loop.get(1, TimeUnit.MINUTES);
-      System.out.println("the desk has closed");
+      System.out.println(System.nanoTime() - end < 0 ? "the desk has closed" : "nobody woke us");
     }
   }
 
@@ -385,12 +398,22 @@ final class SmallCases {
   @DirtiesContext
   static class WithLogin extends OnDatabase {
 
+    private static String token;
+
     @BeforeAll
     static void logIn(@Autowired Supplier<String> tokens) {
-      assertThat(tokens.get()).isNotEmpty();
+      token = tokens.get();
     }
 
     @Test
+    void hasAFreshToken(SimulatedRun run) throws Exception {
+      Instant issued = Instant.parse(new String(Base64.getDecoder().decode(token), UTF_8));
+      assertThat(Instant.now()).isBetween(issued.minusSeconds(1), issued.plusSeconds(3_600));
+      assertThat(run.request("ann", () -> count("booking")).result()).isZero();
+    }
+
+    @Test
+    @Simulated(start = "2030-01-01T00:00:00Z")
     void counts(SimulatedRun run) throws Exception {
       assertThat(run.request("ann", () -> count("booking")).result()).isZero();
     }

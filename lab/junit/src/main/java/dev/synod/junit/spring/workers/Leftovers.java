@@ -1,0 +1,157 @@
+package dev.synod.junit.spring.workers;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The threads and tasks that ordinary tests have started in contexts that simulated tests share.
+ * Such a test may start very many, so they are examined only if they outlive it.
+ */
+final class Leftovers {
+
+  private static final String STAYS_REAL =
+      ", which stays real; stop it in that test, or use @DirtiesContext";
+
+  /** A thread or a task that has not ended. */
+  private static final class Started {
+    final Workers workers;
+    final Work work;
+
+    /** A task of a {@code CompletableFuture} forgets its code when it begins. */
+    final @Nullable Payload early;
+
+    volatile @Nullable Thread thread;
+
+    Started(Workers workers, Work work) {
+      this.workers = workers;
+      this.work = work;
+      this.early =
+          work.subject() instanceof CompletableFuture.AsynchronousCompletionTask
+              ? Payload.of(work.subject(), workers.own)
+              : null;
+    }
+
+    boolean isPending() {
+      Thread runner = work instanceof Work.OfThread started ? started.subject() : thread;
+      if (runner != null) {
+        return runner.isAlive();
+      }
+      if (work instanceof Work.InPool task && task.pool() instanceof ThreadPoolExecutor pool) {
+        return !work.isOver() && pool.getQueue().contains(task.subject());
+      }
+      return !work.isOver()
+          && !(work instanceof Work.InPool task
+              && task.pool() instanceof ExecutorService pool
+              && pool.isShutdown());
+    }
+  }
+
+  /** The threads that work for the ordinary tests that are running. */
+  private final Map<Key, Workers> tests = new ConcurrentHashMap<>();
+
+  private final Map<Key, Started> started = new ConcurrentHashMap<>();
+
+  /** The tasks by the threads that run them. A task may schedule its successor. */
+  private final Map<Key, Started> running = new ConcurrentHashMap<>();
+
+  /** The calling thread begins an ordinary test. */
+  void begin(Workers workers) {
+    tests.put(Key.ofCaller(), workers);
+  }
+
+  /** The calling thread serves a request, which may be that of an ordinary test. */
+  void serve(Workers workers) {
+    if (tests.containsValue(workers)) {
+      begin(workers);
+    }
+  }
+
+  void end(Workers workers) {
+    tests.values().removeIf(workers::equals);
+    forget(each -> each.workers.equals(workers) && !each.isPending());
+  }
+
+  void close(Workers workers) {
+    end(workers);
+    forget(each -> each.workers.equals(workers));
+  }
+
+  private void forget(Predicate<Started> obsolete) {
+    started.values().removeIf(obsolete);
+    running.values().removeIf(obsolete);
+  }
+
+  /** Returns the instance for whose ordinary test the calling thread works. */
+  @Nullable Workers ofCaller() {
+    if (tests.isEmpty() && running.isEmpty()) {
+      return null;
+    }
+    Started task = running.get(Key.ofCaller());
+    return task == null ? tests.get(Key.ofCaller()) : task.workers;
+  }
+
+  /** The calling thread is about to start this. */
+  void starts(Work work) {
+    Workers workers = ofCaller();
+    if (workers != null) {
+      started.put(new Key(work.subject()), new Started(workers, work));
+    }
+  }
+
+  /** The calling thread begins a task or, without one, has ended it. */
+  void runs(@Nullable Object task) {
+    if (started.isEmpty()) {
+      return;
+    }
+    Started which = task == null ? running.remove(Key.ofCaller()) : started.get(new Key(task));
+    if (which != null && task != null) {
+      which.thread = Thread.currentThread();
+      running.put(Key.ofCaller(), which);
+    } else if (which != null) {
+      which.thread = null;
+      if (!which.work.repeats()) {
+        started.remove(new Key(which.work.subject()), which);
+      }
+    }
+  }
+
+  /** Names those that run the application's code and have not ended. */
+  List<String> sentences(Workers workers) {
+    return started.values().stream()
+        .filter(each -> each.workers.equals(workers) && each.isPending())
+        .map(Leftovers::sentence)
+        .filter(Objects::nonNull)
+        .sorted()
+        .toList();
+  }
+
+  private static @Nullable String sentence(Started left) {
+    Predicate<Class<?>> own = left.workers.own;
+    if (left.work.subject() instanceof Thread thread && thread.isVirtual()) {
+      // Its code is hidden in its continuation.
+      return Arrays.asList(thread.getStackTrace()).reversed().stream()
+          .filter(frame -> isOwn(frame.getClassName(), own))
+          .findFirst()
+          .map(frame -> "a virtual thread in %s of an ordinary test".formatted(frame.getFileName()))
+          .map(name -> name + STAYS_REAL)
+          .orElse(null);
+    }
+    Payload payload = left.early == null ? Payload.of(left.work.subject(), own) : left.early;
+    return payload == null || !payload.isWorker(own)
+        ? null
+        : Worker.name(left.work, payload, Origin.ORDINARY_TEST) + STAYS_REAL;
+  }
+
+  private static boolean isOwn(String type, Predicate<Class<?>> own) {
+    return ClassUtils.isPresent(type, null) && own.test(ClassUtils.resolveClassName(type, null));
+  }
+}

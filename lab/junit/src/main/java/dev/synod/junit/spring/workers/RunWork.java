@@ -1,0 +1,113 @@
+package dev.synod.junit.spring.workers;
+
+import dev.synod.junit.jvm.WorkerThreads;
+import dev.synod.junit.run.RunThreads;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.RunnableScheduledFuture;
+import java.util.function.Consumer;
+
+/** Reports what becomes of the workers and of Quartz's triggers in one run. */
+final class RunWork {
+
+  private final RunThreads run;
+  private final List<Worker> workers = new ArrayList<>();
+
+  /** The keys of the triggers that are older than the run. */
+  private final Set<String> older = new HashSet<>();
+
+  /** The sentences for the run's own triggers by their keys, which may differ with the seed. */
+  private final Map<String, String> added = new LinkedHashMap<>();
+
+  private RunWork(RunThreads run) {
+    this.run = run;
+    run.resources().onEnd(() -> added.values().forEach(this::neverDue));
+  }
+
+  static RunWork of(RunThreads run) {
+    return run.resources().attached(RunWork.class, RunWork.class, () -> new RunWork(run));
+  }
+
+  /** Does nothing unless the calling thread is simulated. */
+  static void inRun(Consumer<RunWork> action) {
+    RunThreads run = RunThreads.current();
+    if (run != null) {
+      action.accept(of(run));
+    }
+  }
+
+  /** Adds the workers and the triggers of an instance. */
+  void join(List<Worker> simulated, List<String> triggers) {
+    workers.addAll(simulated);
+    older.addAll(triggers);
+    triggers.forEach(key -> neverDue(Quartz.neverDue(key)));
+  }
+
+  private void neverDue(String sentence) {
+    run.scope().caveatUnless(false, sentence);
+  }
+
+  void triggerAdded(Object trigger) {
+    String key = Quartz.keyOf(trigger);
+    if (!older.contains(key)) {
+      added.put(key, "the Quartz trigger that %s creates, which was never due".formatted(caller()));
+    }
+  }
+
+  private String caller() {
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(frames ->
+            frames
+                .filter(frame -> run.scope().own().has(frame.getDeclaringClass()))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("a library"));
+  }
+
+  void triggerRemoved(Object key) {
+    added.remove(key.toString());
+  }
+
+  void jobBegins(Object context) {
+    String key = Quartz.triggerOf(context);
+    run.scope().caveatUnless(true, added.getOrDefault(key, Quartz.neverDue(key)));
+  }
+
+  void jobThrew(Throwable failure) {
+    if (!run.me().isKilled()) {
+      run.steps().threw(failure);
+    }
+  }
+
+  /** Nobody asks the future of a worker for its result. Periodic tasks have their own report. */
+  void futureFails(Object task, Throwable failure) {
+    boolean cancelled = task instanceof Future<?> future && future.isCancelled();
+    boolean periodic = task instanceof RunnableScheduledFuture<?> future && future.isPeriodic();
+    if (!cancelled && !periodic && (isWorker(task) || continuesWorker(task))) {
+      WorkerThreads.taskThrew(failure, true);
+    }
+  }
+
+  private boolean isWorker(Object task) {
+    return workers.stream()
+        .flatMap(each -> each.payload.wrappers().stream().map(Key::new))
+        .anyMatch(new Key(task)::equals);
+  }
+
+  /** A task that schedules itself again has a new future each time. */
+  private boolean continuesWorker(Object task) {
+    if (!(task instanceof RunnableScheduledFuture<?>)) {
+      return false;
+    }
+    Payload payload = Payload.of(task, run.scope().own()::has);
+    return payload != null
+        && workers.stream()
+            .filter(each -> each.work instanceof Work.Scheduled && !each.work.repeats())
+            .anyMatch(each -> each.payload.name().equals(payload.name()));
+  }
+}

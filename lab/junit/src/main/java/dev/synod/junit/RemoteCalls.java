@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
@@ -26,13 +27,15 @@ final class RemoteCalls implements InvocationHandler {
   }
 
   private final RunThreads threads;
+  private final Class<?> type;
   private final String name;
   private final Object target;
   private final Network network;
 
-  private RemoteCalls(RunThreads threads, String name, Object target, Network network) {
+  private RemoteCalls(RunThreads threads, Class<?> type, Object target, Network network) {
     this.threads = threads;
-    this.name = name;
+    this.type = type;
+    this.name = type.getSimpleName();
     this.target = target;
     this.network = network;
   }
@@ -48,7 +51,7 @@ final class RemoteCalls implements InvocationHandler {
     if (failure != null && !(failure instanceof RuntimeException)) {
       requireDeclared(type, failure);
     }
-    RemoteCalls calls = new RemoteCalls(threads, type.getSimpleName(), target, network);
+    RemoteCalls calls = new RemoteCalls(threads, type, target, network);
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
@@ -133,9 +136,11 @@ final class RemoteCalls implements InvocationHandler {
     call.method.trySetAccessible();
     threads.steps().effect(threads.me());
     try {
+      RunThreads.Work<@Nullable Object, ReflectiveOperationException> work =
+          () -> call.method.invoke(target, call.arguments);
       Object result =
           threads.<@Nullable Object, ReflectiveOperationException>withoutPreemption(
-              () -> call.method.invoke(target, call.arguments));
+              () -> new MethodCall(type, call.method, call.arguments).make(threads, work));
       boolean none = call.method.getReturnType() == void.class;
       threads.note(() -> call + (none ? "" : " → " + Trace.words(result)));
       return new Answer(result, null);

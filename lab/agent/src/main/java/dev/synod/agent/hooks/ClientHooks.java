@@ -19,7 +19,7 @@ public final class ClientHooks {
 
     /** Returns the response to {@code HttpClient.send}. */
     default @Nullable Object send(Object client, Object request, Object handler)
-        throws IOException {
+        throws IOException, InterruptedException {
       return null;
     }
 
@@ -35,6 +35,7 @@ public final class ClientHooks {
   }
 
   private static volatile @Nullable Observer observer;
+  private static volatile @Nullable Observer ofRealThreads;
 
   private ClientHooks() {}
 
@@ -48,6 +49,11 @@ public final class ClientHooks {
     observer = clients;
   }
 
+  /** Sets who is told of the clients that real threads use. */
+  public static void recordWith(Observer clients) {
+    ofRealThreads = clients;
+  }
+
   /** See {@link Observer#used}. */
   public static void used(Object client) {
     Observer clients = current();
@@ -58,7 +64,7 @@ public final class ClientHooks {
 
   /** See {@link Observer#send}. */
   public static @Nullable Object send(Object client, Object request, Object handler)
-      throws IOException {
+      throws IOException, InterruptedException {
     Observer clients = current();
     return clients == null ? null : clients.send(client, request, handler);
   }
@@ -76,6 +82,6 @@ public final class ClientHooks {
   }
 
   private static @Nullable Observer current() {
-    return ControlledThread.current() == null ? null : observer;
+    return ControlledThread.current() == null ? ofRealThreads : observer;
   }
 }

@@ -118,9 +118,15 @@ public final class MethodCall {
     if (isQuery() || coordinates() || ofType.has(BOOKKEEPING) || ofMethod.has(BOOKKEEPING)) {
       return false;
     }
-    return method.getReturnType() == void.class
+    return (method.getReturnType() == void.class && !takesCallback())
         || action.beginsWith(COMMANDS)
         || action.beginsWith(REPEATABLE);
+  }
+
+  /** An executor or a transaction template only runs the application's own code. */
+  private boolean takesCallback() {
+    return arguments.stream()
+        .anyMatch(each -> each instanceof Runnable || (each != null && each.getClass().isHidden()));
   }
 
   /** Returns whether the call hands something over, so that its result only reports success. */

@@ -51,7 +51,7 @@ final class Application {
     this.remoteTypes = remoteTypes;
     this.own = new OwnCode(configuration.getTestClass(), List.of());
     this.hunt = hunted ? new HuntedContext(this) : null;
-    this.hooks = InstanceHooks.of(remoteTypes);
+    this.hooks = InstanceHooks.of(remoteTypes, hunted);
   }
 
   /**

@@ -134,7 +134,9 @@ final class InstanceContext
       case CacheManager caches -> SimulatedCaches.control(name, caches);
       default -> {
         Object replaced = starter.defer(name, ApplicationClock.replace(application, bean));
-        yield beans.isWrittenForTests(bean) ? replaced : RealClients.guard(name, replaced);
+        yield beans.isWrittenForTests(bean)
+            ? replaced
+            : RealClients.guard(name, replaced, application.hunt().isPresent());
       }
     };
   }

@@ -15,8 +15,11 @@ final class InstanceHooks {
    * Creates the hooks that all instances of an application share.
    *
    * @param remote see {@link Simulated#remote}
+   * @param hunted whether ordinary tests use the first instance
    */
-  static List<InstanceHook> of(List<Class<?>> remote) {
-    return List.of(new RemoteHook(remote), new HttpHook(), new MessagingHook());
+  static List<InstanceHook> of(List<Class<?>> remote, boolean hunted) {
+    MessagingHook messaging = new MessagingHook(hunted);
+    return List.of(
+        new RemoteHook(remote), new HttpHook(hunted), messaging, new StandIns(hunted, messaging));
   }
 }

@@ -1,11 +1,16 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.remote.StandIn;
 import dev.synod.junit.spring.workers.OrdinaryTests;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 
@@ -24,6 +29,11 @@ final class RealClients {
     }
   }
 
+  private static final String MAIL_SENDER = "org.springframework.mail.MailSender";
+
+  private static final String PREPARATOR =
+      "org.springframework.mail.javamail.MimeMessagePreparator";
+
   private static final List<Client> CLIENTS =
       List.of(
           new Client(
@@ -38,30 +48,66 @@ final class RealClients {
           new Client("Neo4j", "org.neo4j.driver.Driver", "session|executableQuery"),
           new Client("Elasticsearch", "co.elastic.clients.transport.Transport", "performRequest.*"),
           new Client("a database over R2DBC", "io.r2dbc.spi.ConnectionFactory", "create"),
-          new Client("a mail server", "org.springframework.mail.MailSender", "send"));
+          new Client("a mail server", MAIL_SENDER, "send"));
 
   private RealClients() {}
 
   /** Returns a proxy if the bean is a client of a real server, and otherwise the bean. */
-  static Object guard(String name, Object bean) {
+  static Object guard(String name, Object bean, boolean hunted) {
+    return hunted && isCast(bean) ? bean : proxy(name, bean, hunted);
+  }
+
+  /** Redisson casts its client to a final class, so ordinary tests could not use a proxy. */
+  static boolean isCast(Object bean) {
+    return bean.getClass().getName().equals("org.redisson.Redisson");
+  }
+
+  /** The same, even if the client is cast. */
+  static Object proxy(String name, Object bean, boolean hunted) {
     for (Client client : CLIENTS) {
       if (Reflection.is(bean.getClass(), client.type())) {
         return Reflection.proxy(
             bean,
             call -> {
               RunThreads threads = RunThreads.current();
-              if (threads != null
-                  && client.methods().matcher(call.getMethod().getName()).matches()) {
-                throw threads.scope().watch().uncontrolled(explain(name, client));
+              if (threads == null
+                  || !client.methods().matcher(call.getMethod().getName()).matches()) {
+                return call.proceed();
               }
-              return call.proceed();
+              if (hunted && client.type().equals(MAIL_SENDER)) {
+                return pretendToSend(threads, bean, call);
+              }
+              throw threads.scope().watch().uncontrolled(explain(name, client, hunted));
             });
       }
     }
     return bean;
   }
 
-  private static String explain(String name, Client client) {
+  /** Logs the messages as effects of a trial, without a connection. */
+  private static @Nullable Object pretendToSend(
+      RunThreads threads, Object sender, MethodInvocation send) throws Throwable {
+    Object given = send.getArguments()[0];
+    List<@Nullable Object> messages = new ArrayList<>();
+    for (Object one : given instanceof Object[] many ? many : new Object[] {given}) {
+      Object message = one;
+      if (one != null && Reflection.is(one.getClass(), PREPARATOR)) {
+        message = Reflection.get(sender, "createMimeMessage");
+        Reflection.call(one, "prepare", message);
+      }
+      messages.add(message);
+    }
+    Class<?> type = Reflection.type(MAIL_SENDER).orElseThrow();
+    MethodCall call = new MethodCall(type, send.getMethod(), messages.toArray());
+    return new StandIn(type, send.getMethod()).command(threads, call, () -> null);
+  }
+
+  private static String explain(String name, Client client, boolean hunted) {
+    if (hunted) {
+      return ("the code uses %s through the bean '%s', which a trial can neither schedule nor"
+              + " reset; replace the bean that calls it with a fake in the test")
+          .formatted(client.system(), name);
+    }
     return ("the code uses %s through the bean '%s', which the simulation can neither schedule nor"
             + " reset. Replace it, or the bean that calls it, with a mock or with a fake that"
             + " does not extend the client, and list that type in @Simulated(remote)")

@@ -2,7 +2,9 @@ package dev.synod.junit.hunt.partner;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.spring.StandIns;
 import dev.synod.junit.spring.http.RecordedExchange;
+import dev.synod.junit.spring.http.Traffic;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,8 +35,8 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
     private final Supplier<List<MethodCall>> mockCalls;
 
     private Recording(ApplicationContext context) {
-      exchanges = List::of;
-      mockCalls = List::of;
+      exchanges = Traffic.record();
+      mockCalls = StandIns.record(context);
     }
 
     /** Ends the recording. Any thread may call this, once. */
@@ -52,7 +54,9 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
    * Lets the current run respond to HTTP calls as recorded. A call that none of these has made gets
    * the response that any test got, and otherwise ends the trial with the reason.
    */
-  public static void replay(ApplicationContext context, List<Partners> recorded) {}
+  public static void replay(ApplicationContext context, List<Partners> recorded) {
+    Traffic.replay(recorded.stream().flatMap(each -> each.exchanges.stream()).toList());
+  }
 
   /** Returns whether the call has sent a command over HTTP or to a mock. */
   public boolean hasEffects() {

@@ -52,6 +52,10 @@ interface Exchange {
       return method + " " + Objects.requireNonNullElse(uri.getHost(), "") + path();
     }
 
+    Route route() {
+      return Route.of(method, uri);
+    }
+
     boolean writes() {
       return !List.of("GET", "HEAD", "OPTIONS").contains(method);
     }

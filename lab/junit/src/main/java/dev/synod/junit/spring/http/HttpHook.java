@@ -1,5 +1,6 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.agent.hooks.ClientHooks;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
@@ -15,47 +16,90 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.util.ClassUtils;
 
 /** Connects the HTTP clients of an instance to the stubs and web servers of the current run. */
 @Internal
 public final class HttpHook implements InstanceHook {
 
+  private final boolean hunted;
   private final ActiveRun run = new ActiveRun();
   private final List<ClientSearch.Library> libraries = new ArrayList<>();
   private final IdentityHashMap<ApplicationContext, ClientSearch> searches =
       new IdentityHashMap<>();
   private final List<Started> servers = new CopyOnWriteArrayList<>();
 
+  /** The thread that is starting a further instance of a hunt. */
+  private volatile @Nullable Thread starter;
+
   private record Started(ApplicationContext instance, WebServer server) {}
 
-  /** Creates the hook. */
-  public HttpHook() {
+  /**
+   * Creates the hook.
+   *
+   * @param hunted whether ordinary tests use the first instance, whose calls are then recorded
+   */
+  public HttpHook(boolean hunted) {
+    this.hunted = hunted;
     Exchange exchange = new Network();
+    List<Consumer<Object>> taps = new ArrayList<>();
     if (isPresent("org.springframework.web.client.RestTemplate")) {
       libraries.add(new SpringClients(exchange));
+      taps.add(new SpringTap());
     }
     if (isPresent("org.springframework.web.reactive.function.client.WebClient")) {
       libraries.add(new WebClients(exchange));
+      taps.add(new WebClientTap());
     }
     if (isPresent("feign.Client")) {
       libraries.add(new FeignClients(exchange));
+      taps.add(new FeignTap());
+    }
+    if (hunted) {
+      ClientHooks.recordWith(new Tap(taps));
     }
   }
 
   @Override
   public void install(ConfigurableApplicationContext context) {
     ConnectionGuard.install();
-    ClientSearch search = new ClientSearch(libraries);
+    if (hunted && !searches.isEmpty()) {
+      starter = Thread.currentThread();
+    }
+    ClientSearch search = new ClientSearch(libraries, hunted && searches.isEmpty());
     searches.put(context, search);
     context.getBeanFactory().addBeanPostProcessor(search);
-    context.addApplicationListener(event ->
-        WebServer.startedBy(event).ifPresent(server -> servers.add(new Started(context, server))));
+    context.addApplicationListener(event -> observe(context, event));
     context
         .getBeanFactory()
         .registerSingleton(SimulatedHttp.class.getName(), new SimulatedHttp(new Json(context)));
+  }
+
+  private void observe(ApplicationContext context, ApplicationEvent event) {
+    WebServer.startedBy(event)
+        .ifPresent(server -> {
+          servers.add(new Started(context, server));
+          if (hunted) {
+            Traffic.OWN_SERVERS.add(server);
+          }
+        });
+    if (event instanceof ContextClosedEvent closed
+        && closed.getApplicationContext().equals(context)) {
+      servers.stream()
+          .filter(each -> each.instance().equals(context))
+          .forEach(each -> Traffic.OWN_SERVERS.remove(each.server()));
+    }
+  }
+
+  @Override
+  public void endTrials() {
+    starter = null;
   }
 
   @Override
@@ -85,12 +129,21 @@ public final class HttpHook implements InstanceHook {
 
     @Override
     public Response send(Request request, Transport transport) throws IOException {
+      if (startsInstance()) {
+        return Replay.atStartup(request);
+      }
       return Services.of(run.require(request.target())).send(request, transport);
     }
 
     @Override
     public boolean isReal(URI uri) {
-      return !run.isAttached() && servers.stream().anyMatch(each -> each.server().listensAt(uri));
+      return !run.isAttached()
+          && ((hunted && !startsInstance())
+              || servers.stream().anyMatch(each -> each.server().listensAt(uri)));
+    }
+
+    private boolean startsInstance() {
+      return !run.isAttached() && Thread.currentThread().equals(starter);
     }
   }
 

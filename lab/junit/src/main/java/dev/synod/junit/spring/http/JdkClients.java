@@ -31,10 +31,8 @@ final class JdkClients {
       throw ActiveRun.refuse(
           "the authenticator of an HttpClient is not simulated; send an Authorization header");
     }
-    Body body = new Body();
-    sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody()).subscribe(body);
-    var request =
-        new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), get(body.all));
+    byte[] body = get(read(sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody())));
+    var request = new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), body);
     Conduct conduct = Conduct.of(client, sent.timeout().orElse(Duration.ZERO));
     Services.Answer answer = Services.of(threads).follow(request, Transport.with(client, conduct));
     Exchange.Response response = answer.response();
@@ -72,6 +70,12 @@ final class JdkClients {
             });
     threads.faults().delegate(caller, sender);
     return future;
+  }
+
+  static CompletableFuture<byte[]> read(HttpRequest.BodyPublisher publisher) {
+    Body body = new Body();
+    publisher.subscribe(body);
+    return body.all;
   }
 
   private static void passOnFault(RunThreads threads, Runner caller) {

@@ -7,6 +7,7 @@ import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.RemoteCall;
 import dev.synod.junit.trace.Event;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class Services {
   private final List<HttpStub> stubs = new ArrayList<>();
   private final List<OwnPort> ports = new ArrayList<>();
   private @Nullable Callers callers;
+  private @Nullable Replay replay;
 
   private Services(RunThreads threads) {
     this.threads = threads;
@@ -44,6 +46,10 @@ final class Services {
 
   void add(OwnPort port) {
     ports.add(port);
+  }
+
+  void replay(Replay recorded) {
+    replay = recorded;
   }
 
   void attach(Callers test) {
@@ -85,11 +91,51 @@ final class Services {
 
   private Exchange.Response sendToStub(Exchange.Request request, Transport transport)
       throws IOException {
-    HttpStub stub = threads.outside(() -> find(request));
+    Replay recorded = replay;
+    if (recorded != null && threads.outside(() -> stubFor(request)).isEmpty()) {
+      return sendToRecording(recorded, request, transport);
+    }
+    HttpStub stub = threads.outside(() -> stubFor(request).orElseThrow(() -> noStub(request)));
     var call =
         new RemoteCall(Event.Target.SERVICE, stub.toString(), request::toString, request.writes());
-    RemoteCall.Outcome<Exchange.Response> outcome = call.make(threads, () -> handle(stub, request));
-    Exchange.Response response = outcome.response();
+    return receive(
+        call.make(threads, () -> HttpEffects.log(threads, request, handle(stub, request))),
+        transport);
+  }
+
+  /** The trace shows neither bodies nor queries, which may contain recorded secrets. */
+  private Exchange.Response sendToRecording(
+      Replay recorded, Exchange.Request request, Transport transport) throws IOException {
+    RecordedExchange exchange =
+        threads.outside(() ->
+            recorded.find(request).orElseThrow(() -> ActiveRun.refuse(Replay.unknown(request))));
+    String label = threads.outside(() -> request.route().pattern());
+    var call =
+        new RemoteCall(
+            Event.Target.SERVICE, label, () -> request.route().toString(), request.writes());
+    return receive(
+            call.make(
+                threads,
+                () -> {
+                  if (exchange.status() == RecordedExchange.NO_RESPONSE) {
+                    throw new ConnectException("Connection refused");
+                  }
+                  Exchange.Response response = Replay.respond(exchange, request);
+                  return new Status(HttpEffects.log(threads, request, response));
+                }),
+            transport)
+        .response();
+  }
+
+  private record Status(Exchange.Response response) {
+    @Override
+    public String toString() {
+      return Integer.toString(response.status());
+    }
+  }
+
+  private <T> T receive(RemoteCall.Outcome<T> outcome, Transport transport) throws IOException {
+    T response = outcome.response();
     if (response != null) {
       return response;
     }
@@ -98,13 +144,12 @@ final class Services {
         : transport.timeOut();
   }
 
-  private HttpStub find(Exchange.Request request) {
-    for (HttpStub stub : stubs.reversed()) {
-      if (stub.matches(request)) {
-        return stub;
-      }
-    }
-    throw threads
+  private Optional<HttpStub> stubFor(Exchange.Request request) {
+    return stubs.reversed().stream().filter(stub -> stub.matches(request)).findFirst();
+  }
+
+  private IllegalStateException noStub(Exchange.Request request) {
+    return threads
         .scope()
         .watch()
         .uncontrolled(

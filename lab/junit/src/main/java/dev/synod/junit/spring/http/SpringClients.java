@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.AbstractClientHttpRequest;
+import org.springframework.http.client.BufferingClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequest;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
@@ -27,7 +29,7 @@ import org.springframework.web.client.RestClient;
 /** Replaces the request factory of {@code RestTemplate} and {@code RestClient}. */
 final class SpringClients implements ClientSearch.Library {
 
-  private static final String REST_CLIENT = "org.springframework.web.client.DefaultRestClient";
+  static final String REST_CLIENT = "org.springframework.web.client.DefaultRestClient";
 
   private final Exchange exchange;
 
@@ -39,7 +41,11 @@ final class SpringClients implements ClientSearch.Library {
     if (original instanceof Factory || (original != null && isMockMvc(original))) {
       return original;
     }
-    return new Factory(exchange, Transport.of(original, SpringClients::defaultFactory));
+    Object own = original instanceof Tap.Wrapper tapped ? tapped.original() : original;
+    return new Factory(
+        exchange,
+        Transport.of(original, SpringClients::defaultFactory),
+        own instanceof BufferingClientHttpRequestFactory);
   }
 
   /** Such a transport calls the application in the same thread, without a port. */
@@ -88,7 +94,12 @@ final class SpringClients implements ClientSearch.Library {
     return headers;
   }
 
-  private record Factory(Exchange exchange, Transport transport)
+  /**
+   * A simulated request factory.
+   *
+   * @param buffers whether a response can be read again, as interceptors that log it require
+   */
+  private record Factory(Exchange exchange, Transport transport, boolean buffers)
       implements ClientHttpRequestFactory {
 
     @Override
@@ -117,14 +128,17 @@ final class SpringClients implements ClientSearch.Library {
         protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
           var request = new Exchange.Request(method.name(), uri, copy(headers), body.toByteArray());
           Exchange.Response response = exchange.send(request, transport);
+          InputStream once = new ByteArrayInputStream(response.body());
           return new Received(
-              response.status(), headers(response), new ByteArrayInputStream(response.body()));
+              response.status(),
+              headers(response),
+              () -> buffers ? new ByteArrayInputStream(response.body()) : once);
         }
       };
     }
   }
 
-  private record Received(int status, HttpHeaders headers, InputStream body)
+  private record Received(int status, HttpHeaders headers, Supplier<InputStream> body)
       implements ClientHttpResponse {
 
     @Override
@@ -149,7 +163,7 @@ final class SpringClients implements ClientSearch.Library {
 
     @Override
     public InputStream getBody() {
-      return body;
+      return body.get();
     }
 
     @Override

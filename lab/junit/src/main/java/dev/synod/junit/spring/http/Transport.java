@@ -46,6 +46,9 @@ final class Transport {
   }
 
   private static Object unwrap(Object transport) {
+    if (transport instanceof Tap.Wrapper tapped) {
+      return unwrap(tapped.original());
+    }
     return transport instanceof AbstractClientHttpRequestFactoryWrapper
         ? unwrap(Fields.require(transport, "requestFactory", Object.class))
         : transport;

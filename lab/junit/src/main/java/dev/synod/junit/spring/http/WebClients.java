@@ -37,6 +37,7 @@ import reactor.core.publisher.Mono;
 final class WebClients implements ClientSearch.Library {
 
   private static final String PACKAGE = "org.springframework.web.reactive.function.client.";
+  static final String EXCHANGE_FUNCTION = PACKAGE + "ExchangeFunctions$DefaultExchangeFunction";
   private static final String TEST_PACKAGE = "org.springframework.test.web.reactive.server.";
   private static final Pattern SAME_SITE = Pattern.compile("(?i);\\s*SameSite=(\\w+)");
 
@@ -49,7 +50,7 @@ final class WebClients implements ClientSearch.Library {
   @Override
   public void adapt(Object found, ClientSearch.Replacer replacer) {
     String type = found.getClass().getName();
-    if (type.equals(PACKAGE + "ExchangeFunctions$DefaultExchangeFunction")
+    if (type.equals(EXCHANGE_FUNCTION)
         || type.equals(PACKAGE + "DefaultWebClientBuilder")
         || (type.equals(TEST_PACKAGE + "DefaultWebTestClientBuilder")
             && Fields.get(found, "httpHandlerBuilder") == null)) {

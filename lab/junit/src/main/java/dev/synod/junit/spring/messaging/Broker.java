@@ -3,10 +3,13 @@ package dev.synod.junit.spring.messaging;
 import static java.util.stream.Collectors.joining;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Effects;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.spring.remote.RemoteCall;
+import dev.synod.junit.spring.remote.StandIn;
 import dev.synod.junit.trace.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,6 +112,28 @@ final class Broker {
   /** Remembers for the test that a message has reached a destination. */
   void arrived(String destination, SentMessage message) {
     arrivals.add(new Arrival(destination, message));
+  }
+
+  /**
+   * Logs a message that no listener of the application receives. The effect of any other message is
+   * what its listener does.
+   */
+  void leaves(SentMessage message) {
+    Effects.of(threads)
+        .add(() ->
+            new Effect(
+                Effect.Kind.MESSAGE, message.destination(), message.key(), true, message.value()));
+  }
+
+  /** Names a message that a mock was given in a form that does not tell its destination. */
+  void cannotForward(StandIn mock) {
+    if (!consumers.isEmpty()) {
+      threads
+          .scope()
+          .caveat(
+              "the delivery of the messages that are passed to the mock of %s.%s"
+                  .formatted(mock.type().getSimpleName(), mock.method().getName()));
+    }
   }
 
   List<SentMessage> sent(String destination) {

@@ -3,6 +3,7 @@ package dev.synod.junit.spring.messaging;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Json;
+import dev.synod.junit.spring.remote.StandIn;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -15,8 +16,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.core.JmsOperations;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.jms.support.converter.MessageConverter;
 import org.springframework.jms.support.converter.SimpleMessageConverter;
 
 /** Spring's support for Jakarta Messaging. */
@@ -62,28 +65,57 @@ final class Jms implements Messaging {
     }
   }
 
-  @Override
-  public List<Listener> takeOverContainers(List<Listener> stopped) {
+  private List<Object> containers() {
     List<Object> containers =
         new ArrayList<>(context.getBeansOfType(AbstractMessageListenerContainer.class).values());
     for (var registry : context.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
       containers.addAll(registry.getListenerContainers());
     }
-    for (Object any : containers) {
+    return containers;
+  }
+
+  @Override
+  public void suspendContainers(Suspension suspension) {
+    containers().forEach(suspension::stop);
+  }
+
+  @Override
+  public List<Listener> takeOverContainers(Takeover takeover, List<Listener> stopped) {
+    receivers.clear();
+    for (Object any : containers()) {
       if (!(any instanceof AbstractMessageListenerContainer container)) {
         throw new IllegalStateException(any.getClass().getName() + " is not simulated");
       }
-      if (container.isAutoStartup()) {
+      if (takeover.receives(container.isAutoStartup())) {
         receivers.add(new JmsReceiver(container, this));
       } else {
         stopped.add(new JmsReceiver(container, this));
       }
-      container.setAutoStartup(false);
-      container.setConnectionFactory(
-          Facade.of(ConnectionFactory.class, call -> Facade.UNSUPPORTED));
+      if (takeover.disablesContainers()) {
+        container.setAutoStartup(false);
+        container.setConnectionFactory(
+            Facade.of(ConnectionFactory.class, call -> Facade.UNSUPPORTED));
+      }
     }
     receivers.sort(Comparator.comparing(Object::toString));
     return List.copyOf(receivers);
+  }
+
+  @Override
+  public void forward(Broker broker, StandIn mock, @Nullable Object[] arguments) {
+    if (!JmsOperations.class.isAssignableFrom(mock.type())
+        || !mock.method().getName().matches("send|convertAndSend")) {
+      return;
+    }
+    Object body = arguments.length > 1 ? arguments[1] : null;
+    if (mock.method().getName().equals("convertAndSend")
+        && mock.method().getParameterTypes()[0] == String.class
+        && arguments[0] instanceof String destination
+        && body != null) {
+      inject(broker, destination, null, body);
+    } else {
+      broker.cannotForward(mock);
+    }
   }
 
   @Override
@@ -96,6 +128,16 @@ final class Jms implements Messaging {
     return broker.enqueue(message.envelope(destination, json));
   }
 
+  /** A mock of the template has no converter. */
+  private MessageConverter converterOf(JmsTemplate template) {
+    return Objects.requireNonNullElseGet(
+        template.getMessageConverter(),
+        () ->
+            context
+                .getBeanProvider(MessageConverter.class)
+                .getIfUnique(SimpleMessageConverter::new));
+  }
+
   /** The other service presumably uses the same format as the application. */
   private JmsMessage convert(Object body) {
     JmsTemplate template = context.getBeanProvider(JmsTemplate.class).getIfUnique();
@@ -105,7 +147,7 @@ final class Jms implements Messaging {
           template == null
               ? new SimpleMessageConverter()
                   .toMessage(body instanceof byte[] ? body : json.write(body), session)
-              : Objects.requireNonNull(template.getMessageConverter()).toMessage(body, session);
+              : converterOf(template).toMessage(body, session);
       return JmsMessage.of(message);
     } catch (JMSException failure) {
       throw new IllegalArgumentException("could not convert " + body, failure);

@@ -71,7 +71,9 @@ final class JmsSession {
   void flush(Broker broker) {
     for (Envelope envelope : uncommitted) {
       broker.arrived(envelope.source(), envelope.message());
-      broker.enqueue(envelope);
+      if (!broker.enqueue(envelope)) {
+        broker.leaves(envelope.message());
+      }
     }
   }
 

@@ -6,20 +6,25 @@ import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.spring.remote.Json;
+import dev.synod.junit.spring.remote.StandIn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
+import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultBackOffHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.util.CollectionUtils;
 
 /** Spring for Apache Kafka. */
 final class Kafka implements Messaging {
@@ -67,28 +72,74 @@ final class Kafka implements Messaging {
             });
   }
 
-  @Override
-  public List<Listener> takeOverContainers(List<Listener> stopped) {
-    topics.readDeclarations();
+  private List<MessageListenerContainer> containers() {
     List<MessageListenerContainer> containers =
         new ArrayList<>(context.getBeansOfType(MessageListenerContainer.class).values());
     for (var registry : context.getBeansOfType(KafkaListenerEndpointRegistry.class).values()) {
       containers.addAll(registry.getListenerContainers());
     }
+    return containers;
+  }
+
+  @Override
+  public List<Listener> takeOverContainers(Takeover takeover, List<Listener> stopped) {
+    topics.readDeclarations();
     List<Listener> listeners = new ArrayList<>();
-    for (MessageListenerContainer any : containers) {
+    for (MessageListenerContainer any : containers()) {
       if (!(any instanceof AbstractMessageListenerContainer<?, ?> container)) {
         throw new IllegalStateException(any.getClass().getName() + " is not simulated");
       }
       ConsumerFactory<?, ?> factory =
           Fields.require(container, "consumerFactory", ConsumerFactory.class);
       Listener listener = new KafkaReceiver(container, factory);
-      (container.isAutoStartup() ? listeners : stopped).add(listener);
-      container.setAutoStartup(false);
-      Fields.set(container, "consumerFactory", Facade.of(ConsumerFactory.class, call -> refuse()));
+      (takeover.receives(container.isAutoStartup()) ? listeners : stopped).add(listener);
+      if (takeover.disablesContainers()) {
+        container.setAutoStartup(false);
+        Fields.set(
+            container, "consumerFactory", Facade.of(ConsumerFactory.class, call -> refuse()));
+      }
     }
     listeners.sort(Comparator.comparing(Object::toString));
     return listeners;
+  }
+
+  /** A consumer that stopped would rebalance, and could miss the messages of the next test. */
+  @Override
+  public void suspendContainers(Suspension suspension) {
+    for (MessageListenerContainer container : containers()) {
+      if (container.isRunning() && !container.isPauseRequested()) {
+        suspension.add(() -> isIdle(container), container::resume);
+        container.pause();
+      }
+    }
+  }
+
+  /** A consumer without partitions never reports that it has paused. */
+  private static boolean isIdle(MessageListenerContainer container) {
+    if (container instanceof ConcurrentMessageListenerContainer<?, ?> several) {
+      return several.getContainers().stream().allMatch(Kafka::isIdle);
+    }
+    return container.isContainerPaused()
+        || CollectionUtils.isEmpty(container.getAssignedPartitions());
+  }
+
+  @Override
+  public void forward(Broker broker, StandIn mock, @Nullable Object[] arguments) {
+    if (!KafkaOperations.class.isAssignableFrom(mock.type())
+        || !mock.method().getName().startsWith("send")) {
+      return;
+    }
+    int count = arguments.length;
+    Object body = arguments[count - 1];
+    if (arguments[0] instanceof ProducerRecord<?, ?> record && record.value() != null) {
+      inject(broker, record.topic(), Objects.toString(record.key(), null), record.value());
+    } else if (mock.method().getName().equals("send")
+        && arguments[0] instanceof String topic
+        && body != null) {
+      inject(broker, topic, count > 2 ? Objects.toString(arguments[count - 2], null) : null, body);
+    } else {
+      broker.cannotForward(mock);
+    }
   }
 
   private static Object refuse() {

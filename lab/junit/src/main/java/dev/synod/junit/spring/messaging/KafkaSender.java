@@ -77,7 +77,9 @@ final class KafkaSender {
             () -> {
               appended.add(topics.append(broker, bytes, message));
               broker.arrived(topic, message);
-              broker.enqueue(appended.getFirst());
+              if (!broker.enqueue(appended.getFirst())) {
+                broker.leaves(message);
+              }
             });
     if (fault == null) {
       var stored = (ConsumerRecord<?, ?>) appended.getFirst().content();

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring.messaging;
 
 import dev.synod.junit.spring.remote.ClientSearch;
+import dev.synod.junit.spring.remote.StandIn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,11 +9,17 @@ import org.jspecify.annotations.Nullable;
 interface Messaging extends ClientSearch.Library {
 
   /**
-   * Keeps the containers from starting, and returns the listeners of those that would have.
+   * Returns the listeners that receive messages in place of the containers.
    *
    * @param stopped gets the listeners of the other containers
    */
-  List<Listener> takeOverContainers(List<Listener> stopped);
+  List<Listener> takeOverContainers(Takeover takeover, List<Listener> stopped);
+
+  /** Keeps the containers that are running from delivering. */
+  void suspendContainers(Suspension suspension);
+
+  /** Delivers the message that a mock was given, if the mock is a template of this library. */
+  void forward(Broker broker, StandIn mock, @Nullable Object[] arguments);
 
   /** Sends a message of the test, unless no listener of this library would receive it. */
   boolean inject(Broker broker, String destination, @Nullable String key, Object body);

@@ -7,9 +7,11 @@ import dev.synod.junit.spring.hook.InstanceHook;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Json;
+import dev.synod.junit.spring.remote.StandIn;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -25,11 +27,19 @@ public final class MessagingHook implements InstanceHook {
           "org.springframework.cloud.stream.binding.InputBindingLifecycle",
           "org.springframework.kafka.config.StreamsBuilderFactoryBean");
 
+  private final boolean hunted;
+  private final Suspension suspension = new Suspension();
   private final ActiveRun run = new ActiveRun();
   private final IdentityHashMap<ApplicationContext, Instance> instances = new IdentityHashMap<>();
 
-  /** Creates the hook. */
-  public MessagingHook() {}
+  /**
+   * Creates the hook.
+   *
+   * @param hunted whether ordinary tests use the first instance, with their own broker
+   */
+  public MessagingHook(boolean hunted) {
+    this.hunted = hunted;
+  }
 
   @Override
   public void install(ConfigurableApplicationContext context) {
@@ -47,10 +57,41 @@ public final class MessagingHook implements InstanceHook {
     var beans = context.getBeanFactory();
     beans.registerSingleton(SimulatedMessages.class.getName(), new SimulatedMessages(libraries));
     if (!libraries.isEmpty()) {
-      Instance instance = new Instance(context, libraries);
+      Instance instance = new Instance(context, libraries, nextTakeover());
       instances.put(context, instance);
       beans.addBeanPostProcessor(instance.search);
       beans.registerSingleton(Instance.class.getName(), instance);
+    }
+  }
+
+  private Takeover nextTakeover() {
+    if (!hunted) {
+      return Takeover.SIMULATED_TEST;
+    }
+    return instances.isEmpty() ? Takeover.SHARED_INSTANCE : Takeover.FURTHER_INSTANCE;
+  }
+
+  @Override
+  public void beginTrials() {
+    for (Instance instance : instances.values()) {
+      if (instance.takeover == Takeover.SHARED_INSTANCE) {
+        instance.libraries.forEach(library -> library.suspendContainers(suspension));
+      }
+    }
+    suspension.await();
+  }
+
+  @Override
+  public void endTrials() {
+    suspension.resume();
+  }
+
+  /** Delivers the message that a mock of a template has been given to the listeners of the run. */
+  public void forward(ApplicationContext context, StandIn mock, @Nullable Object[] arguments) {
+    Instance instance = instances.get(context);
+    if (instance != null) {
+      Broker broker = Broker.of(ActiveRun.ofTest("forward"));
+      instance.libraries.forEach(library -> library.forward(broker, mock, arguments));
     }
   }
 
@@ -60,6 +101,7 @@ public final class MessagingHook implements InstanceHook {
     if (instance != null) {
       RunThreads threads = ActiveRun.ofTest("attach");
       run.attach(threads);
+      instance.joinTrials(threads);
       instance.search.attach(threads);
       Broker.of(threads).subscribe(node, instance.listeners);
       for (Listener listener : instance.stopped) {
@@ -79,11 +121,14 @@ public final class MessagingHook implements InstanceHook {
     private final ClientSearch search;
     private final List<Listener> listeners = new ArrayList<>();
     private final List<Listener> stopped = new ArrayList<>();
+    private final Takeover takeover;
     private boolean done;
+    private boolean started;
 
-    Instance(ApplicationContext context, List<Messaging> libraries) {
+    Instance(ApplicationContext context, List<Messaging> libraries, Takeover takeover) {
+      this.takeover = takeover;
       this.libraries = libraries;
-      this.search = new ClientSearch(new ArrayList<>(libraries));
+      this.search = new ClientSearch(new ArrayList<>(libraries), !takeover.disablesContainers());
       this.context = context;
     }
 
@@ -94,6 +139,28 @@ public final class MessagingHook implements InstanceHook {
 
     @Override
     public void start() {
+      if (takeover.disablesContainers()) {
+        takeOver();
+      }
+      started = true;
+    }
+
+    /** What is not simulated ends the trial, so that it does not break the ordinary tests. */
+    void joinTrials(RunThreads threads) {
+      if (!done) {
+        try {
+          threads.outside(() -> {
+            takeOver();
+            return true;
+          });
+        } catch (IllegalStateException unsupported) {
+          throw ActiveRun.refuse(String.valueOf(unsupported.getMessage()));
+        }
+      }
+    }
+
+    private void takeOver() {
+      listeners.clear();
       for (String name : UNSUPPORTED) {
         if (isPresent(name)) {
           Class<?> type = ClassUtils.resolveClassName(name, MessagingHook.class.getClassLoader());
@@ -106,7 +173,7 @@ public final class MessagingHook implements InstanceHook {
           }
         }
       }
-      libraries.forEach(library -> listeners.addAll(library.takeOverContainers(stopped)));
+      libraries.forEach(library -> listeners.addAll(library.takeOverContainers(takeover, stopped)));
       done = true;
     }
 
@@ -115,7 +182,7 @@ public final class MessagingHook implements InstanceHook {
 
     @Override
     public boolean isRunning() {
-      return done;
+      return started;
     }
   }
 }

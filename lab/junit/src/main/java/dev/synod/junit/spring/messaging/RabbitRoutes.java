@@ -97,6 +97,9 @@ final class RabbitRoutes {
       Set<String> reached = new LinkedHashSet<>(targets);
       reached.add(message.destination());
       reached.forEach(destination -> broker.arrived(destination, described));
+      if (targets.stream().noneMatch(listenedTo::contains)) {
+        broker.leaves(described);
+      }
     }
     Runnable enqueue = () -> targets.forEach(queue -> enqueue(broker, queue, message, described));
     if (message.headers().get("x-delay") instanceof Number millis) {

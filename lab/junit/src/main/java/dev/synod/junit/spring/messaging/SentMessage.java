@@ -2,6 +2,7 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.junit.outcome.Value;
 import dev.synod.junit.spring.remote.Json;
 import dev.synod.junit.spring.remote.RemoteCall;
 import java.util.Map;
@@ -59,13 +60,21 @@ public final class SentMessage {
     return body.clone();
   }
 
+  /** The IDs and times in a binary format cannot be matched, so its content is not compared. */
+  Value value() {
+    return isBinary() ? Value.UNKNOWN : Value.parse(body());
+  }
+
+  private boolean isBinary() {
+    return body().chars().anyMatch(one -> one == 0xFFFD || one < '\t');
+  }
+
   @Override
   public String toString() {
-    boolean binary = body().chars().anyMatch(one -> one == 0xFFFD || one < '\t');
     return RemoteCall.brief(
         destination
             + (key == null ? "" : "[" + key + "]")
             + " "
-            + (binary ? "(" + body.length + " bytes)" : body()));
+            + (isBinary() ? "(" + body.length + " bytes)" : body()));
   }
 }

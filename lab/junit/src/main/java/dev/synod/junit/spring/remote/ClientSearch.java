@@ -102,18 +102,50 @@ public final class ClientSearch implements BeanPostProcessor {
     public void close() {}
   }
 
-  private record Swap(
-      Object client, String field, @Nullable Object original, @Nullable Object replacement) {}
+  /** A replacement that lasts for a run. A test may change the field between the runs. */
+  private static final class Swap {
+
+    private final Object client;
+    private final String field;
+    private final UnaryOperator<@Nullable Object> with;
+    private @Nullable Object original;
+    private @Nullable Object replacement;
+
+    Swap(Object client, String field, UnaryOperator<@Nullable Object> with) {
+      this.client = client;
+      this.field = field;
+      this.with = with;
+      this.original = Fields.get(client, field);
+      this.replacement = with.apply(original);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal object may be another transport.
+    void apply(RunThreads threads) {
+      Object found = Fields.get(client, field);
+      if (found != original) {
+        original = found;
+        replacement = threads.<@Nullable Object, RuntimeException>outside(() -> with.apply(found));
+      }
+      Fields.set(client, field, replacement);
+      threads.resources().onEnd(() -> Fields.set(client, field, found));
+    }
+  }
 
   private final List<Library> libraries;
+  private final boolean shared;
   private final Set<Object> beans = Collections.synchronizedSet(identitySet());
   private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
-  private final List<Swap> staticSwaps = new ArrayList<>();
+  private final List<Swap> runSwaps = new ArrayList<>();
   private volatile boolean complete;
 
-  /** Creates a search for the clients of the given libraries. */
-  public ClientSearch(List<Library> libraries) {
+  /**
+   * Creates a search for the clients of the given libraries.
+   *
+   * @param shared whether ordinary tests use the beans, so that all clients are real between runs
+   */
+  public ClientSearch(List<Library> libraries, boolean shared) {
     this.libraries = List.copyOf(libraries);
+    this.shared = shared;
   }
 
   @Override
@@ -131,12 +163,14 @@ public final class ClientSearch implements BeanPostProcessor {
     if (!complete) {
       complete = true;
       threads.outside(() -> {
-        search(beans.stream().filter(bean -> !isOfTests(bean)).toList(), ClientSearch::replace);
-        search(staticValues(), duringRuns(staticSwaps));
+        search(
+            beans.stream().filter(bean -> !isOfTests(bean)).toList(),
+            shared ? duringRuns(runSwaps) : ClientSearch::replace);
+        search(staticValues(), duringRuns(runSwaps));
         return true;
       });
     }
-    swap(threads, staticSwaps);
+    swap(threads, runSwaps);
   }
 
   /**
@@ -152,7 +186,7 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private static OfTest searchTest(List<ClientSearch> searches, List<Object> holders) {
-    ClientSearch search = new ClientSearch(searches.getFirst().libraries);
+    ClientSearch search = new ClientSearch(searches.getFirst().libraries, false);
     searches.forEach(instance -> search.beans.addAll(instance.beans));
     List<Object> roots = new ArrayList<>(holders);
     search.beans.stream().filter(ClientSearch::isOfTests).forEach(roots::add);
@@ -167,16 +201,13 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private static void swap(RunThreads threads, List<Swap> swaps) {
-    for (Swap swap : swaps) {
-      Fields.set(swap.client, swap.field, swap.replacement);
-      threads.resources().onEnd(() -> Fields.set(swap.client, swap.field, swap.original));
-    }
+    swaps.forEach(swap -> swap.apply(threads));
   }
 
   private Object searchBean(Object bean) {
     RunThreads.Work<Object, RuntimeException> work =
         () -> {
-          search(isOfTests(bean) ? List.of() : List.of(bean), ClientSearch::replace);
+          search(shared || isOfTests(bean) ? List.of() : List.of(bean), ClientSearch::replace);
           // Prototypes that are created during the runs would accumulate.
           if (!complete) {
             beans.add(bean);
@@ -195,8 +226,7 @@ public final class ClientSearch implements BeanPostProcessor {
     return new Replacer() {
       @Override
       public void replace(Object client, String field, UnaryOperator<@Nullable Object> with) {
-        Object original = Fields.get(client, field);
-        swaps.add(new Swap(client, field, original, with.apply(original)));
+        swaps.add(new Swap(client, field, with));
       }
     };
   }

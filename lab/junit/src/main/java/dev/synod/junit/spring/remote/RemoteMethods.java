@@ -1,5 +1,6 @@
 package dev.synod.junit.spring.remote;
 
+import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
@@ -9,7 +10,6 @@ import feign.RetryableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.Date;
@@ -64,7 +64,11 @@ final class RemoteMethods implements MethodInterceptor {
             threads,
             () -> {
               RemoteBeans.arrived(threads, bean, method, arguments);
-              return new Returned(method, proceed(invocation));
+              return new Returned(
+                  method,
+                  new MethodCall(type, method, arguments)
+                      .<@Nullable Object, Exception>make(
+                          threads, () -> StandIn.proceed(invocation::proceed)));
             });
     Returned returned = outcome.response();
     return returned != null ? returned.value : fail(threads, method, name);
@@ -72,8 +76,7 @@ final class RemoteMethods implements MethodInterceptor {
 
   private Object fail(RunThreads threads, Method method, String name) throws Exception {
     Exception chosen = RemoteBeans.chosenFailure(threads, bean);
-    Class<?> result = method.getReturnType();
-    if (result != Object.class && result.isAssignableFrom(CompletableFuture.class)) {
+    if (returnsFuture(method)) {
       return CompletableFuture.failedFuture(chosen == null ? timeout() : chosen);
     }
     Exception failure = chosen == null ? defaultFailure(method, name) : chosen;
@@ -98,28 +101,29 @@ final class RemoteMethods implements MethodInterceptor {
                 .formatted(name, declared.getSimpleName()));
       }
     }
-    return isFeign(method) ? Feign.failure(name, timeout()) : new UncheckedIOException(timeout());
+    return uncheckedTimeout(type, method, name);
   }
 
-  private boolean isFeign(Method method) {
+  static boolean returnsFuture(Method method) {
+    Class<?> result = method.getReturnType();
+    return result != Object.class && result.isAssignableFrom(CompletableFuture.class);
+  }
+
+  static Exception uncheckedTimeout(Class<?> type, Method method, String name) {
+    return isFeign(type, method)
+        ? Feign.failure(name, timeout())
+        : new UncheckedIOException(timeout());
+  }
+
+  private static boolean isFeign(Class<?> type, Method method) {
     return Stream.of(type.getAnnotations(), method.getAnnotations())
         .flatMap(Arrays::stream)
         .map(annotation -> annotation.annotationType().getName())
         .anyMatch(name -> name.endsWith(".FeignClient") || name.equals("feign.RequestLine"));
   }
 
-  private static IOException timeout() {
+  static IOException timeout() {
     return new SocketTimeoutException("Read timed out");
-  }
-
-  private static @Nullable Object proceed(MethodInvocation invocation) throws Exception {
-    try {
-      return invocation.proceed();
-    } catch (Exception | Error thrown) {
-      throw thrown;
-    } catch (Throwable other) {
-      throw new UndeclaredThrowableException(other);
-    }
   }
 
   private static String describe(String name, @Nullable Object[] arguments) {

@@ -9,6 +9,8 @@ import dev.synod.junit.FrameworkProcesses;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Effects;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.hook.InstanceHook;
@@ -40,14 +42,30 @@ final class Deployment implements AutoCloseable {
   private final List<SimulatedProcess> processes = new ArrayList<>();
 
   Deployment(int instances, Class<?> configuration, Class<?>... remote) {
-    hooks = List.of(new RemoteHook(List.of(remote)), new HttpHook(), new MessagingHook());
+    this(List.of(new RemoteHook(List.of(remote)), new HttpHook(false), new MessagingHook(false)));
     for (int number = 0; number < instances; number++) {
-      var context = new AnnotationConfigApplicationContext();
-      hooks.forEach(hook -> hook.install(context));
-      context.register(configuration);
-      context.refresh();
-      contexts.add(context);
+      start(configuration);
     }
+  }
+
+  /** Has no instance yet. */
+  Deployment(List<InstanceHook> hooks) {
+    this.hooks = hooks;
+  }
+
+  AnnotationConfigApplicationContext start(Class<?> configuration) {
+    var context = new AnnotationConfigApplicationContext();
+    hooks.forEach(hook -> hook.install(context));
+    context.register(configuration);
+    context.refresh();
+    contexts.add(context);
+    return context;
+  }
+
+  /** Returns the effects of the calling thread's run. */
+  static List<Effect> effects() {
+    RunThreads threads = Objects.requireNonNull(RunThreads.current());
+    return threads.outside(Effects.of(threads)::all);
   }
 
   <T> T bean(Class<T> type) {

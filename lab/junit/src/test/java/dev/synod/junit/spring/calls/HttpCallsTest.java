@@ -3,10 +3,12 @@ package dev.synod.junit.spring.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchException;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.spring.http.HttpCall;
 import dev.synod.junit.spring.http.HttpReply;
 import dev.synod.junit.spring.http.HttpStub;
@@ -17,6 +19,7 @@ import feign.RequestLine;
 import feign.Retryer;
 import java.net.URI;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -86,6 +89,36 @@ class HttpCallsTest {
   @AfterAll
   static void stop() {
     SHOP.close();
+  }
+
+  @Test
+  void onlyAnAcceptedCommandIsAnEffect() {
+    SHOP.simulate(
+        Simulation.seeds(1).withoutFaults(Fault.values()),
+        run -> {
+          List.of("GET /**", "POST /**", "PUT /**").forEach(http::stub);
+          http.stub("POST /declined", call -> HttpReply.status(402));
+          RestTemplate client = clients.template;
+          client.getForObject(BANK + "/charges/1", String.class);
+          client.postForObject(BANK + "/oauth2/token", "", String.class);
+          client.put(BANK + "/locks/o1", "");
+          assertThatThrownBy(() -> client.postForObject(BANK + "/declined", "", String.class))
+              .isInstanceOf(HttpClientErrorException.class);
+          client.postForObject(BANK + "/charges", "5", String.class);
+          client.put(BANK + "/refunds/7", "5");
+          client.exchange(
+              RequestEntity.post(BANK + "/hooks/T0Kq83hd7Hs62jdKs9")
+                  .header("Idempotency-Key", "o1")
+                  .build(),
+              String.class);
+
+          assertThat(Deployment.effects())
+              .extracting(Effect::target, Effect::key, Effect::repeatable)
+              .containsExactly(
+                  tuple("POST 127.0.0.1/charges", null, false),
+                  tuple("PUT 127.0.0.1/refunds/7", null, true),
+                  tuple("POST 127.0.0.1/hooks/*", "o1", true));
+        });
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Value;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
@@ -152,6 +154,19 @@ class KafkaMessagesTest {
               messages.send("orders", "b", "b1");
             });
     assertThat(orders).containsExactly("a1 a2 b1", "a1 b1 a2", "b1 a1 a2");
+  }
+
+  @Test
+  void onlyAMessageThatLeavesTheApplicationIsAnEffect() {
+    SHOP.simulate(
+        Simulation.seeds(1).withoutFaults(Fault.values()),
+        run -> {
+          kafka.send("orders", "o1", "own").join();
+          kafka.send("receipts", "o1", "sent").join();
+          assertThat(Deployment.effects())
+              .containsExactly(
+                  new Effect(Effect.Kind.MESSAGE, "receipts", "o1", true, Value.of("sent")));
+        });
   }
 
   @Test

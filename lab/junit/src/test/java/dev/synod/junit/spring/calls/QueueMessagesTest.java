@@ -6,6 +6,8 @@ import com.rabbitmq.client.Channel;
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Value;
 import dev.synod.junit.spring.http.SimulatedHttp;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
@@ -167,6 +169,13 @@ class QueueMessagesTest {
           assertThat(messages.sent("shop"))
               .extracting(SentMessage::key)
               .containsExactly("order.eu.new", "refund.new");
+          shop.jms.convertAndSend("parcels", "p1");
+          run.join();
+          assertThat(Deployment.effects())
+              .as("only the messages that no listener of the application receives")
+              .containsExactly(
+                  new Effect(Effect.Kind.MESSAGE, "shop", "refund.new", true, Value.of("b")),
+                  new Effect(Effect.Kind.MESSAGE, "labels", null, true, Value.of("p1")));
         });
   }
 

@@ -6,6 +6,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import dev.synod.junit.SimulatedRun;
+import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.spring.Instances;
 import dev.synod.junit.spring.Simulated;
 import dev.synod.junit.spring.remote.RemoteBeans;
@@ -38,6 +39,10 @@ class RemoteCases {
     void send();
   }
 
+  interface Printer {
+    void print();
+  }
+
   static class FakeMail implements Mail {
     int sent;
 
@@ -51,8 +56,10 @@ class RemoteCases {
     @Autowired Bank bank;
     @Autowired Carrier carrier;
     @Autowired Mail mail;
+    @Autowired Printer printer;
 
     void pay() {
+      printer.print();
       carrier.ship(bank.charge(5));
       try {
         mail.send();
@@ -64,6 +71,7 @@ class RemoteCases {
 
   @MockitoBean Bank bank;
   @MockitoBean Carrier carrier;
+  @MockitoBean Printer printer;
   @Autowired FakeMail mail;
   @Autowired Checkout checkout;
   @Autowired RemoteBeans remote;
@@ -78,6 +86,10 @@ class RemoteCases {
       verify(carrier).ship("receipt");
       assertThat(remote.calls(Carrier.class, "ship")).hasSize(1);
       assertThat(mail.sent).isBetween(1, 2);
+      assertThat(Deployment.effects())
+          .extracting(Effect::target)
+          .startsWith("Printer.print", "Bank.charge", "Carrier.ship", "Mail.send")
+          .hasSize(3 + mail.sent);
     }
   }
 

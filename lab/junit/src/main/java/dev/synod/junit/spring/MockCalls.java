@@ -1,0 +1,82 @@
+package dev.synod.junit.spring;
+
+import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.spring.remote.StandIn;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mockito.Mockito;
+import org.mockito.invocation.Invocation;
+import org.mockito.invocation.InvocationContainer;
+import org.mockito.invocation.MockHandler;
+import org.mockito.mock.MockCreationSettings;
+
+/** The calls of mocks. This class is loaded only if there is a mock, and so Mockito. */
+final class MockCalls {
+
+  /** Mockito's outer handler, which notifies listeners, keeps the one with the stubs here. */
+  private static final String INNER_HANDLER = "mockHandler";
+
+  /** Makes the calls of a mock. */
+  interface Interceptor {
+    @Nullable Object call(StandIn method, @Nullable Object[] arguments, StandIn.Target stubs)
+        throws Throwable;
+  }
+
+  private MockCalls() {}
+
+  /** Lets an interceptor make the calls of a mock until the run ends. */
+  @SuppressWarnings("unchecked") // A handler serves a mock of any type.
+  static void intercept(RunThreads threads, Object mock, Interceptor interceptor) {
+    MockHandler<?> outer = Mockito.mockingDetails(mock).getMockHandler();
+    MockHandler<Object> inner = Fields.require(outer, INNER_HANDLER, MockHandler.class);
+    Fields.set(outer, INNER_HANDLER, new Handler(inner, interceptor));
+    threads.resources().onEnd(() -> Fields.set(outer, INNER_HANDLER, inner));
+  }
+
+  /** Returns a supplier of the calls since now, which Mockito itself remembers. */
+  static Supplier<List<MethodCall>> record(List<Object> mocks) {
+    int last = invocations(mocks).mapToInt(Invocation::getSequenceNumber).max().orElse(0);
+    return () ->
+        invocations(mocks)
+            .filter(each -> each.getSequenceNumber() > last)
+            .sorted(Comparator.comparingInt(Invocation::getSequenceNumber))
+            .map(each ->
+                new MethodCall(typeOf(each.getMock()), each.getMethod(), each.getRawArguments()))
+            .toList();
+  }
+
+  private static Stream<Invocation> invocations(List<Object> mocks) {
+    return mocks.stream().flatMap(mock -> Mockito.mockingDetails(mock).getInvocations().stream());
+  }
+
+  private static Class<?> typeOf(Object mock) {
+    return Mockito.mockingDetails(mock).getMockCreationSettings().getTypeToMock();
+  }
+
+  private record Handler(MockHandler<Object> inner, Interceptor interceptor)
+      implements MockHandler<Object> {
+
+    @Override
+    public @Nullable Object handle(Invocation invocation) throws Throwable {
+      return interceptor.call(
+          new StandIn(getMockSettings().getTypeToMock(), invocation.getMethod()),
+          invocation.getRawArguments(),
+          () -> inner.handle(invocation));
+    }
+
+    @Override
+    public MockCreationSettings<Object> getMockSettings() {
+      return inner.getMockSettings();
+    }
+
+    @Override
+    public InvocationContainer getInvocationContainer() {
+      return inner.getInvocationContainer();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package dev.synod.junit.spring.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A real call, whose bodies are copied as the client reads and writes them. Reading ahead would
+ * block on a stream that never ends.
+ */
+final class TappedCall {
+
+  private static final int LONGEST_BODY = 1 << 20;
+
+  /** The bytes that have passed so far, as one character each. */
+  @SuppressWarnings("JdkObsolete") // The thread that ends a recording may read it meanwhile.
+  static final class Body {
+
+    private final StringBuffer text = new StringBuffer();
+
+    void append(byte[] bytes) {
+      append(new String(bytes, ISO_8859_1));
+    }
+
+    void append(String bytes) {
+      if (text.length() <= LONGEST_BODY) {
+        text.append(bytes);
+      }
+    }
+
+    /** A buffered body can be read again from the start, which must not repeat it in the copy. */
+    private void put(long position, byte[] bytes, int offset, int length) {
+      long known = text.length() - position;
+      if (known >= 0 && known < length) {
+        append(new String(bytes, offset + (int) known, length - (int) known, ISO_8859_1));
+      }
+    }
+
+    InputStream tap(InputStream stream) {
+      return new Reading(stream, this);
+    }
+
+    OutputStream tap(OutputStream stream) {
+      return new FilterOutputStream(stream) {
+        @Override
+        public void write(int one) throws IOException {
+          write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          out.write(bytes, offset, length);
+          append(new String(bytes, offset, length, ISO_8859_1));
+        }
+      };
+    }
+  }
+
+  private final String method;
+  private final URI uri;
+  private final Body request = new Body();
+  private final Body response = new Body();
+  private volatile int status;
+  private volatile Map<String, List<String>> headers = Map.of();
+
+  TappedCall(String method, URI uri) {
+    this.method = method;
+    this.uri = uri;
+  }
+
+  String method() {
+    return method;
+  }
+
+  URI uri() {
+    return uri;
+  }
+
+  int status() {
+    return status;
+  }
+
+  Body request() {
+    return request;
+  }
+
+  Body response() {
+    return response;
+  }
+
+  void responded(int code, Map<String, List<String>> received) {
+    status = code;
+    headers = Exchange.copyOf(received);
+    Traffic.add(this);
+  }
+
+  void failed() {
+    responded(RecordedExchange.NO_RESPONSE, Map.of());
+  }
+
+  /** Returns nothing if the response was too long to keep. */
+  Optional<RecordedExchange> exchange() {
+    return response.text.length() > LONGEST_BODY
+        ? Optional.empty()
+        : Optional.of(
+            new RecordedExchange(
+                method, uri, request.text.toString(), status, headers, response.text.toString()));
+  }
+
+  private static final class Reading extends FilterInputStream {
+
+    private final Body body;
+    private long position;
+    private long marked;
+
+    Reading(InputStream stream, Body body) {
+      super(stream);
+      this.body = body;
+    }
+
+    @Override
+    public int read() throws IOException {
+      int one = in.read();
+      if (one >= 0) {
+        body.put(position++, new byte[] {(byte) one}, 0, 1);
+      }
+      return one;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      int count = in.read(bytes, offset, length);
+      if (count > 0) {
+        body.put(position, bytes, offset, count);
+        position += count;
+      }
+      return count;
+    }
+
+    @Override
+    public long skip(long count) throws IOException {
+      return count <= 0 ? 0 : Math.max(0, read(new byte[(int) Math.min(count, 8192)]));
+    }
+
+    @Override
+    public void mark(int limit) {
+      in.mark(limit);
+      marked = position;
+    }
+
+    @Override
+    public void reset() throws IOException {
+      in.reset();
+      position = marked;
+    }
+  }
+}

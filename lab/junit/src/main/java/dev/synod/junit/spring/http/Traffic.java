@@ -1,0 +1,81 @@
+package dev.synod.junit.spring.http;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.spring.remote.ActiveRun;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * The outgoing HTTP calls of the ordinary tests in a hunt. There is one record for the JVM, because
+ * a client does not tell which application context it belongs to.
+ */
+@Internal
+public final class Traffic {
+
+  private static final int MOST_REMEMBERED = 500;
+
+  private static final Lock LOCK = new ReentrantLock();
+  private static final List<List<TappedCall>> RECORDINGS = new ArrayList<>();
+  private static final Map<String, TappedCall> LATEST = new LinkedHashMap<>();
+  static final List<WebServer> OWN_SERVERS = new CopyOnWriteArrayList<>();
+
+  private Traffic() {}
+
+  /** Begins a recording. The result ends it, and returns its calls in the order of responses. */
+  @SuppressWarnings("ReferenceEquality") // Two recordings may have the same calls.
+  public static Supplier<List<RecordedExchange>> record() {
+    List<TappedCall> calls = new ArrayList<>();
+    locked(() -> RECORDINGS.add(calls));
+    return () -> {
+      locked(() -> RECORDINGS.removeIf(each -> each == calls));
+      return exchanges(calls);
+    };
+  }
+
+  /** Lets the calling thread's run respond from these exchanges to calls that have no stub. */
+  public static void replay(List<RecordedExchange> recorded) {
+    Services.of(ActiveRun.ofTest("Traffic.replay")).replay(new Replay(recorded));
+  }
+
+  /** Returns the latest call of each path in any test, or during the startup. */
+  static List<RecordedExchange> remembered() {
+    return exchanges(locked(() -> List.copyOf(LATEST.values())));
+  }
+
+  static void add(TappedCall call) {
+    URI uri = call.uri();
+    if (OWN_SERVERS.stream().anyMatch(server -> server.listensAt(uri))) {
+      return;
+    }
+    String key = call.method() + " " + call.status() + " " + uri.getHost() + uri.getRawPath();
+    locked(() -> {
+      RECORDINGS.forEach(recording -> recording.add(call));
+      LATEST.remove(key);
+      if (LATEST.size() == MOST_REMEMBERED) {
+        LATEST.remove(LATEST.keySet().iterator().next());
+      }
+      LATEST.put(key, call);
+      return true;
+    });
+  }
+
+  private static List<RecordedExchange> exchanges(List<TappedCall> calls) {
+    return calls.stream().flatMap(call -> call.exchange().stream()).toList();
+  }
+
+  private static <T> T locked(Supplier<T> work) {
+    LOCK.lock();
+    try {
+      return work.get();
+    } finally {
+      LOCK.unlock();
+    }
+  }
+}

@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.call;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call.Substitution;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.Fields;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Constructor;
@@ -104,8 +105,17 @@ public final class Dispatcher {
     return wiring;
   }
 
+  /** A failure here must not pass for a reply of the application. */
+  private MockMvc in(ApplicationContext context) {
+    try {
+      return Invocation.unsimulated(() -> built.computeIfAbsent(context, factory));
+    } catch (RuntimeException failure) {
+      throw ActiveRun.refuse("the filters of the request cannot be set up again: " + failure);
+    }
+  }
+
   Reply send(ApplicationContext context, HttpContent content, Visit recorded) {
-    MockMvc mvc = Invocation.unsimulated(() -> built.computeIfAbsent(context, factory));
+    MockMvc mvc = in(context);
     Visit visit =
         Invocation.unsimulated(() -> recorded.copy(new Copier(wiring, context, Substitution.NONE)));
     MockHttpServletRequest request =

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An HTTP request. It is repeated with MockMvc, through the filters that it passed at first.
  *
+ * @param name that of the declared operation, whose method is ANY if it accepts all
  * @param route the pattern of its path, such as {@code /orders/{id}}
  * @param handler the controller's method; null if it reached none
  * @param replySecrets those of its recorded response
  */
 @Internal
 public record EndpointCall(
+    String name,
     String route,
     HttpContent content,
     Visit visit,
@@ -27,11 +29,6 @@ public record EndpointCall(
     @Nullable Method handler,
     Set<String> replySecrets)
     implements Call {
-
-  @Override
-  public String name() {
-    return content.method() + " " + route;
-  }
 
   @Override
   public Operation.Kind kind() {
@@ -47,6 +44,7 @@ public record EndpointCall(
   public EndpointCall with(Substitution substitution) {
     Wiring wiring = dispatcher.wiring();
     return new EndpointCall(
+        name,
         route,
         content.with(route, substitution),
         visit.copy(new Copier(wiring, wiring.context(), substitution)),

@@ -5,9 +5,11 @@ import dev.synod.junit.hunt.call.Call.Substitution;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Instance;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,8 +51,26 @@ public final class Invocation {
    * @throws Uncopyable if that is not possible
    */
   public static Invocation of(Wiring wiring, BeanMethod target, @Nullable Object[] arguments) {
-    return new Invocation(wiring, target, Arrays.asList(arguments), Caller.current(), Set.of())
+    List<@Nullable Object> given = new ArrayList<>(Arrays.asList(arguments));
+    Class<?>[] types = target.method().getParameterTypes();
+    for (int at = 0; at < types.length; at++) {
+      if (Payloads.isOfContainer(types[at])) {
+        given.set(at, inert(types[at]));
+      }
+    }
+    return new Invocation(wiring, target, given, Caller.current(), Set.of())
         .with(Substitution.NONE);
+  }
+
+  /** A repetition must not acknowledge anything to the broker that delivered the original. */
+  private static Object inert(Class<?> type) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) ->
+            method.getReturnType() == void.class
+                ? null
+                : Array.get(Array.newInstance(method.getReturnType(), 1), 0));
   }
 
   /** Returns the invocation with the secrets of its recorded reply. */

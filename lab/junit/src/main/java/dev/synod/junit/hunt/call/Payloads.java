@@ -19,7 +19,7 @@ final class Payloads {
       Pattern.compile("(kafka|amqp|jms)_.*|__\\w+__|id|timestamp|contentType|traceparent|b3");
 
   /** The arguments that a container supplies, such as Acknowledgment and Channel. */
-  static final Pattern OF_CONTAINER =
+  private static final Pattern OF_CONTAINER =
       Pattern.compile(
           ".*\\.(kafka\\.support\\.Acknowledgment|kafka\\.clients\\.consumer\\.Consumer"
               + "|rabbitmq\\.client\\.Channel|jms\\.Session)");
@@ -30,6 +30,10 @@ final class Payloads {
   private @Nullable Object topic;
 
   private Payloads() {}
+
+  static boolean isOfContainer(Class<?> type) {
+    return OF_CONTAINER.matcher(type.getName()).matches();
+  }
 
   static Message read(Method method, List<@Nullable Object> arguments, List<String> destinations) {
     Payloads found = new Payloads();
@@ -43,7 +47,7 @@ final class Payloads {
         found.header(name.isEmpty() ? parameter.getName() : name, argument);
       } else if (annotations.isPresent(ANNOTATIONS + "Headers")) {
         found.headers(argument);
-      } else if (!OF_CONTAINER.matcher(parameter.getType().getName()).matches()) {
+      } else if (!isOfContainer(parameter.getType())) {
         found.argument(argument);
       }
     }

@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.call;
 
+import dev.synod.junit.spring.remote.Fields;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
 import java.lang.reflect.Field;
@@ -8,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.test.web.servlet.MockMvcBuilder;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.web.context.WebApplicationContext;
@@ -48,6 +50,12 @@ final class Rewiring {
     if (object instanceof List<?> elements && JdkValues.isJdk(object.getClass())) {
       return new ArrayList<>(
           elements.stream().map(each -> each == null ? null : move(each)).toList());
+    }
+    if (object instanceof ApplicationObjectSupport) {
+      // A view resolver refuses to join a second context.
+      Object copy = copy(object);
+      Fields.set(copy, "applicationContext", null);
+      return copy;
     }
     return isWiredByHand(object) ? copy(object) : object;
   }

@@ -1,0 +1,104 @@
+package dev.synod.junit.hunt.record;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The tasks that a call leaves with the application's thread pools. The recorder waits for them, so
+ * that their SQL counts for this call and their rows are in the state before the next.
+ */
+final class BackgroundWork {
+
+  /** A task may itself be waiting for the test. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private static final Duration POLL = Duration.ofMillis(1);
+
+  private final ConfigurableApplicationContext context;
+  private final Load before;
+
+  /**
+   * The sums of all pools.
+   *
+   * @param unfinished active or queued
+   */
+  private record Load(long unfinished, long threads, long completed) {}
+
+  BackgroundWork(ConfigurableApplicationContext context) {
+    this.context = context;
+    this.before = load();
+  }
+
+  void await() {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (isBusy() && deadline - System.nanoTime() > 0) {
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+  }
+
+  /** A new thread has its first task before it counts as active. */
+  private boolean isBusy() {
+    Load now = load();
+    return now.unfinished() > before.unfinished()
+        || now.completed() - before.completed() < now.threads() - before.threads();
+  }
+
+  private Load load() {
+    ForkJoinPool common = ForkJoinPool.commonPool();
+    long unfinished = common.getActiveThreadCount() + common.getQueuedSubmissionCount();
+    long threads = 0;
+    long completed = 0;
+    for (ThreadPoolExecutor pool : pools()) {
+      unfinished += pool.getQueue().size() + pool.getActiveCount();
+      threads += pool.getPoolSize();
+      completed += pool.getCompletedTaskCount();
+    }
+    return new Load(unfinished, threads, completed);
+  }
+
+  private List<ThreadPoolExecutor> pools() {
+    List<ThreadPoolExecutor> pools = new ArrayList<>();
+    for (String name : context.getBeanNamesForType(Executor.class, true, true)) {
+      Object pool = unwrap(context.getBeanFactory().getSingleton(name));
+      if (pool instanceof ThreadPoolExecutor found
+          && !(pool instanceof ScheduledThreadPoolExecutor)) {
+        pools.add(found);
+      }
+    }
+    return pools;
+  }
+
+  /** Decorators that pass on the user or log exceptions hold the pool in a field. */
+  private static @Nullable Object unwrap(@Nullable Object executor) {
+    if (executor instanceof ThreadPoolTaskExecutor spring) {
+      try {
+        return spring.getThreadPoolExecutor();
+      } catch (IllegalStateException neverInitialized) {
+        return null;
+      }
+    }
+    if (executor == null || executor instanceof ThreadPoolExecutor) {
+      return executor;
+    }
+    List<Object> inner = new ArrayList<>();
+    ReflectionUtils.doWithFields(
+        executor.getClass(),
+        field -> {
+          if (field.trySetAccessible() && field.get(executor) instanceof Executor held) {
+            inner.add(held);
+          }
+        },
+        field -> Executor.class.isAssignableFrom(field.getType()));
+    return inner.size() == 1 && !inner.contains(executor) ? unwrap(inner.getFirst()) : null;
+  }
+}

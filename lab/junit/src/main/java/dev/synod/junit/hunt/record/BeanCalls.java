@@ -1,0 +1,146 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.agent.hooks.CallHooks;
+import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Invocation;
+import dev.synod.junit.hunt.call.JobCall;
+import dev.synod.junit.hunt.call.ListenerCall;
+import dev.synod.junit.hunt.call.ServiceCall;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.outcome.Reply;
+import java.lang.StackWalker.Option;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.asm.Type;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
+
+/** Records the outermost calls of the application's beans: services, listeners and jobs. */
+final class BeanCalls {
+
+  /** The class of a method reference is the only sign of the test that has passed it on. */
+  private static final StackWalker STACK =
+      StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_HIDDEN_FRAMES));
+
+  /** What may lie between a caller and the method of a bean. */
+  private static final Pattern PLUMBING =
+      Pattern.compile(
+          "(org\\.springframework\\.(aop|cglib|util|test\\.util)|java\\.lang\\.(reflect|invoke)"
+              + "|jdk\\.internal\\.reflect|org\\.mockito|dev\\.synod\\.agent)\\..*"
+              + "|.*(SpringCGLIB|\\$MockitoMock\\$).*");
+
+  private final TestRecording recording;
+
+  BeanCalls(TestRecording recording) {
+    this.recording = recording;
+  }
+
+  CallHooks.@Nullable Ending begins(Object receiver, String method, @Nullable Object[] arguments) {
+    boolean proxied =
+        receiver.getClass().getName().startsWith("org.springframework.aop.framework.");
+    Object bean = proxied ? Objects.requireNonNull(arguments[0]) : receiver;
+    OpenCall enclosing = recording.enclosing();
+    if (enclosing != null) {
+      if (bean instanceof CacheInterceptor
+          || bean instanceof CacheManager
+          || bean instanceof Cache) {
+        enclosing.usesCache();
+      }
+      return null;
+    }
+    Optional<String> name = recording.context().wiring().nameOf(bean);
+    if (name.isEmpty()) {
+      return null;
+    }
+    Operations operations = recording.context().operations();
+    if (proxied && arguments[1] instanceof Method called) {
+      String signature = called.getName() + Type.getMethodDescriptor(called);
+      @Nullable Object[] passed = arguments[2] instanceof Object[] given ? given : new Object[0];
+      return begins(bean, operations.methodOf(name.get(), signature), passed);
+    }
+    return begins(bean, operations.methodOf(name.get(), method), arguments);
+  }
+
+  private CallHooks.@Nullable Ending begins(
+      Object bean, @Nullable BeanMethod target, @Nullable Object[] arguments) {
+    if (target == null) {
+      return null;
+    }
+    Operation.Kind kind = Operations.kindOf(target.method());
+    boolean direct = isCalledByTest(bean, target.method());
+    if (!direct && kind != Operation.Kind.LISTENER) {
+      return null;
+    }
+    OpenCall open =
+        recording.begin(
+            target.name(), direct ? TestRecording.Origin.TEST : TestRecording.Origin.BROKER);
+    if (open == null) {
+      return null;
+    }
+    Invocation invocation =
+        open.copy(() -> Invocation.of(recording.context().wiring(), target, arguments));
+    return (result, thrown) ->
+        open.end(() -> {
+          Reply now = thrown == null ? replyOf(result) : Reply.thrown(thrown);
+          return () -> {
+            Reply reply = result instanceof Future ? replyOf(result) : now;
+            Call call = invocation == null ? null : callOf(kind, invocation.answered(reply));
+            return new OpenCall.Summary(kind, target.name(), reply, call);
+          };
+        });
+  }
+
+  private Call callOf(Operation.Kind kind, Invocation invocation) {
+    return switch (kind) {
+      case LISTENER ->
+          new ListenerCall(
+              invocation,
+              Listeners.destinations(
+                  invocation.target().method(), recording.context().wiring().context()));
+      case JOB -> new JobCall(invocation);
+      case SERVICE, ENDPOINT -> new ServiceCall(invocation);
+    };
+  }
+
+  private static Reply replyOf(@Nullable Object result) {
+    if (!(result instanceof Future<?> future)) {
+      return Reply.of(result);
+    }
+    return switch (future.state()) {
+      case SUCCESS -> Reply.of(future.resultNow());
+      case FAILED -> Reply.thrown(future.exceptionNow());
+      case RUNNING, CANCELLED -> Reply.of(null);
+    };
+  }
+
+  /** Frameworks call beans as well, such as an entity's listener when the test saves a row. */
+  private boolean isCalledByTest(Object bean, Method method) {
+    return STACK.walk(frames ->
+        frames
+            .dropWhile(frame -> !frame.getClassName().equals(CallHooks.class.getName()))
+            .filter(frame ->
+                !PLUMBING.matcher(frame.getClassName()).matches()
+                    && !Proxy.isProxyClass(frame.getDeclaringClass())
+                    && !(frame.getMethodName().equals(method.getName())
+                        && frame.getDeclaringClass().isInstance(bean)))
+            .findFirst()
+            .filter(frame -> isOfTest(frame.getDeclaringClass()))
+            .isPresent());
+  }
+
+  /** The application's beans may be among the test classes. */
+  private boolean isOfTest(Class<?> type) {
+    MainClasses main = recording.context().main();
+    return main.isTestCode(type)
+        && !(main.has(type)
+            && recording.context().wiring().context().getBeanNamesForType(type).length > 0);
+  }
+}

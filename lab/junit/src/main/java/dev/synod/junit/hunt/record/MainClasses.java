@@ -1,0 +1,97 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.escape.OwnCode;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.test.context.TestComponent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.util.ClassUtils;
+
+/** Tells the classes of the application from those of its tests and of libraries. */
+final class MainClasses {
+
+  /** Where Maven and Gradle put the test code of any module. */
+  private static final Pattern TEST_OUTPUT =
+      Pattern.compile(
+          ".*(/test-classes/|/classes/\\w+/\\w*[tT]est\\w*/|-tests?(-fixtures)?\\.jar)");
+
+  private final OwnCode own;
+  private final Optional<Class<?>> application;
+
+  /** If the application itself is among the test classes, their location says nothing. */
+  private final boolean besideTests;
+
+  MainClasses(MergedContextConfiguration configuration) {
+    this.own = new OwnCode(configuration.getTestClass(), List.of());
+    this.application =
+        Arrays.stream(configuration.getClasses())
+            .filter(
+                type -> AnnotatedElementUtils.hasAnnotation(type, SpringBootConfiguration.class))
+            .findFirst();
+    this.besideTests = application.map(own::isBesideTest).orElse(false);
+  }
+
+  OwnCode own() {
+    return own;
+  }
+
+  /** Returns the class with {@code @SpringBootApplication}, if the test uses one. */
+  Optional<Class<?>> application() {
+    return application;
+  }
+
+  /** Whether a class is production code of the project. */
+  boolean has(Class<?> type) {
+    return own.has(type)
+        && (besideTests
+            ? !own.isTest(type) && !AnnotatedElementUtils.hasAnnotation(type, TestComponent.class)
+            : !isTestCode(type));
+  }
+
+  /** Whether a class is a test, or supports tests. */
+  boolean isTestCode(Class<?> type) {
+    CodeSource source = type.getProtectionDomain().getCodeSource();
+    String location = source == null ? "" : Objects.toString(source.getLocation(), "");
+    return own.isBesideTest(type) || TEST_OUTPUT.matcher(location).matches();
+  }
+
+  /** Returns the components that the whole application has with the profiles of a context. */
+  List<Class<?>> scan(ApplicationContext context) {
+    var scanner = new ClassPathScanningCandidateComponentProvider(true, context.getEnvironment());
+    List<Class<?>> components = new ArrayList<>();
+    for (String root : application.map(MainClasses::scannedPackages).orElse(List.of())) {
+      for (BeanDefinition found : scanner.findCandidateComponents(root)) {
+        String name = Objects.requireNonNull(found.getBeanClassName());
+        Class<?> type = ClassUtils.resolveClassName(name, context.getClassLoader());
+        if (has(type) && !components.contains(type)) {
+          components.add(type);
+        }
+      }
+    }
+    components.sort(Comparator.comparing(Class::getName));
+    return components;
+  }
+
+  private static List<String> scannedPackages(Class<?> application) {
+    ComponentScan scan =
+        AnnotatedElementUtils.findMergedAnnotation(application, ComponentScan.class);
+    if (scan == null) {
+      return List.of();
+    }
+    List<String> packages = new ArrayList<>(List.of(scan.basePackages()));
+    Arrays.stream(scan.basePackageClasses()).map(Class::getPackageName).forEach(packages::add);
+    return packages.isEmpty() ? List.of(application.getPackageName()) : packages;
+  }
+}

@@ -1,0 +1,197 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Uncopyable;
+import dev.synod.junit.hunt.partner.Partners;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.Obstacle;
+import dev.synod.junit.spring.State;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** An outermost call while it is being recorded. */
+final class OpenCall {
+
+  private static final boolean TRANSACTIONS =
+      ClassUtils.isPresent(
+          "org.springframework.transaction.support.TransactionSynchronizationManager", null);
+
+  /**
+   * What a call turned out to be.
+   *
+   * @param call null if it was not copied
+   */
+  record Summary(Operation.Kind kind, String name, Reply reply, @Nullable Call call) {}
+
+  private final TestRecording recording;
+  private final RecordedContext context;
+  private final String key;
+  private final TestRecording.Origin origin;
+  private final Thread thread = Thread.currentThread();
+  private final boolean inTransaction =
+      TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive();
+  private final Queue<ObservedStatement> statements = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private final BackgroundWork background;
+  private final Partners.Recording partnerRecording;
+  private volatile Partners partners = Partners.NONE;
+  private volatile BooleanSupplier answered = () -> false;
+  private volatile @Nullable State before;
+  private volatile @Nullable String omission;
+  private volatile @Nullable Supplier<Summary> summary;
+  private volatile boolean usedCache;
+
+  OpenCall(TestRecording recording, String key, TestRecording.Origin origin) {
+    this.recording = recording;
+    this.context = recording.context();
+    this.key = key;
+    this.origin = origin;
+    this.background = new BackgroundWork(context.wiring().context());
+    this.partnerRecording = Partners.record(context.wiring().context());
+  }
+
+  Thread thread() {
+    return thread;
+  }
+
+  TestRecording.Origin origin() {
+    return origin;
+  }
+
+  @Nullable State capture() {
+    try {
+      // The hunt names an obstacle of the whole context once, instead of for each call.
+      before = context.application().obstacle().isEmpty() ? context.application().capture() : null;
+    } catch (Obstacle.Met met) {
+      omission = met.obstacle().reason();
+    }
+    return before;
+  }
+
+  /**
+   * Returns a copy of what the call carries; null if it will not be repeated. This follows the
+   * capture, whose flush gives entities their IDs and versions.
+   */
+  <T> @Nullable T copy(Supplier<T> copying) {
+    return before == null
+        ? null
+        : recording.guarded(() -> {
+          try {
+            return copying.get();
+          } catch (Uncopyable uncopyable) {
+            omission = "its call cannot be repeated, because " + uncopyable.getMessage();
+            return null;
+          }
+        });
+  }
+
+  /** Sets how to tell that the caller has its reply, and may go on before this call ends. */
+  void answeredWhen(BooleanSupplier condition) {
+    answered = condition;
+  }
+
+  boolean isAnswered() {
+    return ended.get() || answered.getAsBoolean();
+  }
+
+  void executes(ObservedStatement statement) {
+    statements.add(statement);
+  }
+
+  void usesCache() {
+    usedCache = true;
+  }
+
+  /**
+   * Waits briefly for background work, and closes the call.
+   *
+   * @param result runs at once, and returns what runs when the test has ended
+   */
+  void end(Supplier<Supplier<Summary>> result) {
+    if (ended.compareAndSet(false, true)) {
+      summary = recording.guarded(result::get);
+      recording.guarded(() -> {
+        background.await();
+        partners = partnerRecording.end();
+        return partners;
+      });
+      recording.close(this);
+    }
+  }
+
+  /** Returns null if the call has not ended. */
+  @Nullable Summary summary() {
+    if (ended.compareAndSet(false, true)) {
+      partnerRecording.end();
+    }
+    Supplier<Summary> known = summary;
+    return known == null ? null : known.get();
+  }
+
+  void report(String test, Summary result, Journal journal) {
+    boolean service = result.kind() == Operation.Kind.SERVICE;
+    // An endpoint that only calls mocks has not run the code that could race.
+    boolean idle =
+        statements.isEmpty()
+            && !usedCache
+            && partners.exchanges().isEmpty()
+            && (!service || before == null || partners.mockCalls().isEmpty());
+    if (service && !idle) {
+      context.idleCalls().put(key, Integer.MIN_VALUE);
+    } else if (service && result.reply().succeeded()) {
+      context.idleCalls().merge(key, 1, Integer::sum);
+    }
+    State state = before;
+    Call call = result.call();
+    if (!idle && state != null && call != null) {
+      List<String> sql = statements.stream().map(ObservedStatement::sql).toList();
+      journal.add(
+          new Recorded(
+              test,
+              call,
+              result.reply(),
+              sql,
+              tables(ObservedStatement::reads),
+              tables(ObservedStatement::writes),
+              state,
+              partners,
+              inTransaction));
+    } else if (!idle || !service) {
+      journal.add(new Entry.Called(result.kind(), result.name(), use(result.reply(), idle), test));
+      String reason = omission;
+      if (reason != null && !idle) {
+        journal.add(new Entry.Omitted(result.name(), reason));
+      }
+    }
+  }
+
+  private Entry.Use use(Reply reply, boolean idle) {
+    if (!reply.succeeded()) {
+      return Entry.Use.REFUSED;
+    }
+    if (idle) {
+      return Entry.Use.IDLE;
+    }
+    return tables(ObservedStatement::writes).isEmpty() && !partners.hasEffects()
+        ? Entry.Use.READ
+        : Entry.Use.WROTE;
+  }
+
+  private Set<String> tables(Function<ObservedStatement, Set<String>> part) {
+    return statements.stream().flatMap(part.andThen(Set::stream)).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,91 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.call.Wiring;
+import dev.synod.junit.spring.SimulatedApplication;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.util.ClassUtils;
+
+/** What the recordings of all tests of one application context have in common. */
+final class RecordedContext {
+
+  static final boolean SERVLETS =
+      ClassUtils.isPresent("org.springframework.web.servlet.DispatcherServlet", null)
+          && ClassUtils.isPresent("jakarta.servlet.Filter", null);
+
+  /** They are not beans, because a simulation resets the memory of beans. */
+  private static final Map<ApplicationContext, MainClasses> PREPARED = new ConcurrentHashMap<>();
+
+  private static final Map<ApplicationContext, RecordedContext> IN_USE = new ConcurrentHashMap<>();
+
+  private final MainClasses main;
+  private final Wiring wiring;
+  private final SimulatedApplication application;
+  private final Operations operations;
+
+  /** How often each operation has succeeded in a row without reaching anything. */
+  private final Map<String, Integer> idleCalls = new ConcurrentHashMap<>();
+
+  private RecordedContext(ConfigurableApplicationContext context, MainClasses main) {
+    this.main = main;
+    this.wiring = new Wiring(context, main.own());
+    this.application = SimulatedApplication.of(context);
+    this.operations = new Operations(wiring, main);
+    application.observeStatements(statement -> {
+      TestRecording recording = Recorder.current();
+      if (recording != null && recording.context().equals(this)) {
+        recording.executes(statement);
+      }
+    });
+  }
+
+  /** Prepares a context that is about to be refreshed. */
+  static void prepare(
+      ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+    PREPARED.put(context, new MainClasses(configuration));
+    context.addApplicationListener(event -> {
+      if (event instanceof ContextClosedEvent closed
+          && closed.getApplicationContext().equals(context)) {
+        PREPARED.remove(context);
+        IN_USE.remove(context);
+      }
+    });
+    if (SERVLETS) {
+      PortFilter.install(context);
+    }
+  }
+
+  /** Returns null if the test has replaced the default customizers. */
+  static @Nullable RecordedContext of(ApplicationContext context) {
+    MainClasses main = PREPARED.get(context);
+    return main == null
+        ? null
+        : IN_USE.computeIfAbsent(
+            context, key -> new RecordedContext((ConfigurableApplicationContext) key, main));
+  }
+
+  MainClasses main() {
+    return main;
+  }
+
+  Wiring wiring() {
+    return wiring;
+  }
+
+  SimulatedApplication application() {
+    return application;
+  }
+
+  Operations operations() {
+    return operations;
+  }
+
+  Map<String, Integer> idleCalls() {
+    return idleCalls;
+  }
+}

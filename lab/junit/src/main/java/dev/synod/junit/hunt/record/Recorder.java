@@ -1,0 +1,63 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.agent.hooks.CallHooks;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the calls that the agent reports to the recording of the test that is running. */
+final class Recorder implements CallHooks.Observer {
+
+  private static final String MOCK_MVC = "org.springframework.test.web.servlet.";
+  private static final AtomicReference<@Nullable TestRecording> CURRENT = new AtomicReference<>();
+
+  /** A test may build its MockMvc before any recording begins. */
+  private static final Map<Object, Object> STANDALONE_BUILDERS =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  private Recorder() {}
+
+  static void listen() {
+    CallHooks.observe(new Recorder());
+  }
+
+  /** Returns false if another test is being recorded. */
+  static boolean begin(TestRecording recording) {
+    return CURRENT.compareAndSet(null, recording);
+  }
+
+  static void end(TestRecording recording) {
+    CURRENT.compareAndSet(recording, null);
+  }
+
+  static @Nullable TestRecording current() {
+    return CURRENT.get();
+  }
+
+  /** Returns the builder of a MockMvc if that came from {@code standaloneSetup}. */
+  static @Nullable Object standaloneBuilder(Object mockMvc) {
+    return STANDALONE_BUILDERS.get(mockMvc);
+  }
+
+  @Override
+  public CallHooks.@Nullable Ending begins(
+      Object receiver, String method, @Nullable Object[] arguments) {
+    String type = receiver.getClass().getName();
+    if (type.equals(MOCK_MVC + "setup.StandaloneMockMvcBuilder")) {
+      return (built, thrown) -> STANDALONE_BUILDERS.put(built, receiver);
+    }
+    TestRecording recording = CURRENT.get();
+    if (recording == null) {
+      return null;
+    }
+    return recording.guarded(() ->
+        switch (type) {
+          case MOCK_MVC + "MockMvc" -> recording.requests().performs(receiver);
+          case "org.springframework.mock.web.MockFilterChain" ->
+              recording.requests().filters(arguments);
+          default -> recording.beans().begins(receiver, method, arguments);
+        });
+  }
+}

@@ -1,0 +1,124 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.result.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.AntPathMatcher;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+
+/** The routes that Spring MVC has mapped, and the one that a request has taken. */
+final class Routes {
+
+  /**
+   * The route of a request.
+   *
+   * @param name that of its operation
+   * @param pattern the one that its path has matched
+   */
+  record Taken(String name, String pattern, @Nullable Method handler) {}
+
+  private Routes() {}
+
+  static List<Operation> of(ConfigurableApplicationContext context, MainClasses main) {
+    List<Operation> all = new ArrayList<>(FunctionalRoutes.of(context, main));
+    all.addAll(ExportedRepositories.of(context));
+    for (RequestMappingHandlerMapping mapping : mappings(context)) {
+      mapping
+          .getHandlerMethods()
+          .forEach((info, handler) -> {
+            if (main.has(handler.getBeanType())) {
+              all.addAll(
+                  Endpoints.of(
+                      handler.getBeanType(),
+                      handler.getMethod(),
+                      info.getMethodsCondition().getMethods(),
+                      patternOf(info),
+                      info.getConsumesCondition().getConsumableMediaTypes().stream()
+                          .map(Object::toString)
+                          .toList()));
+            }
+          });
+    }
+    all.sort(Comparator.comparing(Operation::name));
+    return all;
+  }
+
+  private static List<RequestMappingHandlerMapping> mappings(
+      ConfigurableApplicationContext context) {
+    return List.copyOf(context.getBeansOfType(RequestMappingHandlerMapping.class).values());
+  }
+
+  /** The paths of one mapping are one operation. */
+  private static String patternOf(RequestMappingInfo info) {
+    String first = Collections.min(info.getPatternValues());
+    return first.isEmpty() ? "/" : first;
+  }
+
+  /** Returns the route of a request that the servlet has handled, or a filter has answered. */
+  static Taken takenBy(HttpServletRequest request, ConfigurableApplicationContext context) {
+    String verb = request.getMethod();
+    String pattern =
+        request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE) instanceof String known
+                && !known.equals("/**")
+            ? known
+            : null;
+    Object handler = request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE);
+    Method method = handler instanceof HandlerMethod bound ? bound.getMethod() : null;
+    String path = request.getRequestURI().substring(request.getContextPath().length());
+    for (RequestMappingHandlerMapping mapping : mappings(context)) {
+      for (Map.Entry<RequestMappingInfo, HandlerMethod> each :
+          mapping.getHandlerMethods().entrySet()) {
+        RequestMappingInfo info = each.getKey();
+        if (pattern != null
+            && each.getValue().getMethod().equals(method)
+            && info.getPatternValues().contains(pattern)) {
+          boolean any = info.getMethodsCondition().isEmpty();
+          String name = (any ? Endpoints.ANY : verb) + " " + patternOf(info);
+          return new Taken(resolve(name, request), resolve(pattern, request), method);
+        }
+      }
+    }
+    return pattern == null
+        ? guess(verb, path, context)
+        : new Taken(verb + " " + pattern, pattern, method);
+  }
+
+  /** Spring Data REST has one mapping for all repositories. */
+  private static String resolve(String pattern, HttpServletRequest request) {
+    return pattern.contains("/{repository}")
+            && request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE)
+                instanceof Map<?, ?> variables
+        ? pattern.replace("{repository}", String.valueOf(variables.get("repository")))
+        : pattern;
+  }
+
+  /** A request that a filter refuses should still count against the endpoint that it was for. */
+  private static Taken guess(String verb, String path, ConfigurableApplicationContext context) {
+    AntPathMatcher matcher = new AntPathMatcher();
+    return mappings(context).stream()
+        .flatMap(mapping -> mapping.getHandlerMethods().keySet().stream())
+        .filter(info ->
+            info.getMethodsCondition().getMethods().stream().anyMatch(m -> m.name().equals(verb)))
+        .flatMap(info ->
+            info.getPatternValues().stream()
+                .filter(pattern -> !pattern.contains("{*") && matcher.match(pattern, path))
+                .map(pattern -> new Taken(verb + " " + patternOf(info), pattern, null)))
+        .min(Comparator.comparing(Taken::pattern, matcher.getPatternComparator(path)))
+        .orElseGet(() -> new Taken(verb + " " + withoutIds(path), withoutIds(path), null));
+  }
+
+  /** Replaces the segments that look like IDs or tokens. */
+  static String withoutIds(String path) {
+    return path.replaceAll("/(?!v\\d+/)([^/]*[\\d@%][^/]*|[^/]{25,})", "/{id}");
+  }
+}

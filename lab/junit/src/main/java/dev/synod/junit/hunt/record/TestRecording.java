@@ -1,0 +1,198 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.jdbc.ObservedStatement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The calls of one test method and of its set-up. At most one of them is open at a time. */
+final class TestRecording {
+
+  /** A loop that creates a thousand rows would otherwise keep a thousand states. */
+  private static final int MAX_STATES_PER_OPERATION = 12;
+
+  /** After so many calls that reached nothing, a method is taken for a mapper or the like. */
+  private static final int MAX_IDLE_CALLS = 8;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private static final Pattern SCHEDULER =
+      Pattern.compile(
+          "org\\.springframework\\.scheduling\\.support\\.ScheduledMethodRunnable"
+              + "|(org\\.quartz|org\\.jobrunr|com\\.github\\.kagkarlsson)\\..*");
+
+  /** Who makes a call. */
+  enum Origin {
+    /** The code of the test, on any thread. */
+    TEST,
+    /** A thread of the web server. */
+    PORT,
+    /** A listener container. */
+    BROKER
+  }
+
+  private final RecordedContext context;
+  private final String test;
+  private final Thread testThread = Thread.currentThread();
+  private final BeanCalls beans;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition closed = lock.newCondition();
+  private final List<OpenCall> calls = new ArrayList<>();
+  private final Map<String, Integer> counts = new HashMap<>();
+  private final Set<String> problems = ConcurrentHashMap.newKeySet();
+  private @Nullable MockMvcCalls requests;
+  private volatile @Nullable OpenCall open;
+  private volatile @Nullable OpenCall latest;
+
+  @SuppressWarnings("NullAway") // The calls of beans come back only after the construction.
+  TestRecording(RecordedContext context, String test) {
+    this.context = context;
+    this.test = test;
+    this.beans = new BeanCalls(this);
+    context.wiring().refresh();
+  }
+
+  RecordedContext context() {
+    return context;
+  }
+
+  BeanCalls beans() {
+    return beans;
+  }
+
+  /** An application without servlets cannot load this class. */
+  MockMvcCalls requests() {
+    if (requests == null) {
+      requests = new MockMvcCalls(this);
+    }
+    return requests;
+  }
+
+  /** Returns the open call if the calling thread is within it. */
+  @Nullable OpenCall enclosing() {
+    OpenCall call = open;
+    return call != null && call.thread().equals(Thread.currentThread()) ? call : null;
+  }
+
+  /** A fault of the recorder must not fail the test, but the report has to name it. */
+  <T> @Nullable T guarded(Supplier<@Nullable T> work) {
+    try {
+      return work.get();
+    } catch (RuntimeException | LinkageError failure) {
+      // The message could quote a request.
+      StackTraceElement[] stack = failure.getStackTrace();
+      problems.add(failure.getClass().getName() + (stack.length == 0 ? "" : " in " + stack[0]));
+      return null;
+    }
+  }
+
+  /**
+   * Opens a call, and captures the state before it.
+   *
+   * @param key tells operations apart, as far as that is possible before the call
+   * @return null if it is part of a call that is open in another thread
+   */
+  @Nullable OpenCall begin(String key, Origin origin) {
+    lock.lock();
+    try {
+      awaitTurn(origin);
+      if (open != null) {
+        return null;
+      }
+      OpenCall call = new OpenCall(this, key, origin);
+      open = call;
+      calls.add(call);
+      if (counts.merge(key, 1, Integer::sum) <= MAX_STATES_PER_OPERATION
+          && context.idleCalls().getOrDefault(key, 0) < MAX_IDLE_CALLS) {
+        guarded(call::capture);
+      }
+      latest = call;
+      return call;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * A client may send its next request before the server has finished the last, and a listener may
+   * get a message before its sender returns. Calls that a test makes concurrently do not wait.
+   */
+  private void awaitTurn(Origin origin) {
+    long nanos = PATIENCE.toNanos();
+    try {
+      for (OpenCall other = open; other != null && nanos > 0; other = open) {
+        boolean sequel =
+            origin == Origin.BROKER
+                || other.isAnswered()
+                || (Thread.currentThread().equals(testThread) && other.origin() != Origin.TEST);
+        if (!sequel) {
+          return;
+        }
+        nanos = closed.awaitNanos(nanos);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  void close(OpenCall call) {
+    lock.lock();
+    try {
+      if (call.equals(open)) {
+        open = null;
+        closed.signalAll();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Work in other threads belongs to the latest call, unless a scheduler has started it. */
+  void executes(ObservedStatement statement) {
+    OpenCall call = enclosing();
+    if (call == null && !Thread.currentThread().equals(testThread) && !isScheduled()) {
+      call = latest;
+    }
+    if (call != null) {
+      call.executes(statement);
+    }
+  }
+
+  private static boolean isScheduled() {
+    return StackWalker.getInstance()
+        .walk(
+            frames -> frames.anyMatch(frame -> SCHEDULER.matcher(frame.getClassName()).matches()));
+  }
+
+  /** Ends the recording. The calling thread is that of the test. */
+  void end(Journal journal) {
+    List<OpenCall> all;
+    lock.lock();
+    try {
+      awaitTurn(Origin.BROKER);
+      Recorder.end(this);
+      all = List.copyOf(calls);
+    } finally {
+      lock.unlock();
+    }
+    for (OpenCall call : all) {
+      OpenCall.Summary summary = guarded(call::summary);
+      if (summary != null) {
+        call.report(test, summary, journal);
+      }
+    }
+    for (String problem : problems) {
+      journal.add(new Entry.Omitted(test, "a call was not recorded because of " + problem));
+    }
+  }
+}

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class Comparison {
 
   private static final Comparison STANDARD =
-      new Comparison(new Terms(Exclusions.NONE, Duration.ofSeconds(5), false, List.of()));
+      new Comparison(new Terms(Exclusions.NONE, Duration.ofSeconds(5), false, false, List.of()));
 
   private static final Duration LONGEST_WAIT = Duration.ofHours(8);
 
@@ -49,7 +49,9 @@ public final class Comparison {
             Stream.concat(terms.exclusions().names().stream(), Stream.of(names))
                 .distinct()
                 .toList());
-    return new Comparison(new Terms(more, terms.after(), terms.includesFaults(), terms.once()));
+    return new Comparison(
+        new Terms(
+            more, terms.after(), terms.includesFaults(), terms.cleanFailures(), terms.once()));
   }
 
   /**
@@ -64,7 +66,12 @@ public final class Comparison {
           "after: found " + duration + ", expected a duration of 0 to 8 hours");
     }
     return new Comparison(
-        new Terms(terms.exclusions(), duration, terms.includesFaults(), terms.once()));
+        new Terms(
+            terms.exclusions(),
+            duration,
+            terms.includesFaults(),
+            terms.cleanFailures(),
+            terms.once()));
   }
 
   /**
@@ -72,7 +79,18 @@ public final class Comparison {
    * fault must have taken effect as a whole or not at all, and a message exactly once.
    */
   public Comparison includingFaults() {
-    return new Comparison(new Terms(terms.exclusions(), terms.after(), true, terms.once()));
+    return new Comparison(
+        new Terms(terms.exclusions(), terms.after(), true, terms.cleanFailures(), terms.once()));
+  }
+
+  /**
+   * Returns a comparison in which a request that throws or responds with a server error must leave
+   * no rows behind, even if it does so in a serial order too. This finds a checked exception that
+   * commits half of a transaction, and needs only one request.
+   */
+  public Comparison failuresLeaveNothing() {
+    return new Comparison(
+        new Terms(terms.exclusions(), terms.after(), terms.includesFaults(), true, terms.once()));
   }
 
   /**
@@ -91,7 +109,12 @@ public final class Comparison {
           "once: found " + group + ", expected two or more requests, each in only one group");
     }
     return new Comparison(
-        new Terms(terms.exclusions(), terms.after(), terms.includesFaults(), groups));
+        new Terms(
+            terms.exclusions(),
+            terms.after(),
+            terms.includesFaults(),
+            terms.cleanFailures(),
+            groups));
   }
 
   Terms terms() {

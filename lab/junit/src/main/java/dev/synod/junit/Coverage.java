@@ -60,6 +60,6 @@ public record Coverage(
   /** Returns the summary that a passing test prints, without its threads and exceptions. */
   @Override
   public String toString() {
-    return new PassReport(this, List.of(), Map.of(), PassReport.Memory.NO_LIMIT).toString();
+    return new PassReport(this, List.of(), Map.of(), PassReport.Memory.NO_LIMIT, null).toString();
   }
 }

@@ -1,7 +1,11 @@
 package dev.synod.junit;
 
+import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.diagnosis.Explanation;
 import dev.synod.junit.run.UnswitchedCode;
+import dev.synod.junit.serial.Deviation;
+import dev.synod.junit.serial.Evidence;
+import dev.synod.junit.serial.Violation;
 import dev.synod.junit.time.StartTime;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.SwitchPath;
@@ -14,15 +18,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the messages and traces of a test's failing runs.
  *
  * @param name of the test, for files
- * @param directory where traces go
+ * @param directory where traces go; null for none
  * @param annotated whether an annotation configures the test, so that it has no {@link Simulation}
  */
-record FailureReport(String name, Path directory, boolean annotated, StartTime start) {
+record FailureReport(String name, @Nullable Path directory, boolean annotated, StartTime start) {
 
   private static final int SHOWN_EVENTS = 30;
   private static final int SHOWN_DEATHS = 5;
@@ -34,10 +39,8 @@ record FailureReport(String name, Path directory, boolean annotated, StartTime s
    */
   AssertionError of(long seed, SeedRun run, Trace trace, List<String> notes) {
     SeedRun.Failure failure = Objects.requireNonNull(run.failure());
-    List<Trace.Line> lines =
-        trace.linesWithMemory().stream()
-            .takeWhile(line -> line.nanos() <= failure.untilNanos())
-            .toList();
+    List<Trace.Line> lines = linesUntil(failure.untilNanos(), trace);
+    Deviation deviation = run.deviation();
     Optional<String> table = Explanation.of(lines);
     String headline = "seed " + seed + " failed: " + failure.text().apply(title(seed));
     return new AssertionError(
@@ -50,7 +53,19 @@ record FailureReport(String name, Path directory, boolean annotated, StartTime s
                 writeTrace(
                     seed, trace, table.map(text -> headline + text + "\nall events:\n").orElse("")),
                 replay(seed)),
-        failure.cause());
+        deviation == null ? failure.cause() : new Violation(evidence(seed, run, deviation, trace)));
+  }
+
+  /** Returns a deviation from the serial orders with the events of its run. */
+  static Evidence evidence(long seed, SeedRun run, Deviation deviation, Trace trace) {
+    Account account =
+        Explanation.accountOf(linesUntil(run.idleFromNanos(), trace), trace)
+            .orElseGet(() -> new Account(List.of(), null, List.of()));
+    return new Evidence(deviation, seed, List.copyOf(run.summary().faults().keySet()), account);
+  }
+
+  private static List<Trace.Line> linesUntil(long nanos, Trace trace) {
+    return trace.linesWithMemory().stream().takeWhile(line -> line.nanos() <= nanos).toList();
   }
 
   /** The table may omit these events, and they matter even if no anomaly is recognized. */
@@ -141,6 +156,9 @@ record FailureReport(String name, Path directory, boolean annotated, StartTime s
 
   /** Returns a line with the path, or with the reason why nothing could be written. */
   String writeTrace(long seed, Trace trace, String heading) {
+    if (directory == null) {
+      return "";
+    }
     Path file = FailurePage.file(directory, title(seed) + ".txt");
     try {
       Files.createDirectories(directory);

@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.serial.Compared;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a passing test prints. {@link Coverage} cannot hold all of it, because a further component
@@ -20,10 +22,15 @@ import java.util.stream.Collectors;
  * @param exceptions how often each kind of exception ended a request, a job or a task in a run
  *     without faults, and how many database deadlocks the code caught in such runs
  * @param memory which races in memory the test could not find
+ * @param compared null unless the test calls {@code assertSerializable}
  */
 @Internal
 public record PassReport(
-    Coverage coverage, List<String> threads, Map<String, Integer> exceptions, Memory memory) {
+    Coverage coverage,
+    List<String> threads,
+    Map<String, Integer> exceptions,
+    Memory memory,
+    @Nullable Compared compared) {
 
   /** The limit on finding races in memory that applies to a test. */
   @Internal
@@ -56,7 +63,11 @@ public record PassReport(
             coverage.succeeded(),
             coverage.faults(),
             caveats);
-    return new PassReport(changed, threads, exceptions, memory);
+    return new PassReport(changed, threads, exceptions, memory, compared);
+  }
+
+  PassReport with(@Nullable Compared comparison) {
+    return new PassReport(coverage, threads, exceptions, memory, comparison);
   }
 
   /** Returns the summary that a passing test prints. */
@@ -99,6 +110,9 @@ public record PassReport(
       text.append(
           "\n  memory: races on array elements, within frameworks, or from a missing volatile are"
               + " not found");
+    }
+    if (compared != null) {
+      compared.lines().forEach(line -> text.append("\n  ").append(line));
     }
     notes(exceptions, coverage.caveats()).forEach(note -> text.append("\n  ").append(note));
     return text.toString();

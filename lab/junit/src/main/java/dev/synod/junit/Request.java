@@ -3,6 +3,7 @@ package dev.synod.junit;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.sharing.RequestThreads;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -38,7 +39,12 @@ public final class Request<T extends @Nullable Object> {
   static <T extends @Nullable Object> Request<T> start(
       RunThreads threads, Node node, String name, Callable<T> work) {
     Request<T> request = new Request<>(threads, name);
-    Runner runner = RequestThreads.of(threads).start(name, node, () -> request.serve(work));
+    Runner runner =
+        Operations.of(threads)
+            .request(
+                name,
+                work,
+                gated -> RequestThreads.of(threads).start(name, node, () -> request.serve(gated)));
     if (runner.isKilled()) {
       request.failure = new IllegalStateException(node.name() + " is down");
       request.ended = true;

@@ -9,6 +9,8 @@ import dev.synod.junit.run.TestScope;
 import dev.synod.junit.search.Decider;
 import dev.synod.junit.search.Decision;
 import dev.synod.junit.search.DecisionLog;
+import dev.synod.junit.serial.Deviation;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.sharing.DataRaceError;
 import dev.synod.junit.trace.Trace;
 import dev.synod.simulator.threads.Outcome;
@@ -27,13 +29,17 @@ import org.jspecify.annotations.Nullable;
  * @param plan the decisions that repeat the run
  * @param vacuities for each recorder, why its calls could not have violated its guarantee
  * @param failure null if the test passed
+ * @param idleFromNanos the instant after which no event can explain a deviation
+ * @param deviation how it differs from the serial orders, if the test compares them
  */
 record SeedRun(
     RunSummary summary,
     List<Decision> plan,
     List<RequestOutcome> requests,
     List<Optional<String>> vacuities,
-    @Nullable Failure failure) {
+    @Nullable Failure failure,
+    long idleFromNanos,
+    @Nullable Deviation deviation) {
 
   /** This many frames reach through an assertion library to the line that called it. */
   private static final int FRAMES = 8;
@@ -61,22 +67,33 @@ record SeedRun(
    * @param trace gets the events, unless it is null
    */
   static SeedRun of(
-      Simulation.Test test, long seed, Decider decider, TestScope scope, @Nullable Trace trace) {
+      Simulation.Test test,
+      long seed,
+      Decider decider,
+      TestScope scope,
+      Operations operations,
+      @Nullable Trace trace) {
     DecisionLog decisions = new DecisionLog(decider);
     RunThreads threads = new RunThreads(seed, decisions, scope, trace);
+    operations.attachTo(threads);
     RunHistories histories = new RunHistories(threads);
     SimulatedRun run = new SimulatedRun(threads, histories);
     Outcome outcome =
         threads.run(
             SimulatedRun.withoutResult(() -> {
-              test.run(run);
+              try {
+                test.run(run);
+              } catch (Exception | AssertionError thrown) {
+                operations.observeAfterFailure(run::settle);
+                throw thrown;
+              }
               run.noteUnfinishedRequests();
             }));
     if (outcome instanceof Outcome.Blocked blocked) {
       scope.watch().blocked(blocked);
     }
     if (scope.watch().found() != null) {
-      return new SeedRun(threads.summary(), List.of(), List.of(), List.of(), null);
+      return new SeedRun(threads.summary(), List.of(), List.of(), List.of(), null, 0, null);
     }
     for (Fault fault : threads.faults().possible()) {
       scope.caveatUnless(
@@ -95,7 +112,19 @@ record SeedRun(
         failure == null
             ? histories.recorders().stream().map(HistoryRecorder::vacuity).toList()
             : List.of(),
-        failure);
+        failure,
+        operations.idleFromNanos(),
+        null);
+  }
+
+  /** Returns this run after its comparison with the serial orders, which may have failed it. */
+  SeedRun with(@Nullable Deviation found) {
+    Failure violation =
+        found != null && found.isViolation()
+            ? new Failure(
+                "not serializable: " + found.kind(), name -> found.describe(), null, idleFromNanos)
+            : failure;
+    return new SeedRun(summary, plan, requests, vacuities, violation, idleFromNanos, found);
   }
 
   private static @Nullable Failure failure(Outcome outcome, RunThreads threads, RunLimits limits) {

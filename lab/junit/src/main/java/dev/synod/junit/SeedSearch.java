@@ -13,14 +13,19 @@ import dev.synod.junit.search.PlanShrinker;
 import dev.synod.junit.search.PlannedDecider;
 import dev.synod.junit.search.Probe;
 import dev.synod.junit.search.RandomDecider;
+import dev.synod.junit.serial.Evidence;
+import dev.synod.junit.serial.Operations;
+import dev.synod.junit.serial.SerialCheck;
 import dev.synod.junit.sharing.RequestThreads;
 import dev.synod.junit.sharing.Suspects;
 import dev.synod.junit.trace.SwitchPath;
 import dev.synod.junit.trace.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,24 +49,97 @@ final class SeedSearch {
   /** The same for statements and calls, each of which takes far longer than a switch. */
   private static final long SHRINKING_STEPS = 12_000;
 
+  /** Ends the search from within one of its runs. */
+  private static final class Abandoned extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** Whether it starts again, as opposed to having reached its deadline. */
+    final boolean again;
+
+    Abandoned(boolean again) {
+      super(null, null, false, false);
+      this.again = again;
+    }
+  }
+
   private final Simulation.Test test;
   private final TestScope scope;
   private final FailureReport report;
   private final ReachableCode code;
-  private final Tally tally = new Tally();
   private final OneTimeWrites oneTimeWrites = new OneTimeWrites();
   private final Progress progress;
+  private final SerialCheck serial;
+  private final @Nullable BooleanSupplier timeIsUp;
+  private final Doubts doubts = new Doubts();
+  private Tally tally = new Tally();
+  private int passedSeeds;
 
-  SeedSearch(Simulation.Test test, TestScope scope, FailureReport report) {
+  /** Whether the result is known, so that the remaining runs only explain it. */
+  private boolean concluding;
+
+  /**
+   * Creates a search.
+   *
+   * @param timeIsUp null unless the search is {@linkplain Simulation#unattended unattended}
+   */
+  SeedSearch(
+      Simulation.Test test,
+      TestScope scope,
+      FailureReport report,
+      @Nullable BooleanSupplier timeIsUp) {
     this.test = test;
     this.scope = scope;
     this.report = report;
-    this.progress = new Progress(report.name(), System::nanoTime, Simulation::printLine);
+    this.progress =
+        new Progress(
+            report.name(), System::nanoTime, timeIsUp == null ? Simulation::printLine : line -> {});
+    this.timeIsUp = timeIsUp;
+    this.serial =
+        new SerialCheck(this::repeat, scope.settings().start().instant(), timeIsUp != null);
     this.code = new ReachableCode(scope.own());
   }
 
   /** Tries the seeds from 1 to this one, and then the systematic searches. */
   PassReport tryUpTo(int seeds) {
+    return conduct(() -> trySeeds(seeds));
+  }
+
+  /** Runs one seed, and writes its trace into a file. */
+  PassReport replay(long seed) {
+    return conduct(() -> trySeed(seed));
+  }
+
+  private PassReport conduct(Supplier<PassReport> search) {
+    try {
+      return withComparison(search.get(), true);
+    } catch (Abandoned abandoned) {
+      if (!abandoned.again) {
+        return withComparison(tally.report(passedSeeds, Coverage.Exhaustive.NOTHING, scope), false);
+      }
+      tally = new Tally();
+      return conduct(search);
+    }
+  }
+
+  private PassReport withComparison(PassReport passed, boolean complete) {
+    concluding = true;
+    List<Evidence> evidence = doubts.evidence(this::traceOf);
+    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
+    return passed.with(serial.summary(evidence, complete, caveats)).withCaveats(caveats);
+  }
+
+  private Trace traceOf(long seed, SeedRun run) {
+    Trace trace = new Trace(scope.own());
+    execute(seed, new PlannedDecider(run.plan()), serial.operations(), trace);
+    return trace;
+  }
+
+  private void count(long seed, SeedRun passed) {
+    tally.add(passed);
+    doubts.add(seed, passed);
+  }
+
+  private PassReport trySeeds(int seeds) {
     // The trace of the first run shows which code there is; the loop repeats it for comparison.
     SeedRun cold = run(1, random(1), new Trace(scope.own()));
     SeedRun warm = scope.needsWarmUp() ? run(1, random(1), null) : cold;
@@ -78,7 +156,8 @@ final class SeedSearch {
         requireSame(seed, first, run);
       }
       tryOverlaps(seed, run);
-      tally.add(run);
+      count(seed, run);
+      passedSeeds = (int) seed;
       orders.observe(run.summary());
     }
     if (cold.failure() != null) {
@@ -139,7 +218,7 @@ final class SeedSearch {
       throw explain(seed, run, () -> new PlannedDecider(run.plan()));
     }
     tryOverlaps(seed, run);
-    tally.add(run);
+    count(seed, run);
     return run.summary();
   }
 
@@ -153,15 +232,14 @@ final class SeedSearch {
     }
     for (Decision hold : Suspects.of(scope).toTry(!passed.summary().faults().isEmpty())) {
       List<Decision> plan = Stream.concat(passed.plan().stream(), Stream.of(hold)).toList();
-      SeedRun held = run(seed, new PlannedDecider(plan), null);
+      SeedRun held = execute(seed, new PlannedDecider(plan), serial.operations(), null);
       if (held.hasDataRace()) {
         throw explain(seed, held, () -> new PlannedDecider(plan));
       }
     }
   }
 
-  /** Runs one seed, and writes its trace into a file. */
-  PassReport replay(long seed) {
+  private PassReport trySeed(long seed) {
     Supplier<Decider> decider = seed < 0 ? order(seed) : () -> random(seed);
     Trace trace = new Trace(scope.own());
     SeedRun run = run(seed, decider.get(), trace);
@@ -175,7 +253,7 @@ final class SeedSearch {
     tryOverlaps(seed, run);
     oneTimeWrites.requireNone(null);
     report.writeTrace(seed, trace, "");
-    tally.add(run);
+    count(seed, run);
     return tally.report(1, Coverage.Exhaustive.NOTHING, scope);
   }
 
@@ -208,6 +286,7 @@ final class SeedSearch {
 
   /** Confirms that a failure can be replayed, and shrinks it. */
   private AssertionError explain(long seed, SeedRun found, Supplier<Decider> decider) {
+    concluding = true;
     Trace trace = new Trace(scope.own());
     SeedRun failed = run(seed, decider.get(), trace);
     boolean cold = scope.needsWarmUp() && failed.failure() != null && !failed.isLike(found);
@@ -222,10 +301,11 @@ final class SeedSearch {
         PlanShrinker.shrink(
             failed.plan(),
             candidate ->
-                Optional.of(run(seed, candidate, null))
-                    .filter(failed::failsLike)
-                    .map(SeedRun::plan),
-            Math.clamp(affordable, FEWEST_SHRINKING_RUNS, MOST_SHRINKING_RUNS));
+                estimate(seed, candidate, failed).filter(failed::failsLike).map(SeedRun::plan),
+            Math.clamp(
+                affordable,
+                FEWEST_SHRINKING_RUNS,
+                timeIsUp == null ? MOST_SHRINKING_RUNS : 2 * FEWEST_SHRINKING_RUNS));
     Trace shorter = new Trace(scope.own());
     SeedRun shrunk = run(seed, new PlannedDecider(plan), shorter);
     AssertionError failure =
@@ -240,13 +320,47 @@ final class SeedSearch {
     return new RandomDecider(seed, scope.settings().faultLimit());
   }
 
+  /** Runs the test, and compares the run with the serial orders if the test asks for that. */
   private SeedRun run(long seed, Decider decider, @Nullable Trace trace) {
+    Operations operations = serial.operations();
+    SeedRun run = execute(seed, decider, operations, trace);
+    return run.failure() == null ? run.with(serial.judge(valuesOf(seed), operations)) : run;
+  }
+
+  /** Tries a candidate for a shorter failure, unless the time is up. */
+  private Optional<SeedRun> estimate(long seed, Decider decider, SeedRun failed) {
+    if (isLate()) {
+      return Optional.empty();
+    }
+    Operations operations = serial.operations();
+    SeedRun run = execute(seed, decider, operations, null);
+    boolean compares = run.failure() == null && failed.deviation() != null;
+    return Optional.of(compares ? run.with(serial.estimate(valuesOf(seed), operations)) : run);
+  }
+
+  private void repeat(long seed, Decider decider, Operations operations) {
+    execute(seed, decider, operations, null);
+  }
+
+  private boolean isLate() {
+    return timeIsUp != null && timeIsUp.getAsBoolean();
+  }
+
+  /** All orders see the same random numbers, or they would not be orders of the same steps. */
+  private static long valuesOf(long seed) {
+    return seed < 0 ? 1 : seed;
+  }
+
+  private SeedRun execute(
+      long seed, Decider decider, Operations operations, @Nullable Trace trace) {
+    if (!concluding && isLate()) {
+      throw new Abandoned(false);
+    }
     if (Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("the simulation was interrupted before seed " + seed);
     }
     progress.runs(seed);
-    // All orders see the same random numbers, or they would not be orders of the same steps.
-    SeedRun run = SeedRun.of(test, seed < 0 ? 1 : seed, decider, scope, trace);
+    SeedRun run = SeedRun.of(test, valuesOf(seed), decider, scope, operations, trace);
     oneTimeWrites.add(run.summary().steps());
     boolean scanned = trace != null && !scope.settings().instrumented();
     List<String> escapes = trace != null && scanned ? code.escapesFrom(trace.methods()) : List.of();
@@ -260,6 +374,9 @@ final class SeedSearch {
     if (scope.watch().found() != null) {
       throw new IllegalStateException(
           "seed " + seed + " could not be simulated: " + scope.watch().found());
+    }
+    if (serial.startsAfter(operations) && !concluding) {
+      throw new Abandoned(true);
     }
     return run;
   }

@@ -4,6 +4,7 @@ import dev.synod.junit.fault.Fault;
 import dev.synod.junit.patterns.RunHost;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
@@ -77,7 +78,9 @@ public final class SimulatedProcess {
    */
   public void crash() {
     threads.interleave();
-    node.crash();
+    if (!isInSerialOrder() || threads.me().node().equals(node)) {
+      node.crash();
+    }
   }
 
   /** Starts the process again if it is down. */
@@ -89,11 +92,19 @@ public final class SimulatedProcess {
   /** Suspends all threads of the process for the given virtual time. Other processes continue. */
   public void pause(Duration duration) {
     threads.interleave();
+    if (isInSerialOrder()) {
+      return;
+    }
     threads.faults().count(Fault.PAUSE);
     threads.record(
         () -> new Event.Injected(Fault.PAUSE, name() + " pauses for " + Trace.duration(duration)));
     node.pause(TimeUnit.NANOSECONDS.convert(duration));
     threads.enter();
+  }
+
+  /** The runs that {@code assertSerializable} compares with have no faults. */
+  private boolean isInSerialOrder() {
+    return Operations.of(threads).isReference();
   }
 
   /** Returns whether the process is up. A paused process is up. */

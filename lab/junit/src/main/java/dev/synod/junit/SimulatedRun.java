@@ -8,6 +8,7 @@ import dev.synod.junit.patterns.RunTaskStore;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.TaskStore;
@@ -60,7 +61,7 @@ public final class SimulatedRun {
 
   SimulatedRun(RunThreads threads, RunHistories histories) {
     this.threads = threads;
-    this.chance = threads.random("test");
+    this.chance = threads.resources().varied(threads.random("test"));
     this.histories = histories;
   }
 
@@ -180,6 +181,28 @@ public final class SimulatedRun {
   }
 
   /**
+   * Asserts that the requests so far, and the messages that the test has sent, have the result of
+   * some serial order. Waits as {@link #settle} does for five seconds, and then compares the rows,
+   * the requests' results and the outgoing effects. Generated IDs, times and random values must
+   * correspond, but need not be equal.
+   *
+   * <p>The serial results come from further runs of the same test body, in which the requests take
+   * turns on one instance, without faults. A violation is therefore reported after the run, and
+   * this method does not throw it. Runs with crashes or failures are not compared.
+   *
+   * <p>Call it once in a run, from the test's own thread. The limit is 20 requests with 120 serial
+   * orders, which five concurrent requests have.
+   */
+  public void assertSerializable() throws InterruptedException {
+    assertSerializable(Comparison.standard());
+  }
+
+  /** Does what {@link #assertSerializable()} does, with other settings. */
+  public void assertSerializable(Comparison comparison) throws InterruptedException {
+    Operations.of(threads).observe(comparison.terms(), this::settle);
+  }
+
+  /**
    * Creates an executor that starts one simulated thread per task. The run continues until all
    * tasks finish. An exception from a submitted task is reported through its future, but an
    * assertion failure fails the run.
@@ -229,8 +252,9 @@ public final class SimulatedRun {
   public RandomGenerator random() {
     threads.enter();
     return () -> {
-      threads.enter();
-      return chance.nextLong();
+      boolean ofSetUp = threads.enter().role() == Runner.Role.TEST;
+      long drawn = chance.nextLong();
+      return ofSetUp ? Operations.of(threads).draw(drawn) : drawn;
     };
   }
 

@@ -9,6 +9,7 @@ import dev.synod.junit.run.TestScope;
 import dev.synod.junit.time.StartTime;
 import dev.synod.simulator.threads.RunLimits;
 import java.lang.StackWalker.StackFrame;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,7 @@ public final class Simulation {
   private final int faultLimit;
   private final boolean expectsFaults;
   private final @Nullable StartTime start;
+  private final @Nullable BooleanSupplier timeIsUp;
 
   private Simulation(
       int seeds,
@@ -81,7 +84,8 @@ public final class Simulation {
       Set<Fault> faults,
       int faultLimit,
       boolean expectsFaults,
-      @Nullable StartTime start) {
+      @Nullable StartTime start,
+      @Nullable BooleanSupplier timeIsUp) {
     this.seeds = seeds;
     this.replayed = replayed;
     this.steps = steps;
@@ -90,6 +94,7 @@ public final class Simulation {
     this.faultLimit = faultLimit;
     this.expectsFaults = expectsFaults;
     this.start = start;
+    this.timeIsUp = timeIsUp;
   }
 
   private Simulation(int seeds, OptionalLong replayed) {
@@ -101,6 +106,7 @@ public final class Simulation {
         EnumSet.complementOf(EnumSet.of(Fault.DRIVER_EXCEPTION)),
         DEFAULT_FAULT_LIMIT,
         false,
+        null,
         null);
   }
 
@@ -137,7 +143,7 @@ public final class Simulation {
       throw new IllegalArgumentException("step limit must be positive: " + limit);
     }
     return new Simulation(
-        seeds, replayed, limit, ignored, faults, faultLimit, expectsFaults, start);
+        seeds, replayed, limit, ignored, faults, faultLimit, expectsFaults, start, timeIsUp);
   }
 
   /**
@@ -150,7 +156,8 @@ public final class Simulation {
    */
   public Simulation ignoring(String... names) {
     List<String> more = Stream.concat(ignored.stream(), Stream.of(names)).toList();
-    return new Simulation(seeds, replayed, steps, more, faults, faultLimit, expectsFaults, start);
+    return new Simulation(
+        seeds, replayed, steps, more, faults, faultLimit, expectsFaults, start, timeIsUp);
   }
 
   /**
@@ -161,7 +168,7 @@ public final class Simulation {
   public Simulation withFaults(Fault... kinds) {
     Set<Fault> only = EnumSet.noneOf(Fault.class);
     only.addAll(List.of(kinds));
-    return new Simulation(seeds, replayed, steps, ignored, only, faultLimit, true, start);
+    return new Simulation(seeds, replayed, steps, ignored, only, faultLimit, true, start, timeIsUp);
   }
 
   /**
@@ -189,7 +196,7 @@ public final class Simulation {
     if (limit < 0) {
       throw new IllegalArgumentException("fault limit must be 0 or positive: " + limit);
     }
-    return new Simulation(seeds, replayed, steps, ignored, faults, limit, true, start);
+    return new Simulation(seeds, replayed, steps, ignored, faults, limit, true, start, timeIsUp);
   }
 
   /**
@@ -208,7 +215,19 @@ public final class Simulation {
   @Internal
   public Simulation with(StartTime chosen) {
     return new Simulation(
-        seeds, replayed, steps, ignored, faults, faultLimit, expectsFaults, chosen);
+        seeds, replayed, steps, ignored, faults, faultLimit, expectsFaults, chosen, timeIsUp);
+  }
+
+  /**
+   * Returns a new simulation for a hunt, whose test calls {@code assertSerializable}. It prints
+   * nothing, writes no file, and shrinks a failure only briefly.
+   *
+   * @param timeIsUp is asked before each run; once it is true, the search reports what it has done
+   */
+  @Internal
+  public Simulation unattended(BooleanSupplier timeIsUp) {
+    return new Simulation(
+        seeds, replayed, steps, ignored, faults, faultLimit, expectsFaults, start, timeIsUp);
   }
 
   /**
@@ -270,7 +289,8 @@ public final class Simulation {
   }
 
   private Simulation expectingFaults() {
-    return new Simulation(seeds, replayed, steps, ignored, faults, faultLimit, true, start);
+    return new Simulation(
+        seeds, replayed, steps, ignored, faults, faultLimit, true, start, timeIsUp);
   }
 
   private PassReport search(Class<?> testClass, String method, Test test, boolean annotated) {
@@ -286,13 +306,13 @@ public final class Simulation {
         new RunSettings(
             limits, faults, faultLimit, expectsFaults, start, ControlledRun.ifInstalled());
     OptionalLong only = replayed.isPresent() ? replayed : property(SEED_PROPERTY);
-    FailureReport report =
-        new FailureReport(name(testClass, method), FailurePage.usualFolder(), annotated, start);
+    Path traces = timeIsUp == null ? FailurePage.usualFolder() : null;
+    FailureReport report = new FailureReport(name(testClass, method), traces, annotated, start);
     TestScope scope = new TestScope(settings, new OwnCode(testClass, ignored));
     StartTime next = only.isPresent() ? start.next() : null;
     try (scope) {
       start.caveats().forEach(scope::caveat);
-      SeedSearch search = new SeedSearch(test, scope, report);
+      SeedSearch search = new SeedSearch(test, scope, report, timeIsUp);
       PassReport passed =
           only.isPresent() ? search.replay(only.getAsLong()) : search.tryUpTo(seedCount());
       if (next == null) {

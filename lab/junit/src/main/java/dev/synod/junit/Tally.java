@@ -123,7 +123,8 @@ final class Tally {
         new Coverage(seeds, orders.size(), exhaustive, requests, successes, faults, all),
         threads(),
         exceptions,
-        memory(scope));
+        memory(scope),
+        null);
   }
 
   private static PassReport.Memory memory(TestScope scope) {

@@ -4,17 +4,18 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Place;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The explanation of a run as values. Its statements show their parameters, which may be secrets.
  *
- * @param table the events with a column for each thread, without the lines about the anomaly
+ * @param rows the rows of the table
  * @param cause null if none of the common anomalies was recognized
  * @param lines the events of the table
  */
 @Internal
-public record Account(String table, @Nullable Cause cause, List<Line> lines) {
+public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
 
   /**
    * The anomaly of a run.
@@ -35,8 +36,25 @@ public record Account(String table, @Nullable Cause cause, List<Line> lines) {
   public record Line(
       String thread, Event event, boolean marked, boolean writes, @Nullable Place place) {}
 
-  /** Copies the list. */
+  /** A row of the table. One without a thread spans all columns. */
+  @Internal
+  public record Row(String thread, String text, String place, boolean marked) {}
+
+  /** Copies the lists. */
   public Account {
+    rows = List.copyOf(rows);
     lines = List.copyOf(lines);
+  }
+
+  /**
+   * Returns the events with a column for each thread.
+   *
+   * @param censor removes secrets from the text of each cell, before a line break can split them
+   */
+  public String table(UnaryOperator<String> censor) {
+    return ColumnTable.of(
+        rows.stream()
+            .map(row -> new Row(row.thread, censor.apply(row.text), row.place, row.marked))
+            .toList());
   }
 }

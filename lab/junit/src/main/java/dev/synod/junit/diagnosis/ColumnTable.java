@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.junit.diagnosis.Account.Row;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +14,6 @@ final class ColumnTable {
   private static final String MARK = "✗ ";
   private static final String BORDER = " │ ";
 
-  /** An event; one without a thread spans all columns. */
-  record Row(String thread, String text, String place, boolean marked) {}
-
   private ColumnTable() {}
 
   static String of(List<Row> rows) {
@@ -28,9 +26,9 @@ final class ColumnTable {
     List<List<List<String>>> cells = new ArrayList<>();
     for (Row row : rows) {
       List<List<String>> columns = new ArrayList<>();
-      for (int at = 0; at < widths.length && !row.thread.isEmpty(); at++) {
-        boolean shown = list || threads.get(at).equals(row.thread);
-        columns.add(shown ? wrap(list && at == 0 ? row.thread : row.text, limit) : List.of());
+      for (int at = 0; at < widths.length && !row.thread().isEmpty(); at++) {
+        boolean shown = list || threads.get(at).equals(row.thread());
+        columns.add(shown ? wrap(list && at == 0 ? row.thread() : row.text(), limit) : List.of());
         for (String line : columns.getLast()) {
           widths[at] = Math.max(widths[at], line.length());
         }
@@ -41,7 +39,7 @@ final class ColumnTable {
     append(table, headings.stream().map(List::of).toList(), widths, new Row("", "", "", false));
     for (int at = 0; at < rows.size(); at++) {
       if (cells.get(at).isEmpty()) {
-        table.append("  (").append(rows.get(at).text).append(")\n");
+        table.append("  (").append(rows.get(at).text()).append(")\n");
       } else {
         append(table, cells.get(at), widths, rows.get(at));
       }
@@ -53,12 +51,14 @@ final class ColumnTable {
       StringBuilder table, List<List<String>> columns, int[] widths, Row row) {
     int height = columns.stream().mapToInt(List::size).max().orElse(0);
     for (int line = 0; line < height; line++) {
-      StringBuilder text = new StringBuilder(line == 0 && row.marked ? MARK : "  ");
+      StringBuilder text = new StringBuilder(line == 0 && row.marked() ? MARK : "  ");
       for (int at = 0; at < widths.length; at++) {
         String cell = line < columns.get(at).size() ? columns.get(at).get(line) : "";
         text.append(cell).repeat(' ', widths[at] - cell.length()).append(BORDER);
       }
-      table.append(text.append(line == 0 ? row.place : "").toString().stripTrailing()).append('\n');
+      table
+          .append(text.append(line == 0 ? row.place() : "").toString().stripTrailing())
+          .append('\n');
     }
   }
 

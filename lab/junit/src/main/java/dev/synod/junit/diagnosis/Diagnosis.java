@@ -29,6 +29,10 @@ record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
         .formatted(lines.isEmpty() ? "" : " (✗)", anomaly.title(), story, anomaly.fix());
   }
 
+  Account.Cause cause() {
+    return new Account.Cause(anomaly.title(), story, anomaly.fix());
+  }
+
   static Optional<Diagnosis> found(Anomaly anomaly, String story, Integer... lines) {
     return Optional.of(new Diagnosis(anomaly, story, List.of(lines)));
   }

@@ -1,6 +1,6 @@
 package dev.synod.junit.diagnosis;
 
-import dev.synod.junit.diagnosis.ColumnTable.Row;
+import dev.synod.junit.diagnosis.Account.Row;
 import dev.synod.junit.diagnosis.MemoryRules.Race;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -78,8 +79,18 @@ public final class Explanation {
   }
 
   /** Explains a run; empty if no concurrent thread served a request or used another system. */
-  @SuppressWarnings("ReferenceEquality") // Two accesses to one location are equal.
   public static Optional<String> of(List<Trace.Line> withMemory) {
+    return explain(withMemory, Explanation::text);
+  }
+
+  /** Returns the same explanation as values. */
+  public static Optional<Account> accountOf(List<Trace.Line> withMemory, Trace trace) {
+    return explain(withMemory, (found, events) -> found.account(events, trace));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Two accesses to one location are equal.
+  private static <T> Optional<T> explain(
+      List<Trace.Line> withMemory, BiFunction<Explanation, Integer, T> form) {
     Optional<Race> race = MemoryRules.find(withMemory);
     List<Trace.Line> racing = race.map(Race::lines).orElse(List.of());
     List<Trace.Line> all =
@@ -102,7 +113,8 @@ public final class Explanation {
     List<Trace.Line> busy = withoutIdlePolls(withoutIdleWaits(withProcessNames(concurrent)));
     // The run ends with the event of another thread than the main one if that thread has failed.
     boolean threw = concurrent.getLast().equals(all.getLast()) && !isIdle(all.getLast());
-    return Optional.of(window(busy, threw, race).text(Trace.withoutMemory(concurrent).size()));
+    return Optional.of(
+        form.apply(window(busy, threw, race), Trace.withoutMemory(concurrent).size()));
   }
 
   private static boolean isMemory(Trace.Line line) {
@@ -220,16 +232,39 @@ public final class Explanation {
   }
 
   private String text(int events) {
+    return ColumnTable.of(table(events, "in the full trace"))
+        + diagnosis
+            .map(Diagnosis::text)
+            .orElse("anomaly: none of the common ones was recognized\n");
+  }
+
+  private Account account(int events, Trace trace) {
+    List<Account.Line> shown = new ArrayList<>();
+    for (int at : shown()) {
+      Trace.Line line = lines.get(at);
+      boolean writes =
+          hasWrite(Set.of(line.thread()), at, at + 1)
+              || (line.event() instanceof Event.Call call && call.changed());
+      shown.add(
+          new Account.Line(
+              line.thread(),
+              line.event(),
+              marked.contains(at),
+              writes,
+              trace.codeAt(line.place())));
+    }
+    return new Account(
+        table(events, "omitted"), diagnosis.map(Diagnosis::cause).orElse(null), shown);
+  }
+
+  private List<Row> table(int events, String others) {
     List<Integer> shown = shown();
     List<Row> rows = rows(shown);
     int omitted = events - Trace.withoutMemory(shown.stream().map(lines::get).toList()).size();
     if (omitted > 0) {
-      rows.add(new Row("", omitted + " more events are in the full trace", "", false));
+      rows.add(new Row("", omitted + " more events are " + others, "", false));
     }
-    return ColumnTable.of(rows)
-        + diagnosis
-            .map(Diagnosis::text)
-            .orElse("anomaly: none of the common ones was recognized\n");
+    return rows;
   }
 
   private List<Integer> shown() {

@@ -48,7 +48,7 @@ final class DatabaseRun {
     this.threads = threads;
     this.database = database;
     this.engine = database.engine;
-    this.seeds = threads.random("jdbc");
+    this.seeds = threads.resources().varied(threads.random("jdbc"));
     this.waits = new LockWaits(this);
     database.markers.dirty();
   }

@@ -35,7 +35,8 @@ final class ThreadEnvironment implements Environment {
     this.waits = waits;
     this.runner = runner;
     this.twins = run.twins(runner.node());
-    this.random = threads.random("generators").split(runner.id());
+    Prng own = threads.random("generators").split(runner.id());
+    this.random = runner.role() == Runner.Role.TEST ? own : threads.resources().varied(own);
     this.probes = random.split("probes");
   }
 

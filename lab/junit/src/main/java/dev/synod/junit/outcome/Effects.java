@@ -27,6 +27,11 @@ public final class Effects {
     log.add(effect);
   }
 
+  /** Returns the number of effects so far. */
+  public int count() {
+    return log.size();
+  }
+
   /** Returns the effects so far. A simulated thread calls this in {@link RunThreads#outside}. */
   public List<Effect> all() {
     return log.stream().map(Supplier::get).toList();

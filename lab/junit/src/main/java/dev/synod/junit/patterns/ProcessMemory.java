@@ -18,7 +18,7 @@ final class ProcessMemory {
   private final Map<Class<?>, Object> singletons = new HashMap<>();
 
   private ProcessMemory(RunThreads threads, Node node) {
-    random = threads.random("host of " + node.name());
+    random = threads.resources().varied(threads.random("host of " + node.name()));
     node.onCrash(singletons::clear);
     // Another process can use the host while this one is down, and its threads never start.
     node.onRestart(singletons::clear);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Names an exception so that equal failures can be counted together. */
-final class ExceptionKind {
+public final class ExceptionKind {
 
   /** A chain of causes can be a cycle. */
   private static final int MOST_CAUSES = 20;
@@ -27,7 +27,8 @@ final class ExceptionKind {
     return sqlError(thrown).map(error -> type + " (" + describe(error) + ")").orElse(type);
   }
 
-  static boolean isDeadlock(Throwable thrown) {
+  /** Returns whether the database ended a deadlock with this exception or one of its causes. */
+  public static boolean isDeadlock(Throwable thrown) {
     return sqlError(thrown).map(ExceptionKind::describe).filter(DEADLOCK::equals).isPresent();
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.junit.run;
 
+import dev.synod.simulator.random.Prng;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class RunResources {
   private @Nullable Supplier<Node> requestNodes;
   private boolean delaysJoin;
   private boolean outlivesThreads;
+  private boolean varied;
 
   /** How far the time of day is ahead of the timers. */
   long skippedNanos;
@@ -54,7 +56,8 @@ public final class RunResources {
     pending.add(busy);
   }
 
-  boolean isBusy() {
+  /** Returns whether such work is pending. */
+  public boolean isBusy() {
     delaysJoin = pending.stream().anyMatch(BooleanSupplier::getAsBoolean);
     return delaysJoin;
   }
@@ -107,6 +110,19 @@ public final class RunResources {
   /** Calls these listeners. */
   public void passTimeUntil(long instant) {
     List.copyOf(timers).forEach(listener -> listener.accept(instant));
+  }
+
+  /**
+   * Gives the code under test other random values than the seed would. Those of the main thread
+   * stay the same, because they belong to the set-up.
+   */
+  public void varyRandomValues(boolean varies) {
+    varied = varies;
+  }
+
+  /** Returns the stream from which the code under test draws in place of this one. */
+  public Prng varied(Prng usual) {
+    return varied ? usual.split("varied") : usual;
   }
 
   void close() {

@@ -20,6 +20,9 @@ public final class StepLog {
   private final Set<Long> dueThreads = new HashSet<>();
   private final Set<Long> dueTimes = new HashSet<>();
   private int caughtDeadlocks;
+  private int deadlocks;
+  private int writeCount;
+  private boolean backgroundStepped;
   private long hash;
   private int count;
   private boolean timed;
@@ -42,6 +45,7 @@ public final class StepLog {
       boolean background = runner.role == Runner.Role.BACKGROUND;
       jobWasDue |= background && runner.dueAt > 0;
       requestStepped |= !background;
+      backgroundStepped |= background;
     }
   }
 
@@ -54,6 +58,17 @@ public final class StepLog {
   /** Records the text of a SQL statement that may write. */
   public void write(String sql) {
     writes.add(sql);
+    writeCount++;
+  }
+
+  /** Returns how many such statements have been executed. */
+  public int writeCount() {
+    return writeCount;
+  }
+
+  /** Returns whether a job, a worker or a thread of a pool took a step. */
+  public boolean hasBackgroundSteps() {
+    return backgroundStepped;
   }
 
   /** Returns these statements. */
@@ -112,7 +127,15 @@ public final class StepLog {
    * but a deadlock is worth reporting even then.
    */
   public void refused(SQLException error) {
-    caughtDeadlocks += ExceptionKind.isDeadlock(error) ? 1 : 0;
+    if (ExceptionKind.isDeadlock(error)) {
+      caughtDeadlocks++;
+      deadlocks++;
+    }
+  }
+
+  /** Returns how many statements have failed because of a deadlock. */
+  public int deadlocks() {
+    return deadlocks;
   }
 
   /** Returns the kind of each of these exceptions, and of each deadlock that was caught. */

@@ -33,9 +33,14 @@ public record Deviation(
     return symptom.severity() == Symptom.Severity.VIOLATION;
   }
 
-  /** Returns a text that is equal for deviations of the same kind, whatever the values. */
+  /**
+   * Returns a text that is equal for deviations of the same kind, whatever the values. It does not
+   * depend on the faults of the run, so that shrinking can remove those that play no part.
+   */
   public String kind() {
-    return symptom + " " + subject;
+    boolean afterFault = symptom == Symptom.PARTIAL_RESULT || symptom == Symptom.MESSAGE;
+    boolean ofData = afterFault || symptom == Symptom.ROWS || symptom == Symptom.EFFECTS;
+    return (ofData ? differences.getFirst().part() : symptom) + " " + subject;
   }
 
   /** Returns a line with the symptom, and indented lines with the differences. */
@@ -46,6 +51,9 @@ public record Deviation(
         .forEach(each -> text.append("  ").append(each.describe()).append('\n'));
     if (differences.size() > SHOWN_DIFFERENCES) {
       text.append("  and ").append(differences.size() - SHOWN_DIFFERENCES).append(" more\n");
+    }
+    if (order.isEmpty() && absent.isEmpty()) {
+      return text.append("  compared with: the background work of one instance\n").toString();
     }
     text.append("  nearest serial order: ");
     text.append(order.isEmpty() ? "no request" : String.join(", then ", order));

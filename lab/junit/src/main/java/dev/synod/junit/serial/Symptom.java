@@ -11,6 +11,11 @@ public enum Symptom {
       Severity.VIOLATION, "the attempts of one request do not have the result of one attempt", ""),
   PARTIAL_RESULT(Severity.VIOLATION, "after a fault, the work is neither complete nor undone", ""),
   MESSAGE(Severity.VIOLATION, "after a fault, the effect of a message is lost or repeated", ""),
+  UNCLEAN_FAILURE(Severity.VIOLATION, "a request fails, but leaves rows behind", ""),
+  OVERWRITTEN(
+      Severity.VIOLATION,
+      "two requests succeed that exclude each other, and one overwrites the other",
+      ""),
   DEADLOCK(Severity.VIOLATION, "a database deadlock reaches the caller", ""),
   READ(Severity.VIOLATION, "a read returns what it returns in no serial order", ""),
   BOTH_SUCCEED(
@@ -23,6 +28,14 @@ public enum Symptom {
       "a response is unlike that in any serial order",
       "The rows and effects are those of a serial order, so this is harmless unless the caller"
           + " relies on the response."),
+  MIXED_READ(
+      Severity.QUESTION,
+      "a read combines values from before and after a concurrent request",
+      "This is harmless unless the caller relies on their consistency."),
+  UNCLEAN_REJECTION(
+      Severity.QUESTION,
+      "a request is rejected, but leaves rows or effects behind",
+      "This is harmless if they only record the attempt."),
   NO_EFFECT(
       Severity.QUESTION,
       "a request returns normally, but has no effect",
@@ -41,7 +54,7 @@ public enum Symptom {
       "Mail cannot be sent exactly once, so this may be intended."),
   DEAD_LETTER(
       Severity.QUESTION,
-      "after a fault, a message is dead-lettered",
+      "a message is dead-lettered that a serial order processes",
       "This is harmless if an operator processes the dead letters."),
   ERROR(
       Severity.NOTE,

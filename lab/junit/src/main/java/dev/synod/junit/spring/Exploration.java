@@ -6,6 +6,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.spring.workers.Crew;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,6 +93,14 @@ final class Exploration {
     List<InstanceRun> runs = new ArrayList<>();
     for (InstanceContext each : instances) {
       String name = instances.size() == 1 ? "application" : "instance " + each.number();
+      if (each.number() > 1) {
+        Operations.of(threads).spanInstances();
+        // Several instances must behave like one, whose memory and jobs exist only once.
+        if (Operations.of(threads).isReference()) {
+          running.add(running.getFirst().standingFor(name));
+          continue;
+        }
+      }
       Node node = new Node(threads, name, Node.Crash.UNWINDS);
       runs.add(
           InstanceRun.begin(

@@ -13,10 +13,21 @@ public final class Instance {
 
   private final ApplicationContext context;
   private final SimulatedProcess process;
+  private final String name;
 
   Instance(ApplicationContext context, SimulatedProcess process) {
+    this(context, process, process.name());
+  }
+
+  private Instance(ApplicationContext context, SimulatedProcess process, String name) {
+    this.name = name;
     this.context = context;
     this.process = process;
+  }
+
+  /** Returns this instance under the name of another, which a test may give to its requests. */
+  Instance standingFor(String other) {
+    return new Instance(context, process, other);
   }
 
   /** Returns this instance's bean of a type. Call it in requests to this instance. */
@@ -66,6 +77,6 @@ public final class Instance {
 
   @Override
   public String toString() {
-    return process.name();
+    return name;
   }
 }

@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ public final class Trace {
 
   private final OwnCode own;
   private final @Nullable SwitchPath path;
+  private final Map<String, Place> code = new HashMap<>();
   private final List<Line> lines = new ArrayList<>();
   private final Set<ReachableCode.Member> methods = new LinkedHashSet<>();
 
@@ -75,13 +79,27 @@ public final class Trace {
           new ReachableCode.Member(
               frame.getDeclaringClass(), frame.getMethodName(), frame.getDescriptor()));
     }
-    return Stream.concat(SqlSender.of(stack, own).stream().map(Trace::placeOf), firstPlace(frames))
-        .filter(each -> !each.isEmpty())
-        .collect(Collectors.joining(" from "));
+    Optional<StackFrame> first = frames.stream().filter(f -> !placeOf(f).isEmpty()).findFirst();
+    String place =
+        Stream.concat(SqlSender.of(stack, own).stream(), first.stream())
+            .map(Trace::placeOf)
+            .filter(each -> !each.isEmpty())
+            .collect(Collectors.joining(" from "));
+    first.ifPresent(frame -> code.computeIfAbsent(place, any -> codeOf(frame)));
+    return place;
   }
 
-  private static Stream<String> firstPlace(List<StackFrame> frames) {
-    return frames.stream().map(Trace::placeOf).filter(each -> !each.isEmpty()).limit(1);
+  /** Returns the project's code that the place of a line stands for, if there is any. */
+  public @Nullable Place codeAt(String place) {
+    return code.get(place);
+  }
+
+  private static Place codeOf(StackFrame frame) {
+    String type = frame.getClassName().replaceFirst("\\$\\$.*", "");
+    String file = frame.getFileName();
+    return file != null && frame.getLineNumber() > 0
+        ? new Place(type, frame.getMethodName(), file, frame.getLineNumber())
+        : new Place(type, frame.getMethodName(), "", 0);
   }
 
   /** A generated proxy has no lines, but it is where an annotation commits or fills a cache. */

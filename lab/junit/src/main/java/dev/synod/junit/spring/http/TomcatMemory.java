@@ -68,7 +68,8 @@ final class TomcatMemory {
     int frequency = sessions.getProcessExpiresFrequency();
     long unfinished = context.getInProgressAsyncCount();
     clear();
-    sessions.setSessionIdGenerator(seeded(threads.random("sessions of " + node.name())));
+    sessions.setSessionIdGenerator(
+        seeded(threads.resources().varied(threads.random("sessions of " + node.name()))));
     // A real thread removes the sessions that have expired by the real clock.
     sessions.setProcessExpiresFrequency(Integer.MAX_VALUE);
     threads

@@ -7,6 +7,7 @@ import static org.mockito.Mockito.when;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import dev.synod.junit.Comparison;
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
@@ -68,6 +69,8 @@ class BankCases {
       return new Audit();
     }
   }
+
+  private static final Comparison BRIEFLY = Comparison.standard().after(Duration.ofMillis(50));
 
   @Autowired Bank bank;
   @Autowired Payouts payouts;
@@ -368,6 +371,51 @@ class BankCases {
     Request<Void> one = run.request("one", () -> bank.depositLater("ann", 1));
     run.join();
     assertBalance(List.of(one));
+  }
+
+  @Test
+  @WithMockUser("ann")
+  @Simulated(seeds = 2, faultLimit = 0)
+  void serialOverHttp(SimulatedRun run) throws Exception {
+    run.request("one", () -> http.perform(post("/deposits/1")));
+    run.request("two", () -> http.perform(post("/deposits/2")));
+    run.assertSerializable(BRIEFLY);
+  }
+
+  @Test
+  @Simulated(instances = 2, seeds = 3)
+  void serialOnTwoInstances(SimulatedRun run, Instances instances) throws Exception {
+    for (Instance each : instances.all()) {
+      Bank own = each.bean(Bank.class);
+      each.request("deposit on " + each, () -> own.depositLocked("ann", 1));
+    }
+    instances.get(2).request("open", () -> instances.get(2).bean(Bank.class).open("bob"));
+    run.assertSerializable(BRIEFLY.includingFaults());
+  }
+
+  @Test
+  @Simulated(instances = 2, seeds = 2, faultLimit = 0)
+  void serialWithLocalCaches(SimulatedRun run, Instances instances) throws Exception {
+    Bank second = instances.get(2).bean(Bank.class);
+    instances.get(2).request("before", () -> second.cachedBalance("ann")).result();
+    run.request("write", () -> bank.setBalance("ann", 5)).result();
+    instances.get(2).request("after", () -> second.cachedBalance("ann"));
+    run.assertSerializable(BRIEFLY);
+  }
+
+  @Test
+  @Simulated(instances = 2, seeds = 4, faultLimit = 0)
+  void serialWithJobs(SimulatedRun run) throws Exception {
+    payouts.request("key");
+    run.assertSerializable(BRIEFLY);
+  }
+
+  @Test
+  @Simulated(seeds = 3, faultLimit = 0)
+  void serialWithAsynchronousWork(SimulatedRun run) throws Exception {
+    run.request("add", () -> bank.depositLater("ann", 1));
+    run.request("set", () -> bank.setBalance("ann", 5));
+    run.assertSerializable(BRIEFLY);
   }
 
   @Test

@@ -28,6 +28,7 @@ class SimulatedTest {
         "busyJob",
         "singleTasks",
         "cacheEntriesExpire",
+        "serialOnTwoInstances",
         "synchronousCache"
       })
   void correctCodePasses(String method) {
@@ -51,6 +52,9 @@ class SimulatedTest {
     "noRecovery, draft 0",
     "jobOnEachInstance, paid 2",
     "endlessJob, skipped although they may have had work",
+    "serialOverHttp, no serial order of the requests leaves these rows",
+    "serialWithLocalCaches, 'response of after: body is 0, but 5'",
+    "serialWithJobs, 'PAID is 2, but 1'",
     "staleCache, cache balances.put",
     "synchronizedOnTwoInstances, Bank.java"
   })
@@ -89,6 +93,7 @@ class SimulatedTest {
   @WithAgent
   void asynchronousMethodsRunInTheInstanceAndEndWithIt() {
     Launch.passes(BankCases.class, "asynchronous");
+    Launch.passes(BankCases.class, "serialWithAsynchronousWork");
     faultsAreFound("asynchronousWorkIsLost", "crashes");
   }
 

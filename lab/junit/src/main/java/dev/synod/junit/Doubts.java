@@ -1,0 +1,43 @@
+package dev.synod.junit;
+
+import dev.synod.junit.serial.Deviation;
+import dev.synod.junit.serial.Evidence;
+import dev.synod.junit.trace.Trace;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/** Keeps one passing run for each question or note of {@code assertSerializable}. */
+final class Doubts {
+
+  private record Doubt(long seed, SeedRun run, Deviation deviation) {}
+
+  private final Map<String, Doubt> doubts = new TreeMap<>();
+
+  /** The run with the fewest decisions is the easiest to read, so it needs no shrinking. */
+  void add(long seed, SeedRun passed) {
+    Deviation deviation = passed.deviation();
+    if (deviation != null) {
+      doubts.merge(
+          deviation.kind(),
+          new Doubt(seed, passed, deviation),
+          (one, next) -> next.run.plan().size() < one.run.plan().size() ? next : one);
+    }
+  }
+
+  /**
+   * Returns the doubts, beginning with the most serious.
+   *
+   * @param tracing repeats the run of a seed, and returns its events
+   */
+  List<Evidence> evidence(BiFunction<Long, SeedRun, Trace> tracing) {
+    return doubts.values().stream()
+        .sorted(Comparator.comparing(doubt -> doubt.deviation.symptom()))
+        .map(doubt ->
+            FailureReport.evidence(
+                doubt.seed, doubt.run, doubt.deviation, tracing.apply(doubt.seed, doubt.run)))
+        .toList();
+  }
+}

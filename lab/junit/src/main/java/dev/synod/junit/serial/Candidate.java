@@ -1,0 +1,74 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Reply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A serial order, and how a run differs from it.
+ *
+ * @param absent the operations of the run that the order leaves out
+ */
+record Candidate(
+    List<String> order,
+    List<String> absent,
+    References.Reference reference,
+    List<Difference> differences) {
+
+  /** Rows and effects count for more than responses. */
+  static final Comparator<Candidate> NEAREST =
+      Comparator.<Candidate>comparingInt(each -> each.ofData().size())
+          .thenComparingInt(each -> each.absent.size())
+          .thenComparingInt(each -> each.differences.size());
+
+  /** Returns the differences in rows and effects. */
+  List<Difference> ofData() {
+    return differences.stream().filter(each -> each.part() != Difference.Part.RESPONSE).toList();
+  }
+
+  List<Difference> of(Difference.Part part) {
+    return differences.stream().filter(each -> each.part() == part).toList();
+  }
+
+  List<Difference> ofResponse(String request) {
+    return of(Difference.Part.RESPONSE).stream()
+        .filter(each -> each.subject().equals(request))
+        .toList();
+  }
+
+  Observation sample() {
+    return reference.samples().getFirst();
+  }
+
+  Outcome outcome() {
+    return sample().outcome();
+  }
+
+  Optional<Reply> reply(String request) {
+    return Optional.ofNullable(outcome().replies().get(request));
+  }
+
+  boolean writesIn(String request) {
+    return order.contains(request) && sample().named(request).wrote;
+  }
+
+  /** Lists rows first, then effects, then responses. */
+  Deviation as(Symptom symptom) {
+    List<Difference> sorted =
+        differences.stream()
+            .sorted(
+                Comparator.<Difference, Boolean>comparing(
+                        each -> each.part() == Difference.Part.RESPONSE)
+                    .thenComparing(Difference::part)
+                    .thenComparing(Difference::subject))
+            .toList();
+    return new Deviation(symptom, sorted.getFirst().subject(), sorted, order, absent);
+  }
+
+  Deviation as(Symptom symptom, String subject, List<Difference> shown) {
+    return new Deviation(symptom, subject, shown, order, absent);
+  }
+}

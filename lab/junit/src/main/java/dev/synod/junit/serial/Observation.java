@@ -1,0 +1,54 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Outcome;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a run had done when the test called {@code assertSerializable}.
+ *
+ * @param operations in the order in which they started
+ * @param draws the numbers that the main thread took from {@code run.random}
+ * @param consumed the destinations to which the application sent messages for its own listeners
+ * @param joinedNanos when the operations and their asynchronous work had ended
+ * @param hadAsyncWork whether a request left work behind for other threads
+ * @param hadJobs whether a job or a worker executed a statement or a call
+ */
+record Observation(
+    Terms terms,
+    Outcome outcome,
+    List<Operation> operations,
+    Set<Fault> faults,
+    List<Long> draws,
+    List<String> consumed,
+    long joinedNanos,
+    boolean hadAsyncWork,
+    boolean hadJobs) {
+
+  /** A pause only changes the order and the timing, so it is no failure. */
+  boolean hasFailures() {
+    return faults.stream().anyMatch(fault -> fault != Fault.PAUSE);
+  }
+
+  List<String> names() {
+    return operations.stream().map(each -> each.name).toList();
+  }
+
+  Operation named(String name) {
+    return operations.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  /** Returns the groups of {@code once} that have several requests in this run. */
+  List<List<Operation>> attempts() {
+    return terms.once().stream()
+        .map(group -> operations.stream().filter(each -> group.contains(each.label)).toList())
+        .filter(group -> group.size() > 1)
+        .toList();
+  }
+
+  /** Returns whether a request may have ended differently for a reason other than the data. */
+  boolean wasDisturbed(Operation operation) {
+    return operation.overlapped || operation.amongJobs || !faults.isEmpty();
+  }
+}

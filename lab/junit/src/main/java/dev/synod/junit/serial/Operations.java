@@ -1,0 +1,392 @@
+package dev.synod.junit.serial;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.RunRows;
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Effects;
+import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.outcome.Rows;
+import dev.synod.junit.run.ExceptionKind;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.serial.Operation.Ending;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and messages that the test starts in one run. In a reference run, each of them waits
+ * for its turn. A test that does not compare its runs records nothing.
+ */
+@Internal
+public final class Operations {
+
+  /** Lets the time pass that comes before an observation. */
+  @FunctionalInterface
+  @Internal
+  public interface Settling {
+
+    /** Does what {@code run.settle} does. */
+    void settle(Duration duration) throws InterruptedException;
+  }
+
+  private final boolean records;
+  private final @Nullable Turns turns;
+  private final List<Operation> started = new ArrayList<>();
+  private final List<Long> draws = new ArrayList<>();
+  private final Set<String> consumed = new TreeSet<>();
+  private @Nullable RunThreads run;
+  private @Nullable Rows before;
+  private @Nullable Observation observation;
+  private int earlierEffects;
+  private long windowEnd;
+  private long idleFromNanos = Long.MAX_VALUE;
+  private boolean asked;
+  private boolean hadAsyncWork;
+  private boolean severalInstances;
+
+  Operations(boolean records, @Nullable Turns turns) {
+    this.records = records;
+    this.turns = turns;
+  }
+
+  /** Returns those of a run. */
+  public static Operations of(RunThreads threads) {
+    return threads
+        .resources()
+        .attached(Operations.class, Operations.class, () -> new Operations(false, null));
+  }
+
+  /** Joins a run that has not begun. */
+  public void attachTo(RunThreads threads) {
+    run = threads;
+    threads.resources().attached(Operations.class, Operations.class, () -> this);
+    if (records) {
+      threads
+          .resources()
+          .whileTimePasses(end -> {
+            windowEnd = end;
+            readSetUp();
+          });
+    }
+    if (turns != null) {
+      threads.faults().stop();
+      threads.resources().varyRandomValues(turns.varied);
+    }
+  }
+
+  /** Returns whether this run performs a serial order, on one instance and without faults. */
+  public boolean isReference() {
+    return turns != null;
+  }
+
+  /** Notes that the application has several instances, whose jobs may race without any request. */
+  public void spanInstances() {
+    severalInstances = true;
+  }
+
+  /**
+   * Returns the number that the main thread has drawn. A reference run gets those of its model,
+   * because they may determine the set-up and the arguments of the requests.
+   */
+  public long draw(long drawn) {
+    if (!isOpen()) {
+      return drawn;
+    }
+    List<Long> given = turns == null ? List.of() : turns.script.model().draws();
+    draws.add(draws.size() < given.size() ? given.get(draws.size()) : drawn);
+    return draws.getLast();
+  }
+
+  /**
+   * Starts a request. One that another request starts is part of that one's work.
+   *
+   * @param start starts a thread with the given work
+   */
+  public <T extends @Nullable Object> Runner request(
+      String label, Callable<T> work, Function<Callable<T>, Runner> start) {
+    if (!isOpen() || isOperation(threads().me())) {
+      return start.apply(work);
+    }
+    Operation operation = add(label);
+    Runner runner = start.apply(() -> serve(operation, work));
+    operation.runner = runner;
+    Runnable lost =
+        () -> {
+          Exception crash = new IllegalStateException(runner.node().name() + " crashed");
+          operation.ending = new Ending(Reply.of(503, null), null, crash, true);
+          operation.endNanos = threads().now();
+        };
+    runner.onKilled(lost);
+    if (runner.isKilled()) {
+      lost.run();
+    }
+    return runner;
+  }
+
+  /**
+   * Hands a message to the listeners. If the main thread sends it, it is an operation.
+   *
+   * @param delivered whether all of its listeners are done with it
+   */
+  public void message(String destination, Runnable enqueue, BooleanSupplier delivered) {
+    if (!isOpen() || threads().me().role() != Runner.Role.TEST) {
+      consumed.add(destination);
+      enqueue.run();
+      return;
+    }
+    Operation operation = add("message to " + destination);
+    operation.delivered = delivered;
+    if (turns == null) {
+      enqueue.run();
+      return;
+    }
+    Turns gate = turns;
+    Callable<Boolean> send =
+        () -> {
+          if (gate.script.order().contains(operation.name)) {
+            gate.await(threads(), this, operation.name);
+            enqueue.run();
+          }
+          return true;
+        };
+    operation.runner =
+        threads().start(operation.name, Runner.Role.JOINED, threads().testNode(), send);
+  }
+
+  private Operation add(String label) {
+    readSetUp();
+    long namesakes = started.stream().filter(each -> each.label.equals(label)).count();
+    String name = namesakes == 0 ? label : label + " #" + (namesakes + 1);
+    if (turns != null && !turns.script.model().names().contains(name)) {
+      asked = true;
+      throw new IllegalStateException("the serial order has no place for " + name);
+    }
+    List<Operation> active = started.stream().filter(each -> !each.hasEnded()).toList();
+    Operation operation =
+        new Operation(
+            label,
+            name,
+            started.stream().filter(Operation::hasEnded).map(each -> each.name).toList(),
+            threads().now());
+    active.forEach(each -> each.overlapped = true);
+    operation.overlapped = !active.isEmpty() || hasAsyncWork();
+    started.add(operation);
+    return operation;
+  }
+
+  private void readSetUp() {
+    if (before == null) {
+      before = RunRows.read(threads());
+      earlierEffects = Effects.of(threads()).count();
+    }
+  }
+
+  @SuppressWarnings({"unchecked", "NullAway"}) // The same request returned the model's result.
+  private <T extends @Nullable Object> T serve(Operation operation, Callable<T> work)
+      throws Exception {
+    if (turns == null) {
+      return perform(operation, work);
+    }
+    Operation model = turns.script.model().named(operation.name);
+    if (turns.script.order().contains(operation.name)) {
+      turns.await(threads(), this, operation.name);
+      try {
+        T result = perform(operation, work);
+        if (!model.metFault()) {
+          return result;
+        }
+      } catch (Exception thrown) {
+        if (!model.metFault()) {
+          throw thrown;
+        }
+      }
+    }
+    Ending standIn = Objects.requireNonNull(model.ending);
+    if (standIn.fault()) {
+      threads().me().meetFault();
+    }
+    if (standIn.thrown() != null) {
+      throw standIn.thrown();
+    }
+    return (T) standIn.result();
+  }
+
+  private <T extends @Nullable Object> T perform(Operation operation, Callable<T> work)
+      throws Exception {
+    RunThreads threads = threads();
+    long changes = changes();
+    int deadlocks = threads.steps().deadlocks();
+    long window = windowEnd;
+    try {
+      T result = work.call();
+      end(operation, result, null);
+      operation.deadlocked = operation.failed() && threads.steps().deadlocks() > deadlocks;
+      return result;
+    } catch (Exception thrown) {
+      end(operation, null, thrown);
+      operation.deadlocked =
+          ExceptionKind.isDeadlock(thrown)
+              || (operation.failed() && threads.steps().deadlocks() > deadlocks);
+      throw thrown;
+    } catch (AssertionError unexpected) {
+      if (turns == null) {
+        throw unexpected;
+      }
+      // An expectation about the response may hold only if no other request is left out.
+      Exception thrown = new IllegalStateException(unexpected.getMessage(), unexpected);
+      end(operation, null, thrown);
+      throw thrown;
+    } finally {
+      operation.wrote = changes() > changes;
+      operation.amongJobs = windowEnd != window || operation.startNanos < window;
+    }
+  }
+
+  private void end(Operation operation, @Nullable Object result, @Nullable Exception thrown) {
+    RunThreads threads = threads();
+    // A framework may have swallowed the error that unwinds a crashed thread; this rethrows it.
+    threads.atomically(threads::enter);
+    Reply reply = threads.outside(() -> thrown == null ? Reply.of(result) : Reply.thrown(thrown));
+    operation.ending = new Ending(reply, result, thrown, threads.me().hasMetFault());
+    operation.endNanos = threads.now();
+    hadAsyncWork |= turns != null && hasAsyncWork();
+  }
+
+  private long changes() {
+    return threads().steps().writeCount() + Effects.of(threads()).count();
+  }
+
+  /** Lets the time pass, and notes the outcome for the search. */
+  public void observe(Terms terms, Settling settling) throws InterruptedException {
+    RunThreads threads = threads();
+    if (threads.me().role() != Runner.Role.TEST || asked) {
+      throw threads
+          .scope()
+          .watch()
+          .uncontrolled("assertSerializable may be called once in a run, by the test's own thread");
+    }
+    if (records) {
+      readSetUp();
+    }
+    threads.join();
+    asked = true;
+    if (turns != null) {
+      Turns.waitUntil(threads, turns.script.settleNanos());
+    }
+    long joined = threads.now();
+    long changes = records ? changes() : 0;
+    settling.settle(terms.after());
+    threads.note(() -> "compares the outcome with the serial orders");
+    if (records) {
+      idleFromNanos = changes() == changes ? joined : Long.MAX_VALUE;
+      observation =
+          new Observation(
+              terms,
+              outcome(),
+              List.copyOf(started),
+              new TreeSet<>(threads.faults().counts().keySet()),
+              List.copyOf(draws),
+              List.copyOf(consumed),
+              joined,
+              hadAsyncWork,
+              threads.steps().hasBackgroundSteps());
+    }
+  }
+
+  /**
+   * Observes a reference run whose body has thrown, as an assertion may if a request is left out.
+   */
+  public void observeAfterFailure(Settling settling) throws InterruptedException {
+    if (turns != null && !asked && started.size() == turns.script.model().operations().size()) {
+      observe(turns.script.model().terms(), settling);
+    }
+  }
+
+  private Outcome outcome() {
+    Map<String, Reply> replies = new LinkedHashMap<>();
+    for (Operation operation : started) {
+      // The response of a request that met a fault says nothing about its effect.
+      if (operation.ending != null && !operation.metFault()) {
+        replies.put(operation.name, operation.ending.reply());
+      }
+    }
+    List<Effect> effects = threads().outside(Effects.of(threads())::all);
+    return new Outcome(
+        Objects.requireNonNull(before),
+        RunRows.read(threads()),
+        replies,
+        effects.subList(earlierEffects, effects.size()));
+  }
+
+  /** Returns the instant after which jobs only polled, so that later events explain nothing. */
+  public long idleFromNanos() {
+    return idleFromNanos;
+  }
+
+  boolean haveRun(List<String> names) {
+    return started.stream()
+            .filter(each -> names.contains(each.name))
+            .filter(each -> each.runner != null && each.runner.hasEnded())
+            .count()
+        == names.size();
+  }
+
+  /** Returns whether {@code run.join} would wait only for operations and the test's own threads. */
+  boolean isQuiet() {
+    return !hasThread(Runner.Role.JOINED) && !threads().resources().isBusy();
+  }
+
+  boolean hasTasks() {
+    return hasThread(Runner.Role.FOREGROUND);
+  }
+
+  private boolean hasAsyncWork() {
+    return !isQuiet() || hasTasks();
+  }
+
+  private boolean hasThread(Runner.Role role) {
+    Runner main = threads().roster().all().getFirst();
+    return otherThreads().stream()
+        .anyMatch(runner -> runner.role() == role && !runner.isStartedBy(main, 0));
+  }
+
+  List<Runner> otherThreads() {
+    return threads().roster().all().stream().filter(runner -> !isOperation(runner)).toList();
+  }
+
+  private boolean isOperation(Runner runner) {
+    return started.stream().anyMatch(each -> runner.equals(each.runner));
+  }
+
+  private boolean isOpen() {
+    return records && !asked;
+  }
+
+  private RunThreads threads() {
+    return Objects.requireNonNull(run);
+  }
+
+  /** Returns whether the test called {@code assertSerializable} in a run that recorded nothing. */
+  boolean cameTooLate() {
+    return asked && !records;
+  }
+
+  boolean hasSeveralInstances() {
+    return severalInstances;
+  }
+
+  @Nullable Observation observation() {
+    return observation;
+  }
+}

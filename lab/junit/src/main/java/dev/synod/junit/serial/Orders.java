@@ -1,0 +1,112 @@
+package dev.synod.junit.serial;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists the serial orders that could explain a run. */
+final class Orders {
+
+  static final int MOST_OPERATIONS = 20;
+
+  /** Five concurrent operations have this many orders. */
+  static final int MOST_ORDERS = 120;
+
+  /** This covers all orders of all subsets of five concurrent operations. */
+  static final int MOST_CANDIDATES = 400;
+
+  private Orders() {}
+
+  /** Throws if a comparison would take too many reference runs. */
+  static void requireFew(Observation run) {
+    int count = run.operations().size();
+    if (count > MOST_OPERATIONS || of(run.operations()).size() > MOST_ORDERS) {
+      throw new IllegalStateException(
+          ("the test starts %d requests and messages, which is too many for assertSerializable. It"
+                  + " supports %d with at most %d serial orders, which five concurrent ones have."
+                  + " Start fewer, or call run.join() between groups of them.")
+              .formatted(count, MOST_OPERATIONS, MOST_ORDERS));
+    }
+  }
+
+  /**
+   * Returns the orders, beginning with those that leave out the fewest operations. There is one
+   * more than {@link #MOST_CANDIDATES} if the list is incomplete.
+   *
+   * @param optional whether an order may leave out an operation
+   * @param excluded whether it has to
+   */
+  static List<List<String>> candidates(
+      Observation run, Predicate<Operation> optional, Predicate<Operation> excluded) {
+    List<List<Operation>> level = new ArrayList<>();
+    for (List<Operation> choice : choicesOfAttempts(run)) {
+      level.add(choice.stream().filter(excluded.negate()).toList());
+    }
+    Set<List<String>> orders = new LinkedHashSet<>();
+    while (!level.isEmpty() && orders.size() <= MOST_CANDIDATES) {
+      Set<List<Operation>> smaller = new LinkedHashSet<>();
+      for (List<Operation> included : level) {
+        orders.addAll(of(included));
+        for (Operation operation : included) {
+          if (optional.test(operation) && othersAgree(run, operation, optional)) {
+            smaller.add(included.stream().filter(each -> !each.equals(operation)).toList());
+          }
+        }
+      }
+      level = List.copyOf(smaller);
+    }
+    return orders.stream().limit(MOST_CANDIDATES + 1).toList();
+  }
+
+  /** If one of several attempts has succeeded, one of them must have taken effect. */
+  private static boolean othersAgree(
+      Observation run, Operation operation, Predicate<Operation> optional) {
+    return run.attempts().stream()
+        .filter(group -> group.contains(operation))
+        .allMatch(group -> group.stream().allMatch(optional.or(Operation::wasDeclined)));
+  }
+
+  private static List<List<Operation>> choicesOfAttempts(Observation run) {
+    List<List<Operation>> choices = List.of(run.operations());
+    for (List<Operation> group : run.attempts()) {
+      List<List<Operation>> narrower = new ArrayList<>();
+      for (List<Operation> choice : choices) {
+        for (Operation kept : group) {
+          narrower.add(
+              choice.stream().filter(each -> each.equals(kept) || !group.contains(each)).toList());
+        }
+      }
+      choices = narrower;
+    }
+    return choices;
+  }
+
+  /** The order in which the operations ended comes first, because it usually matches. */
+  private static List<List<String>> of(List<Operation> operations) {
+    List<List<String>> orders = new ArrayList<>();
+    extend(
+        List.of(),
+        operations.stream().sorted(Comparator.comparingLong(each -> each.endNanos)).toList(),
+        orders);
+    return orders;
+  }
+
+  private static void extend(List<String> begun, List<Operation> rest, List<List<String>> orders) {
+    if (rest.isEmpty()) {
+      orders.add(begun);
+    }
+    for (Operation next : rest) {
+      boolean ready = rest.stream().noneMatch(other -> next.predecessors.contains(other.name));
+      if (ready && orders.size() <= MOST_ORDERS) {
+        extend(
+            Stream.concat(begun.stream(), Stream.of(next.name)).toList(),
+            rest.stream().filter(other -> !other.equals(next)).toList(),
+            orders);
+      }
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.outcome.Matching;
+import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Rows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Runs serial orders when they are first needed, and keeps their outcomes for later seeds. */
+final class References {
+
+  /**
+   * The runs of one script.
+   *
+   * @param samples two runs with different random values; none if the body cannot perform it
+   */
+  record Reference(List<Observation> samples) {
+
+    List<Outcome> outcomes() {
+      return samples.stream().map(Observation::outcome).toList();
+    }
+  }
+
+  private record Kept(long seed, Reference reference) {}
+
+  private final SerialCheck.Repetition repetition;
+  private final Instant start;
+  private final Map<Script.Key, Kept> ofAnySeed = new HashMap<>();
+  private final Map<Script.Key, Reference> ofLatestSeed = new HashMap<>();
+  private final Set<List<String>> performed = new LinkedHashSet<>();
+  private final Set<List<String>> attempted = new LinkedHashSet<>();
+  private long latestSeed;
+
+  References(SerialCheck.Repetition repetition, Instant start) {
+    this.repetition = repetition;
+    this.start = start;
+  }
+
+  /**
+   * Returns the runs of a script.
+   *
+   * @param exact whether they must have this seed, and not only the same rows to begin with
+   */
+  Reference of(Script script, long seed, boolean exact) {
+    if (seed != latestSeed) {
+      latestSeed = seed;
+      ofLatestSeed.clear();
+    }
+    Script.Key key = script.key();
+    Reference reference = ofLatestSeed.get(key);
+    if (reference != null) {
+      return reference;
+    }
+    Kept kept = ofAnySeed.get(key);
+    if (kept != null
+        && (kept.seed() == seed || (!exact && hasSetUpOf(script.model(), kept.reference())))) {
+      return kept.reference();
+    }
+    reference = perform(script, seed);
+    ofLatestSeed.put(key, reference);
+    if (key.draws().isEmpty() && !script.isTimed()) {
+      ofAnySeed.putIfAbsent(key, new Kept(seed, reference));
+    }
+    return reference;
+  }
+
+  private Reference perform(Script script, long seed) {
+    attempted.add(script.order());
+    List<Observation> samples = new ArrayList<>();
+    for (boolean varied : List.of(false, true)) {
+      Turns turns = new Turns(script, varied);
+      Operations operations = new Operations(true, turns);
+      repetition.run(seed, turns, operations);
+      Observation sample = operations.observation();
+      if (sample == null || !sample.names().containsAll(script.order())) {
+        break;
+      }
+      samples.add(sample);
+      performed.add(script.order());
+    }
+    return new Reference(samples);
+  }
+
+  /** The set-up is compared like a request that has filled the empty tables. */
+  private boolean hasSetUpOf(Observation run, Reference reference) {
+    Rows before = run.outcome().before();
+    return reference.samples().isEmpty()
+        || before.tables().equals(reference.outcomes().getFirst().before().tables())
+        || Matching.differences(
+                filling(before),
+                reference.outcomes().stream().map(each -> filling(each.before())).toList(),
+                run.terms().exclusions())
+            .isEmpty();
+  }
+
+  private Outcome filling(Rows rows) {
+    List<Rows.Table> empty =
+        rows.tables().stream()
+            .map(table -> new Rows.Table(table.schema(), table.name(), table.columns(), List.of()))
+            .toList();
+    return new Outcome(new Rows(start, empty), rows, Map.of(), List.of());
+  }
+
+  int performedOrders() {
+    return performed.size();
+  }
+
+  /** Returns the orders that the test body could never perform. */
+  List<List<String>> impossibleOrders() {
+    return attempted.stream().filter(order -> !performed.contains(order)).toList();
+  }
+}

@@ -1,0 +1,95 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.outcome.Reply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Rates a run whose rows and effects are those of a serial order, but whose responses are not. */
+final class ResponseRules {
+
+  private final Observation run;
+  private final List<Candidate> candidates;
+
+  ResponseRules(Observation run, List<Candidate> candidates) {
+    this.run = run;
+    this.candidates = candidates;
+  }
+
+  /** The run gets the benefit of the order with the mildest difference. */
+  Deviation rate() {
+    return candidates.stream()
+        .filter(each -> each.ofData().isEmpty())
+        .sorted(Candidate.NEAREST)
+        .map(this::rate)
+        .min(Comparator.comparing(Deviation::isViolation))
+        .orElseThrow();
+  }
+
+  private Deviation rate(Candidate order) {
+    return order.differences().stream()
+        .map(Difference::subject)
+        .distinct()
+        .map(name -> rate(order, run.named(name)))
+        .min(Comparator.comparing(Deviation::symptom))
+        .orElseThrow();
+  }
+
+  private Deviation rate(Candidate order, Operation request) {
+    String name = request.name;
+    if (candidates.stream().noneMatch(each -> each.writesIn(name))) {
+      return order.as(ofRead(order, request), name, order.differences());
+    }
+    if (request.wasDeclined() || !order.sample().named(name).wasDeclined()) {
+      return order.as(Symptom.RESPONSE, name, order.differences());
+    }
+    return overwritten(name).orElse(order.as(Symptom.BOTH_SUCCEED, name, order.differences()));
+  }
+
+  private Symptom ofRead(Candidate order, Operation read) {
+    if (!read.overlapped && !read.amongJobs) {
+      return Symptom.READ;
+    }
+    List<Difference.Column> fields =
+        order.ofResponse(read.name).stream().flatMap(each -> each.columns().stream()).toList();
+    if (fields.stream().anyMatch(field -> Unfinished.isStatus(field.observed()))) {
+      return Symptom.PENDING;
+    }
+    boolean eachOccurs =
+        !fields.isEmpty() && fields.stream().allMatch(field -> occurs(read.name, field));
+    return eachOccurs ? Symptom.MIXED_READ : Symptom.READ;
+  }
+
+  /** Returns whether some order gives a field of the response its observed value. */
+  private boolean occurs(String read, Difference.Column field) {
+    Optional<String> status =
+        Optional.ofNullable(run.outcome().replies().get(read)).map(Reply::summary);
+    return candidates.stream()
+        .filter(each -> each.reply(read).map(Reply::summary).equals(status))
+        .anyMatch(each ->
+            each.ofResponse(read).stream()
+                .flatMap(difference -> difference.columns().stream())
+                .noneMatch(other -> overlaps(other, field)));
+  }
+
+  /** The elements of a list share one name, and a difference may also name the whole list. */
+  private static boolean overlaps(Difference.Column one, Difference.Column other) {
+    return one.name().equals(other.name())
+        ? one.observed().equals(other.observed())
+        : isPartOf(one.name(), other.name()) || isPartOf(other.name(), one.name());
+  }
+
+  private static boolean isPartOf(String part, String whole) {
+    return part.startsWith(whole + ".") || part.startsWith(whole + "[");
+  }
+
+  /** The write of a request is lost if each order in which it succeeds leaves other rows. */
+  private Optional<Deviation> overwritten(String name) {
+    return candidates.stream()
+        .filter(each -> each.writesIn(name) && !each.sample().named(name).wasDeclined())
+        .min(Comparator.comparingInt(each -> each.of(Difference.Part.ROW).size()))
+        .filter(nearest -> !nearest.of(Difference.Part.ROW).isEmpty())
+        .map(nearest -> nearest.as(Symptom.OVERWRITTEN));
+  }
+}

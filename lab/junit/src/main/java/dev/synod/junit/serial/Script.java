@@ -1,0 +1,91 @@
+package dev.synod.junit.serial;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The instructions for a reference run.
+ *
+ * @param model the run that is to be explained
+ * @param order the operations that are performed
+ */
+record Script(Observation model, List<String> order, Timing timing) {
+
+  /** When an operation takes its turn. */
+  enum Timing {
+    /** As soon as the previous one and its asynchronous work have ended. */
+    PROMPT,
+    /** Not before it started in the model, whose pauses may have let something expire. */
+    AS_STARTED,
+    /** Not before it ended in the model. */
+    AS_ENDED,
+    /** Before the asynchronous work of the previous one, if it overlapped other work. */
+    OVERTAKING
+  }
+
+  /** Is equal for scripts that make the test body do the same. */
+  record Key(
+      List<String> order,
+      Map<String, String> standIns,
+      List<Long> turns,
+      List<Long> draws,
+      Timing timing,
+      Duration after) {}
+
+  /** Times are rounded down to this, so that similar runs share their references. */
+  static final long GRAIN_NANOS = Duration.ofMillis(100).toNanos();
+
+  /**
+   * Returns whether the test body gets the model's result of a request. It then continues as it did
+   * in the model, for example with a retry.
+   */
+  boolean hasStandIn(Operation operation) {
+    return operation.metFault() || !order.contains(operation.name);
+  }
+
+  long earliestNanos(Operation operation) {
+    return switch (timing) {
+      case PROMPT, OVERTAKING -> 0;
+      case AS_STARTED -> rounded(operation.startNanos);
+      case AS_ENDED -> rounded(operation.endNanos);
+    };
+  }
+
+  /** Returns the earliest start of the time that passes before the observation. */
+  long settleNanos() {
+    return isTimed() ? rounded(model.joinedNanos()) : 0;
+  }
+
+  boolean isTimed() {
+    return timing == Timing.AS_STARTED || timing == Timing.AS_ENDED;
+  }
+
+  boolean overtakes(Operation operation) {
+    int at = order.indexOf(operation.name);
+    return timing == Timing.OVERTAKING
+        && operation.overlapped
+        && at > 0
+        && !model.named(order.get(at - 1)).isMessage();
+  }
+
+  Key key() {
+    Map<String, String> standIns = new LinkedHashMap<>();
+    List<Long> turns = new ArrayList<>(List.of(settleNanos()));
+    for (Operation operation : model.operations()) {
+      turns.add(overtakes(operation) ? -1 : earliestNanos(operation));
+      if (hasStandIn(operation)) {
+        Operation.Ending ending = operation.ending;
+        standIns.put(
+            operation.name, ending == null ? "" : ending.reply().kind() + " " + ending.threw());
+      }
+    }
+    return new Key(order, standIns, turns, model.draws(), timing, model.terms().after());
+  }
+
+  private static long rounded(long nanos) {
+    return nanos / GRAIN_NANOS * GRAIN_NANOS;
+  }
+}

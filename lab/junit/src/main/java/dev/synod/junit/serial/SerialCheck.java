@@ -1,0 +1,165 @@
+package dev.synod.junit.serial;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.serial.Script.Timing;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the runs of one test with the serial orders of their operations. */
+@Internal
+public final class SerialCheck {
+
+  /** Runs the test body for a reference. */
+  @FunctionalInterface
+  @Internal
+  public interface Repetition {
+
+    /** Runs it once, and disregards its failure. */
+    void run(long seed, Decider decider, Operations operations);
+  }
+
+  private final References references;
+  private final Substance substance = new Substance();
+
+  /** The questions and notes that references of their own seed have confirmed. */
+  private final Set<String> confirmed = new HashSet<>();
+
+  private boolean recording;
+
+  /**
+   * Creates the check of a test.
+   *
+   * @param start the time of day at which runs begin
+   * @param expected whether the test is known to call {@code assertSerializable}
+   */
+  public SerialCheck(Repetition repetition, Instant start, boolean expected) {
+    this.references = new References(repetition, start);
+    this.recording = expected;
+  }
+
+  /** Returns the operations for the next run. */
+  public Operations operations() {
+    return new Operations(recording, null);
+  }
+
+  /**
+   * Returns whether the search must start again. Reading the rows before the first request would
+   * slow down all other tests, so it begins only after a run has shown that it is needed.
+   */
+  public boolean startsAfter(Operations run) {
+    recording |= run.cameTooLate();
+    return run.cameTooLate();
+  }
+
+  /**
+   * Compares a run that has otherwise passed.
+   *
+   * @return null if the run equals a serial order, or is not compared
+   * @throws IllegalStateException if the run has too many operations
+   */
+  public @Nullable Deviation judge(long seed, Operations operations) {
+    Observation run = operations.observation();
+    if (run == null) {
+      return null;
+    }
+    if (isLeftOut(run)) {
+      substance.leaveOut(run);
+      return null;
+    }
+    Verdict verdict = verdict(run, seed, Timing.PROMPT, false);
+    boolean known =
+        verdict instanceof Verdict.Deviates(Deviation doubt) && confirmed.contains(doubt.kind());
+    if (!(verdict instanceof Verdict.Serial) && !known) {
+      verdict = confirm(run, seed);
+    }
+    substance.add(run, verdict, operations.hasSeveralInstances());
+    Deviation deviation = deviationOf(verdict);
+    if (deviation != null && !deviation.isViolation()) {
+      confirmed.add(deviation.kind());
+    }
+    return deviation;
+  }
+
+  /** Compares a run with the plain serial orders only, which suffices to guide shrinking. */
+  public @Nullable Deviation estimate(long seed, Operations operations) {
+    Observation run = operations.observation();
+    return run == null || isLeftOut(run)
+        ? null
+        : deviationOf(verdict(run, seed, Timing.PROMPT, true));
+  }
+
+  private static boolean isLeftOut(Observation run) {
+    Orders.requireFew(run);
+    return run.hasFailures() && !run.terms().includesFaults();
+  }
+
+  private static @Nullable Deviation deviationOf(Verdict verdict) {
+    return verdict instanceof Verdict.Deviates(Deviation deviation) ? deviation : null;
+  }
+
+  /** Rules out the innocent causes of a difference: the seed, the time, and asynchronous work. */
+  private Verdict confirm(Observation run, long seed) {
+    Verdict verdict = verdict(run, seed, Timing.PROMPT, true);
+    if (!(verdict instanceof Verdict.Deviates(Deviation found))
+        || found.symptom() == Symptom.DEADLOCK) {
+      return verdict;
+    }
+    List<Observation> serial =
+        references.of(new Script(run, found.order(), Timing.PROMPT), seed, true).samples();
+    boolean late = run.joinedNanos() - serial.getFirst().joinedNanos() >= Script.GRAIN_NANOS;
+    if (late && (run.hadJobs() || run.faults().contains(Fault.PAUSE))) {
+      for (Timing timing : List.of(Timing.AS_STARTED, Timing.AS_ENDED)) {
+        Verdict timed = verdict(run, seed, timing, true);
+        if (timed instanceof Verdict.Serial || (found.isViolation() && isDoubt(timed))) {
+          return timed;
+        }
+      }
+    }
+    if (found.isViolation() && mayHaveOvertaken(run, seed)) {
+      Verdict overtaking = verdict(run, seed, Timing.OVERTAKING, true);
+      if (overtaking instanceof Verdict.Serial || isDoubt(overtaking)) {
+        return new Verdict.Deviates(
+            new Deviation(
+                Symptom.BACKGROUND_WORK,
+                found.subject(),
+                found.differences(),
+                found.order(),
+                found.absent()));
+      }
+    }
+    return verdict;
+  }
+
+  private boolean mayHaveOvertaken(Observation run, long seed) {
+    return run.operations().stream().anyMatch(each -> each.overlapped)
+        && Orders.candidates(run, any -> false, any -> false).stream()
+            .map(order -> references.of(new Script(run, order, Timing.PROMPT), seed, true))
+            .flatMap(reference -> reference.samples().stream())
+            .anyMatch(Observation::hadAsyncWork);
+  }
+
+  private static boolean isDoubt(Verdict verdict) {
+    return verdict instanceof Verdict.Deviates && !verdict.isViolation();
+  }
+
+  private Verdict verdict(Observation run, long seed, Timing timing, boolean exact) {
+    return new Judge(run, order -> references.of(new Script(run, order, timing), seed, exact))
+        .verdict();
+  }
+
+  /**
+   * Returns what a passing test has covered, and adds a caveat for each omission.
+   *
+   * @param complete whether the search ended before its deadline
+   * @return null if the test compares nothing
+   * @throws IllegalStateException if a complete search could not compare a single run
+   */
+  public @Nullable Compared summary(List<Evidence> doubts, boolean complete, List<String> caveats) {
+    return recording ? substance.summary(references, doubts, complete, caveats) : null;
+  }
+}

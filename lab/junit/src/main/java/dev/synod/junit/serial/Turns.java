@@ -1,0 +1,80 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.run.Runner;
+import dev.synod.junit.search.Decider;
+import dev.synod.junit.search.Decision;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Lets the operations of a reference run take their turns, and decides everything else in it. */
+final class Turns implements Decider {
+
+  final Script script;
+
+  /** Whether the code under test gets other random values than in the first sample. */
+  final boolean varied;
+
+  /** The threads that an operation overtakes. */
+  private final Set<Long> deferred = new HashSet<>();
+
+  Turns(Script script, boolean varied) {
+    this.script = script;
+    this.varied = varied;
+  }
+
+  /** Waits in the thread of an operation until it may begin. */
+  void await(RunThreads threads, Operations operations, String name) {
+    Operation model = script.model().named(name);
+    List<String> earlier = script.order().subList(0, script.order().indexOf(name));
+    List<Runner> waiters = threads.roster().waiters();
+    boolean overtakes = script.overtakes(model);
+    threads.awaitUninterruptibly(
+        waiters,
+        () -> operations.haveRun(earlier) && (overtakes || operations.isQuiet()),
+        RunThreads.NEVER,
+        () -> "waits for its turn");
+    deferred.clear();
+    if (overtakes) {
+      operations.otherThreads().forEach(runner -> deferred.add(runner.id()));
+    } else if (!earlier.isEmpty()) {
+      // A task of run.executor may be a loop that never ends.
+      threads.awaitUninterruptibly(
+          waiters,
+          () -> !operations.hasTasks(),
+          threads.deadline(script.model().terms().after().toNanos()),
+          () -> "waits for its turn");
+    }
+    waitUntil(threads, script.earliestNanos(model));
+  }
+
+  /** Lets time pass as in a pause, during which no repeating job starts. */
+  static void waitUntil(RunThreads threads, long nanos) {
+    if (threads.now() < nanos) {
+      threads.awaitUninterruptibly(
+          new ArrayList<>(), () -> false, nanos, () -> "waits for its turn");
+    }
+  }
+
+  @Override
+  public int select(Decision.Kind kind, long key, long[] options) {
+    for (int at = 0; kind == Decision.Kind.ORDER && at < options.length; at++) {
+      if (!deferred.contains(options[at])) {
+        return at;
+      }
+    }
+    return 0;
+  }
+
+  @Override
+  public int number(Decision.Kind kind, long key, int bound) {
+    return 0;
+  }
+
+  @Override
+  public boolean occurs(long key, double probability) {
+    return probability >= 1;
+  }
+}

@@ -50,6 +50,7 @@ public final class Transformer implements ClassFileTransformer {
     rules.addAll(ClientRules.all());
     rules.addAll(ExecutorRules.all());
     rules.addAll(RandomRules.all());
+    rules.addAll(PasswordRules.all());
     rules.addAll(ThreadLocalRules.all());
     rules.addAll(EscapeRules.all());
     return rules;

@@ -44,6 +44,7 @@ final class Footprints {
 
   private final Catalog catalog;
   private final Set<String> tables = new HashSet<>();
+  private final Set<String> written = new HashSet<>();
   private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   private final Set<String> followed = new HashSet<>();
   private final List<String> ignoredTimeouts = new ArrayList<>();
@@ -64,6 +65,22 @@ final class Footprints {
 
   static Footprint of(Sql sql, Catalog catalog) {
     return new Footprints(catalog).describe(sql);
+  }
+
+  /** Returns the tables that a statement reads and those that it changes. */
+  static ObservedStatement observe(Sql sql, Catalog catalog) {
+    Footprints reader = new Footprints(catalog);
+    boolean writes = reader.describe(sql).has(Trait.WRITES);
+    // The tables of a view, a list or a join are not told apart.
+    boolean exact =
+        !reader.written.isEmpty()
+            && !sql.verb().equals("truncate")
+            && !(sql.verb().equals("update")
+                && catalog.product == Product.MYSQL
+                && sql.mentions("join"))
+            && reader.written.stream().allMatch(catalog::isTable);
+    Set<String> changed = !writes ? Set.of() : exact ? reader.written : reader.tables;
+    return new ObservedStatement(sql.text(), Set.copyOf(reader.tables), Set.copyOf(changed));
   }
 
   private Footprint describe(Sql sql) {
@@ -110,6 +127,7 @@ final class Footprints {
         } else if (code.is(at, "execute")) {
           uses++;
           tables.addAll(catalog.tables());
+          written.addAll(catalog.tables());
           traits.addAll(List.of(Trait.WRITES, Trait.LOCKS));
         }
       }
@@ -173,6 +191,7 @@ final class Footprints {
     boolean appends = events.equals(List.of("insert")) && !canConflict(tokens, name, before);
     uses += appends && views.isEmpty() ? 0 : 1;
     if (!events.isEmpty()) {
+      written.add(name);
       traits.addAll(appends ? List.of(Trait.WRITES) : List.of(Trait.WRITES, Trait.LOCKS));
     }
     if (events.contains("insert")) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 
 /**
  * Follows what real threads do in the databases of a sandbox, and dumps and loads their rows. This
@@ -19,8 +18,6 @@ import javax.sql.DataSource;
  */
 @Internal
 public final class Journal implements AutoCloseable {
-
-  private static final Map<Sandbox, Journal> OPEN = new ConcurrentHashMap<>();
 
   private final Sandbox sandbox;
   private final Consumer<ObservedStatement> listener;
@@ -48,7 +45,7 @@ public final class Journal implements AutoCloseable {
 
   private static Journal of(Sandbox sandbox, Consumer<ObservedStatement> listener) {
     Journal journal = new Journal(sandbox, listener);
-    OPEN.put(sandbox, journal);
+    sandbox.keep(journal);
     return journal;
   }
 
@@ -57,11 +54,8 @@ public final class Journal implements AutoCloseable {
     return sandbox;
   }
 
-  /** Returns a new connection of a real thread, which the sandbox's journal follows, if any. */
-  static Connection watch(Sandbox sandbox, DataSource target, Connection connection)
-      throws SQLException {
-    Journal journal = OPEN.get(sandbox);
-    return journal == null ? connection : journal.database(sandbox.route(target)).watch(connection);
+  Connection watch(Sandbox.Route route, Connection connection) {
+    return database(route).watch(connection);
   }
 
   private WatchedDatabase database(Sandbox.Route route) {
@@ -187,7 +181,6 @@ public final class Journal implements AutoCloseable {
 
   @Override
   public void close() {
-    OPEN.remove(sandbox);
     try (sandbox) {
       rest();
     }

@@ -64,6 +64,7 @@ public final class Sandbox implements AutoCloseable {
   private final IdentityHashMap<DataSource, Route> routes = new IdentityHashMap<>();
   private final Map<Product.Identity, DatabaseClock> clocks = new HashMap<>();
   private volatile @Nullable SetUpClock clock;
+  private volatile @Nullable Journal journal;
   private volatile Set<String> ties = Set.of();
   private final Deque<Session.Action> cleanUp = new ArrayDeque<>();
 
@@ -140,6 +141,16 @@ public final class Sandbox implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  void keep(Journal kept) {
+    journal = kept;
+  }
+
+  /** Shows a new connection of a real thread to the journal, if there is one. */
+  Connection watched(DataSource target, Connection connection) throws SQLException {
+    Journal kept = journal;
+    return kept == null ? connection : kept.watch(route(target), connection);
   }
 
   /** Examines the values in all databases of this sandbox. */

@@ -141,7 +141,7 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
     Sandbox current = sandbox.get();
     return current == null
         ? connection
-        : Journal.watch(current, target, current.clocked(target, connection));
+        : current.watched(target, current.clocked(target, connection));
   }
 
   private Connection guarded(Connection real, DataSource origin) {

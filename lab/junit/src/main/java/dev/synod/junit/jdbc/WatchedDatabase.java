@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.Footprint.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -128,23 +127,23 @@ final class WatchedDatabase {
         known = connection.quietly(control -> new Catalog(control, product()));
         catalog = known;
       }
-      return meaningOf(sql, Footprints.of(sql, known));
+      return meaningOf(sql, Footprints.observe(sql, known));
     } catch (UncontrolledException | SQLException definesOrFails) {
       return new Meaning(Optional.empty(), Set.of(SCHEMA));
     }
   }
 
-  private static Meaning meaningOf(Sql sql, Footprint footprint) {
-    Set<String> tables = Set.copyOf(footprint.tables());
-    Set<String> writes = footprint.has(Trait.WRITES) ? tables : Set.of();
-    Set<String> touched = new HashSet<>(writes);
-    if (sql.writes() && writes.isEmpty()) {
+  private static Meaning meaningOf(Sql sql, ObservedStatement statement) {
+    // A dump must not miss a change, so the tables that a write only seems to read count too.
+    Set<String> touched =
+        new HashSet<>(statement.writes().isEmpty() ? Set.of() : statement.reads());
+    if (sql.writes() && touched.isEmpty()) {
       touched.add(ALL);
     }
     if (sql.isScript() && sql.mentions("create")) {
       touched.add(SCHEMA);
     }
-    return new Meaning(Optional.of(new ObservedStatement(sql.text(), tables, writes)), touched);
+    return new Meaning(Optional.of(statement), touched);
   }
 
   void endTransaction(WatchedConnection connection, boolean closed) {

@@ -6,6 +6,7 @@ import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Obstacle.Kind;
 import dev.synod.junit.spring.hook.InstanceHook;
+import dev.synod.junit.spring.workers.OrdinaryTests;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,9 +106,9 @@ final class HuntedContext {
       } else if (!running) {
         application.hooks().forEach(InstanceHook::endTrials);
       }
+      first().workers().release();
       if (!running) {
         running = true;
-        first().workers().release();
         first().jobs().real().ifPresent(RealJobs::resume);
         first().starter().startReally();
       }
@@ -177,6 +178,7 @@ final class HuntedContext {
     try {
       if (running) {
         running = false;
+        OrdinaryTests.end(first().workers());
         application.hooks().forEach(InstanceHook::beginTrials);
         first().jobs().real().ifPresent(RealJobs::pause);
         first().starter().stopReally();
@@ -212,6 +214,7 @@ final class HuntedContext {
 
   /** Spring keeps the context for later classes, which should find free connections meanwhile. */
   void rest() {
+    OrdinaryTests.end(first().workers());
     Optional.ofNullable(tests).ifPresent(Journal::rest);
   }
 

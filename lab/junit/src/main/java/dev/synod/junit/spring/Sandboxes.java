@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListener;
@@ -112,7 +112,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
   }
 
   /** Whether no ordinary test can depend on the set-up of a class whose methods are annotated. */
-  private static boolean hasOnlySimulatedTests(Class<?> type) {
+  static boolean hasOnlySimulatedTests(Class<?> type) {
     return ReflectionSupport.findNestedClasses(type, ClassUtils::isInnerClass).isEmpty()
         && Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
             .filter(method -> AnnotationSupport.isAnnotated(method, Testable.class))
@@ -131,7 +131,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     if (test != null && test.hasApplicationContext()) {
       application = Application.of(test.getApplicationContext());
       application.use(ofClass);
-      nameMigrator(ofClass, test);
+      Optional.ofNullable(ofClass).ifPresent(application::nameMigrator);
     }
   }
 
@@ -158,16 +158,6 @@ final class Sandboxes implements TestExecutionListener, Ordered {
       watched.run();
       end.run();
     };
-  }
-
-  private static void nameMigrator(@Nullable Sandbox sandbox, TestContext context) {
-    Environment properties = context.getApplicationContext().getEnvironment();
-    for (String tool : List.of("spring.liquibase.", "spring.flyway.")) {
-      String user = properties.getProperty(tool + "user", "");
-      if (sandbox != null && !user.isEmpty()) {
-        sandbox.migratesAs(new Sandbox.User(user, properties.getProperty(tool + "password")));
-      }
-    }
   }
 
   /** Returns the clock of the simulated method that is running. */
@@ -220,7 +210,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     }
     Sandbox sandbox = ofMethod == null ? ofClass : ofMethod;
     application = Application.of(context.getApplicationContext());
-    nameMigrator(sandbox, context);
+    Optional.ofNullable(sandbox).ifPresent(application::nameMigrator);
     application.prepareWorkers(simulated, () -> applications().forEach(each -> each.use(sandbox)));
     if (simulated && sandbox != null) {
       application.instances().getFirst().dataSources().wrappers().forEach(sandbox::add);

@@ -36,7 +36,10 @@ final class SimulatedExtension
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     boolean skipped =
         SimulatedApplication.isHunting()
-            && context.getTestMethod().filter(SimulatedExtension::isSimulated).isPresent();
+            && context
+                .getTestMethod()
+                .map(SimulatedExtension::isSimulated)
+                .orElseGet(() -> Sandboxes.hasOnlySimulatedTests(context.getRequiredTestClass()));
     return skipped
         ? ConditionEvaluationResult.disabled("A hunt does not run simulated tests")
         : ConditionEvaluationResult.enabled(null);

@@ -1,0 +1,149 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.junit.diagnosis.Account;
+import dev.synod.junit.hunt.plan.Script;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.serial.Deviation;
+import dev.synod.junit.serial.Evidence;
+import dev.synod.junit.serial.Symptom;
+import dev.synod.junit.sharing.DataRaceError;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the failures and doubts of one trial into results, without the recorded secrets. */
+final class Alarms {
+
+  private static final int MOST_CHANGES = 20;
+  private static final int MOST_PLACES = 6;
+
+  private final Script script;
+  private final Redaction redaction;
+
+  Alarms(Script script, Campaign campaign) {
+    this.script = script;
+    this.redaction = campaign.redaction();
+  }
+
+  Alarm of(Evidence evidence) {
+    Deviation deviation = evidence.deviation();
+    Symptom symptom = deviation.symptom();
+    Account account = evidence.account();
+    Account.Cause cause = account.cause();
+    Alarm.Certainty certainty =
+        switch (symptom.severity()) {
+          case VIOLATION -> certainty();
+          case QUESTION -> Alarm.Certainty.QUESTION;
+          case NOTE -> Alarm.Certainty.NOTE;
+        };
+    return new Alarm(
+        certainty,
+        symptom(deviation),
+        sentence(symptom.summary()),
+        redaction.text(deviation.isViolation() ? script.doubt() : symptom.doubt()),
+        deviation.differences().stream().flatMap(this::changes).limit(MOST_CHANGES).toList(),
+        account.table(redaction::text),
+        cause == null
+            ? null
+            : new Alarm.Anomaly(cause.title(), redaction.text(cause.story()), cause.fix()),
+        places(account),
+        null);
+  }
+
+  /**
+   * Returns the alarm for a run that failed before its comparison.
+   *
+   * @throws AssertionError unless two threads were inside an object that is not thread-safe
+   */
+  Alarm of(AssertionError failure) {
+    if (!(failure.getCause() instanceof DataRaceError race)) {
+      throw failure;
+    }
+    return new Alarm(
+        certainty(),
+        Alarm.Symptom.RESPONSES,
+        "Two requests use an object that is not thread-safe at the same time.",
+        redaction.text(script.doubt()),
+        List.of(),
+        redaction.text(String.valueOf(race.getMessage())) + "\n",
+        null,
+        List.of(),
+        null);
+  }
+
+  private Alarm.Certainty certainty() {
+    return script.doubt().isEmpty() ? Alarm.Certainty.FINDING : Alarm.Certainty.QUESTION;
+  }
+
+  private static String sentence(String clause) {
+    return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
+  }
+
+  private static Alarm.Symptom symptom(Deviation deviation) {
+    if (deviation.symptom() == Symptom.DEADLOCK) {
+      return Alarm.Symptom.DEADLOCK;
+    }
+    if (deviation.symptom() == Symptom.ERROR) {
+      return Alarm.Symptom.ERROR;
+    }
+    return deviation.differences().stream()
+        .map(each ->
+            switch (each.part()) {
+              case ROW -> Alarm.Symptom.ROWS;
+              case EFFECT -> Alarm.Symptom.EFFECTS;
+              case RESPONSE -> Alarm.Symptom.RESPONSES;
+            })
+        .min(Comparator.naturalOrder())
+        .orElse(Alarm.Symptom.RESPONSES);
+  }
+
+  private Stream<Alarm.Change> changes(Difference difference) {
+    String subject =
+        redaction.text(
+            difference.part() == Difference.Part.RESPONSE
+                ? "response of " + difference.subject()
+                : difference.subject());
+    String row = redaction.text(difference.row());
+    if (difference.kind() == Difference.Kind.CHANGED) {
+      return difference.columns().stream()
+          .map(each ->
+              new Alarm.Change(
+                  subject,
+                  row,
+                  each.name(),
+                  redaction.text(each.observed()),
+                  redaction.text(each.serial())));
+    }
+    boolean extra = difference.kind() == Difference.Kind.EXTRA;
+    String values =
+        difference.columns().stream()
+            .map(each -> each.name() + "=" + (extra ? each.observed() : each.serial()))
+            .collect(Collectors.joining(", "));
+    String present = values.isEmpty() ? "present" : redaction.text(values);
+    return Stream.of(
+        switch (difference.kind()) {
+          case EXTRA -> new Alarm.Change(subject, row, "", present, Difference.ABSENT);
+          case MISSING -> new Alarm.Change(subject, row, "", Difference.ABSENT, present);
+          case CHANGED, UNDECIDED -> new Alarm.Change(subject, row, "", "unknown", "unknown");
+        });
+  }
+
+  /** The anomaly's own lines come first. A flush at the commit has no line, so it comes last. */
+  private static List<Place> places(Account account) {
+    return account.lines().stream()
+        .sorted(
+            Comparator.comparing((Account.Line line) -> !line.marked())
+                .thenComparing(line -> !line.marked() && !line.writes()))
+        .map(Account.Line::place)
+        .filter(Objects::nonNull)
+        .map(at -> new Place(at.type(), at.method(), at.file(), Math.max(0, at.line())))
+        .distinct()
+        .limit(MOST_PLACES)
+        .sorted(Comparator.comparing(place -> place.line() == 0))
+        .toList();
+  }
+}

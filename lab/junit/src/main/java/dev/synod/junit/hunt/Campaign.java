@@ -1,0 +1,69 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryWriter;
+import dev.synod.junit.spring.SimulatedApplication;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What the hunts of all contexts in one JVM share: the settings, the budget and the results. */
+final class Campaign {
+
+  private static final String DEADLINE = "synod.hunt.deadline";
+  private static final String INSTANCES = "synod.hunt.instances";
+  private static final String IGNORE = "synod.hunt.ignore";
+
+  private final EntryWriter results =
+      new EntryWriter(Path.of(System.getProperty(SimulatedApplication.PROPERTY)));
+  private final long deadlineMillis = Long.getLong(DEADLINE, Long.MAX_VALUE / 2);
+  private final int instances = Integer.getInteger(INSTANCES, 2);
+  private final List<String> ignored =
+      Arrays.stream(System.getProperty(IGNORE, "").split(",", -1))
+          .map(String::strip)
+          .filter(name -> !name.isEmpty())
+          .toList();
+  private final Redaction redaction = new Redaction();
+  private final Set<String> tried = ConcurrentHashMap.newKeySet();
+  private final Set<Entry> stated = ConcurrentHashMap.newKeySet();
+
+  void add(Entry entry) {
+    results.add(entry);
+  }
+
+  /** Adds an entry that many calls or contexts would repeat. */
+  void addOnce(Entry entry) {
+    if (stated.add(entry)) {
+      results.add(entry);
+    }
+  }
+
+  /** Returns the time at which one of so many equal parts of the remaining budget ends. */
+  long endOfShare(int parts) {
+    long now = System.currentTimeMillis();
+    return now + (deadlineMillis - now) / parts;
+  }
+
+  boolean isOver() {
+    return System.currentTimeMillis() >= deadlineMillis;
+  }
+
+  int instances() {
+    return instances;
+  }
+
+  List<String> ignored() {
+    return ignored;
+  }
+
+  Redaction redaction() {
+    return redaction;
+  }
+
+  /** Returns the keys of the trials that any context has made. */
+  Set<String> tried() {
+    return tried;
+  }
+}

@@ -1,0 +1,167 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.junit.PassReport;
+import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Uncopyable;
+import dev.synod.junit.hunt.plan.Candidate;
+import dev.synod.junit.hunt.plan.Script;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.serial.Compared;
+import dev.synod.junit.serial.Violation;
+import dev.synod.junit.spring.Obstacle;
+import dev.synod.junit.spring.SimulatedApplication;
+import dev.synod.junit.spring.Stage;
+import dev.synod.junit.spring.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+
+/** Makes the trials of one application context, and reports their results. */
+final class Explorer {
+
+  /** Calls are compared by identity, because their arguments may have no equality of their own. */
+  private record Premise(State state, List<Integer> calls) {}
+
+  /** What has become of one arrangement. */
+  private sealed interface Attempt {}
+
+  private record Made(long runs, List<String> caveats, List<Alarm> alarms) implements Attempt {}
+
+  /** Another arrangement may do better. */
+  private record Unfit(String reason) implements Attempt {}
+
+  private record Impossible(String reason) implements Attempt {}
+
+  private final Campaign campaign;
+  private final SimulatedApplication application;
+  private final ApplicationContext context;
+  private final IdentityHashMap<Call, Integer> numbers = new IdentityHashMap<>();
+  private final Map<Premise, Optional<String>> premises = new HashMap<>();
+  private @Nullable String withoutSecondInstance;
+
+  Explorer(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
+    this.campaign = campaign;
+    this.application = application;
+    this.context = context;
+  }
+
+  /** Makes a trial, and returns the one on two instances if that is still worth making. */
+  Optional<Candidate> make(Candidate candidate) {
+    String reason = "";
+    for (Supplier<Script> arrangement : candidate.arrangements()) {
+      Script script;
+      try {
+        script = arrangement.get();
+      } catch (Uncopyable immovable) {
+        continue;
+      }
+      Attempt attempt = attempt(script);
+      if (attempt instanceof Made made) {
+        return report(candidate, script, made);
+      }
+      if (attempt instanceof Impossible impossible) {
+        reason = impossible.reason();
+        break;
+      }
+      reason = reason.isEmpty() ? ((Unfit) attempt).reason() : reason;
+    }
+    if (!candidate.isSpeculative()) {
+      campaign.add(new Entry.NotTried(candidate.trial(), campaign.redaction().line(reason)));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Candidate> report(Candidate candidate, Script script, Made made) {
+    if (candidate.isSpeculative()) {
+      campaign.add(new Entry.Planned(List.of(candidate.trial())));
+    }
+    List<String> caveats = made.caveats().stream().map(campaign.redaction()::text).toList();
+    campaign.add(new Entry.Tried(candidate.trial(), made.runs(), caveats, made.alarms()));
+    campaign.tried().add(candidate.key());
+    return made.alarms().stream().anyMatch(each -> each.certainty() == Alarm.Certainty.FINDING)
+        ? Optional.empty()
+        : candidate.onTwoInstances(script);
+  }
+
+  private Attempt attempt(Script script) {
+    if (script.trial().instances() > 1 && withoutSecondInstance != null) {
+      return new Impossible(withoutSecondInstance);
+    }
+    try {
+      return application.with(script.host().before(), stage -> attempt(script, stage));
+    } catch (Obstacle.Met met) {
+      Obstacle obstacle = met.obstacle();
+      if (obstacle.kind() == Obstacle.Kind.SECOND_INSTANCE) {
+        withoutSecondInstance = obstacle.reason();
+      }
+      return new Impossible(obstacle.reason());
+    } catch (RuntimeException | AssertionError | LinkageError failure) {
+      // One trial that cannot be simulated must end neither the hunt nor the project's tests.
+      return new Impossible(
+          String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
+    }
+  }
+
+  private Attempt attempt(Script script, Stage stage) {
+    Performance performance = new Performance(script, context, campaign.ignored());
+    for (List<Call> calls : script.premises()) {
+      Premise premise =
+          new Premise(script.host().before(), calls.stream().map(this::number).toList());
+      Optional<String> refusal =
+          premises.computeIfAbsent(premise, unused -> probe(calls, performance, stage));
+      if (refusal.isPresent()) {
+        return new Unfit(refusal.get());
+      }
+    }
+    Simulation simulation =
+        Simulation.seeds(script.seeds())
+            .withFaultLimit(1)
+            .withFaults(script.faults().toArray(Fault[]::new))
+            .unattended(campaign::isOver);
+    Alarms alarms = new Alarms(script, campaign);
+    try {
+      PassReport passed =
+          stage.simulate("hunt", script.trial().instances(), simulation, performance::run);
+      Compared compared = Objects.requireNonNull(passed.compared());
+      List<Alarm> doubts = compared.doubts().stream().map(alarms::of).toList();
+      return new Made(performance.runs(), passed.coverage().caveats(), doubts);
+    } catch (AssertionError failure) {
+      Alarm alarm =
+          failure.getCause() instanceof Violation violation
+              ? alarms.of(violation.evidence())
+              : alarms.of(failure);
+      return new Made(performance.runs(), List.of(), List.of(alarm));
+    }
+  }
+
+  private int number(Call call) {
+    return numbers.computeIfAbsent(call, unused -> numbers.size());
+  }
+
+  /** Says why the last of some calls does not succeed, if they are made one after the other. */
+  private Optional<String> probe(List<Call> calls, Performance performance, Stage stage) {
+    List<Reply> replies = new ArrayList<>();
+    stage.simulate(
+        "hunt",
+        1,
+        Simulation.seeds(1).withFaults().unattended(() -> false),
+        (run, instances) -> replies.add(performance.inSequence(calls, run, instances)));
+    Reply reply = replies.getLast();
+    return reply.succeeded()
+        ? Optional.empty()
+        : Optional.of(
+            "%s does not succeed in the recorded state (%s)"
+                .formatted(calls.getLast().name(), reply.summary()));
+  }
+}

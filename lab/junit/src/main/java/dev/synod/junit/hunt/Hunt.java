@@ -1,0 +1,223 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.plan.Candidate;
+import dev.synod.junit.hunt.plan.Planner;
+import dev.synod.junit.hunt.plan.Traits;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.spring.Obstacle;
+import dev.synod.junit.spring.Schema;
+import dev.synod.junit.spring.SimulatedApplication;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * The hunt in one application context. It collects the recorded calls, and makes their trials
+ * between test classes and after the last.
+ *
+ * <p>Trials are best left to the end, when all calls are known and the most promising can go first.
+ * But a context may close before that, its containers may stop with their class, and the tests may
+ * outlast the budget. Each class therefore gets a share of the remaining time, and a larger one if
+ * its database is about to disappear.
+ */
+@Internal
+public final class Hunt {
+
+  /** A context that will not last gets one of this many parts of the remaining budget. */
+  private static final int PARTS_AT_THE_END = 3;
+
+  private static final ReentrantLock LOCK = new ReentrantLock();
+  private static final Map<SimulatedApplication, Hunt> ALL = new LinkedHashMap<>();
+  private static @Nullable Campaign shared;
+
+  private final Campaign campaign;
+  private final SimulatedApplication application;
+  private final Explorer explorer;
+  private final Queue<Recorded> arrived = new ConcurrentLinkedQueue<>();
+  private final Planner planner = new Planner();
+  private final List<Candidate> pending = new ArrayList<>();
+  private int classesLeft = -1;
+
+  private Hunt(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
+    this.campaign = campaign;
+    this.application = application;
+    this.explorer = new Explorer(campaign, application, context);
+  }
+
+  /** Returns the hunt of a context. */
+  public static Hunt of(ApplicationContext context) {
+    SimulatedApplication application = SimulatedApplication.of(context);
+    LOCK.lock();
+    try {
+      Hunt hunt = ALL.get(application);
+      if (hunt == null) {
+        hunt = new Hunt(campaign(), application, context);
+        ALL.put(application, hunt);
+        application.beforeClose(hunt::closes);
+      }
+      return hunt;
+    } finally {
+      LOCK.unlock();
+    }
+  }
+
+  private static Campaign campaign() {
+    LOCK.lock();
+    try {
+      if (shared == null) {
+        shared = new Campaign();
+      }
+      return shared;
+    } finally {
+      LOCK.unlock();
+    }
+  }
+
+  /** Adds a call that can be repeated. */
+  public void add(Recorded recorded) {
+    campaign.redaction().learn(recorded);
+    called(recorded.call().kind(), recorded.call().name(), Traits.use(recorded), recorded.test());
+    arrived.add(recorded);
+  }
+
+  /** Adds a call that counts only for the reach. */
+  public void called(Operation.Kind kind, String operation, Entry.Use use, String test) {
+    campaign.addOnce(new Entry.Called(kind, operation, use, test));
+  }
+
+  /** Adds the operations that the application declares. */
+  public void declare(List<Operation> operations) {
+    campaign.addOnce(new Entry.Declared(List.copyOf(operations)));
+  }
+
+  /** Says that an operation or a test class was left out. */
+  public static void omitted(String subject, String reason) {
+    campaign().addOnce(new Entry.Omitted(subject, campaign().redaction().line(reason)));
+  }
+
+  /** Adds the result of a test, also of one whose context did not start. */
+  public static void testEnded(String test, @Nullable Throwable failure) {
+    Campaign campaign = campaign();
+    campaign.add(
+        new Entry.TestEnded(test, failure == null ? null : campaign.redaction().cause(failure)));
+  }
+
+  /**
+   * Makes trials for a share of the budget.
+   *
+   * @param left the number of test classes that have yet to run, or -1 if that is unknown
+   */
+  public void classEnded(Class<?> testClass, int left) {
+    classesLeft = left;
+    boolean lasts = left >= 0 && !Containers.areDeclaredBy(testClass);
+    explore(lasts ? (left + 1) * 2 : partsAtTheEnd());
+  }
+
+  private int partsAtTheEnd() {
+    return classesLeft < 0 ? PARTS_AT_THE_END : Math.min(classesLeft + 1, PARTS_AT_THE_END);
+  }
+
+  private void closes() {
+    explore(partsAtTheEnd());
+    String reason = "its application context closed before the budget allowed it";
+    pending.stream()
+        .filter(each -> !each.isSpeculative() && !campaign.isOver())
+        .forEach(each -> campaign.add(new Entry.NotTried(each.trial(), reason)));
+    pending.clear();
+    LOCK.lock();
+    try {
+      ALL.remove(application);
+    } finally {
+      LOCK.unlock();
+    }
+  }
+
+  /** Makes the remaining trials of all contexts, as far as the budget allows. */
+  public static void finish() {
+    List<Hunt> hunts;
+    LOCK.lock();
+    try {
+      hunts = List.copyOf(ALL.values());
+      ALL.clear();
+    } finally {
+      LOCK.unlock();
+    }
+    hunts.forEach(Hunt::plan);
+    for (Candidate.Priority priority : Candidate.Priority.values()) {
+      hunts.forEach(hunt -> hunt.explore(campaign().endOfShare(1), priority));
+    }
+    campaign().add(new Entry.Finished());
+  }
+
+  private void explore(int parts) {
+    plan();
+    explore(campaign.endOfShare(parts), Candidate.Priority.PAIR_ON_TWO_INSTANCES);
+  }
+
+  private void explore(long endMillis, Candidate.Priority lowest) {
+    while (!pending.isEmpty() && System.currentTimeMillis() < endMillis) {
+      Candidate next = Collections.min(pending, Comparator.comparing(Candidate::priority));
+      if (next.priority().compareTo(lowest) > 0) {
+        return;
+      }
+      pending.remove(next);
+      explorer.make(next).ifPresent(further -> announce(List.of(further)));
+    }
+  }
+
+  private void plan() {
+    for (Recorded next = arrived.poll(); next != null; next = arrived.poll()) {
+      planner.add(next);
+    }
+    List<Candidate> fresh = planner.take();
+    if (!fresh.isEmpty()) {
+      describeSchema();
+      announce(fresh);
+    }
+  }
+
+  private void announce(List<Candidate> candidates) {
+    List<Candidate> wanted =
+        candidates.stream()
+            .filter(each -> !campaign.tried().contains(each.key()))
+            .filter(each -> each.trial().instances() <= campaign.instances())
+            .toList();
+    pending.addAll(wanted);
+    List<Trial> trials =
+        wanted.stream().filter(each -> !each.isSpeculative()).map(Candidate::trial).toList();
+    if (!trials.isEmpty()) {
+      campaign.add(new Entry.Planned(trials));
+    }
+  }
+
+  private void describeSchema() {
+    try {
+      Schema schema = application.schema();
+      List<String> doubts = new ArrayList<>();
+      if (schema.unusedMigrations()) {
+        doubts.add("The project has migrations that the tests do not run.");
+      }
+      if (!schema.otherEngines().isEmpty()) {
+        doubts.add(
+            "The project also has a driver for %s, whose locks and isolation differ."
+                .formatted(String.join(" and ", schema.otherEngines())));
+      }
+      boolean generated = schema.origin() == Schema.Origin.HIBERNATE;
+      campaign.addOnce(new Entry.Schema(schema.engine(), generated, doubts));
+    } catch (Obstacle.Met unreadable) {
+      omitted("the origin of the schema", unreadable.obstacle().reason());
+    }
+  }
+}

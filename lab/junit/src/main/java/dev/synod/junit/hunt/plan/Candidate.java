@@ -1,0 +1,87 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** A trial that has yet to be made, with the ways in which it might be arranged. */
+@Internal
+public final class Candidate {
+
+  /** How likely a kind of trial is to find a fault, beginning with the most likely. */
+  public enum Priority {
+    /** A call and its own repetition. */
+    REPETITION,
+    WRITERS_OF_ONE_TABLE,
+    FAULT,
+    REPETITION_ON_TWO_INSTANCES,
+    /** One call writes a table that the other reads. */
+    WRITER_AND_READER,
+    PAIR_ON_TWO_INSTANCES
+  }
+
+  /** Each arrangement that fails costs a few runs. */
+  private static final int MOST_ARRANGEMENTS = 6;
+
+  private final String key;
+  private final Priority priority;
+  private final Trial trial;
+  private final boolean speculative;
+  private final List<Supplier<Script>> ofOneTest = new ArrayList<>();
+  private final List<Supplier<Script>> ofTwoTests = new ArrayList<>();
+
+  Candidate(String key, Priority priority, Trial trial, boolean speculative) {
+    this.key = key;
+    this.priority = priority;
+    this.trial = trial;
+    this.speculative = speculative;
+  }
+
+  void add(Supplier<Script> arrangement, boolean sameTest) {
+    List<Supplier<Script>> list = sameTest ? ofOneTest : ofTwoTests;
+    if (list.size() < MOST_ARRANGEMENTS) {
+      list.add(arrangement);
+    }
+  }
+
+  /** Returns the trial of the same script on two instances, if it can have two. */
+  public Optional<Candidate> onTwoInstances(Script script) {
+    Priority next =
+        priority == Priority.REPETITION
+            ? Priority.REPETITION_ON_TWO_INSTANCES
+            : Priority.PAIR_ON_TWO_INSTANCES;
+    return Scripts.onTwoInstances(script)
+        .map(two -> {
+          Candidate candidate = new Candidate(key + " on two", next, two.trial(), false);
+          candidate.add(() -> two, true);
+          return candidate;
+        });
+  }
+
+  /** Returns a text that is equal for equivalent trials, also in different contexts. */
+  public String key() {
+    return key;
+  }
+
+  public Priority priority() {
+    return priority;
+  }
+
+  public Trial trial() {
+    return trial;
+  }
+
+  /** Whether it has a call that was refused, and so may well succeed in no recorded state. */
+  public boolean isSpeculative() {
+    return speculative;
+  }
+
+  /** Returns the arrangements, of which the first whose premises hold is to be tried. */
+  public List<Supplier<Script>> arrangements() {
+    return Stream.concat(ofOneTest.stream(), ofTwoTests.stream()).limit(MOST_ARRANGEMENTS).toList();
+  }
+}

@@ -1,0 +1,156 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.ListenerCall;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.plan.Candidate.Priority;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives trials from the calls of one application context, as they are recorded.
+ *
+ * <p>Tests make the same few calls over and over, so there is one trial for each path through an
+ * operation, and one for each two paths that conflict. Two calls of one test are the better pair,
+ * because they concern the same rows. A call of another test has to be moved to these rows first.
+ */
+@Internal
+public final class Planner {
+
+  /** Further calls of one path within a test add few pairs, and each costs a trial. */
+  private static final int MOST_CALLS_OF_PATH = 3;
+
+  private final Map<String, Candidate> candidates = new LinkedHashMap<>();
+  private final Set<String> taken = new HashSet<>();
+  private final Map<String, Recorded> writers = new LinkedHashMap<>();
+  private final List<Recorded> ofTest = new ArrayList<>();
+
+  /** Adds the trials of a call, and those of its pairs with earlier calls. */
+  public void add(Recorded call) {
+    if (!ofTest.isEmpty() && !ofTest.getFirst().test().equals(call.test())) {
+      ofTest.clear();
+    }
+    String path = Traits.path(call);
+    if (Traits.writes(call)) {
+      addAlone(call);
+      for (Recorded other : writers.values()) {
+        addAcrossTests(other, call);
+      }
+      writers.putIfAbsent(path, call);
+    } else if (!call.reply().succeeded() && call.reply().status() / 100 != 4) {
+      if (Traits.changes(call)) {
+        offer("refusal " + path, Priority.FAULT, Scripts.refusal(call), false);
+      }
+    }
+    ofTest.forEach(earlier -> addWithinTest(earlier, call));
+    if (ofTest.stream().filter(each -> Traits.path(each).equals(path)).count()
+        < MOST_CALLS_OF_PATH) {
+      ofTest.add(call);
+    }
+  }
+
+  /** Returns the trials that have been added since the last call. */
+  public List<Candidate> take() {
+    List<Candidate> fresh = List.copyOf(candidates.values());
+    taken.addAll(candidates.keySet());
+    candidates.clear();
+    return fresh;
+  }
+
+  private void addAlone(Recorded recorded) {
+    String path = Traits.path(recorded);
+    Call call = recorded.call();
+    if (call instanceof ListenerCall message) {
+      Script again =
+          message.obstacle().isEmpty()
+              ? Scripts.redelivery(recorded, message)
+              : Scripts.retry(recorded);
+      offer("redelivery " + path, Priority.REPETITION, again, false);
+      return;
+    }
+    if (call.idempotencyKey().isPresent()) {
+      offer("retry " + path, Priority.REPETITION, Scripts.retry(recorded), false);
+    }
+    Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
+    if (call.kind() == Operation.Kind.JOB) {
+      // A scheduler does not start a job while it is running, but another instance's does.
+      Scripts.onTwoInstances(twice)
+          .ifPresent(two -> offer("twice " + path, Priority.REPETITION, two, false));
+    } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
+      offer("twice " + path, Priority.REPETITION, twice, false);
+    }
+    offer("fault " + path, Priority.FAULT, Scripts.crash(recorded), false);
+  }
+
+  private void addWithinTest(Recorded earlier, Recorded later) {
+    Call a = earlier.call();
+    Call b = later.call();
+    boolean repeated = a.name().equals(b.name()) && a.fields().equals(b.fields());
+    if (repeated
+        || !earlier.reply().succeeded()
+        || !(Traits.affects(earlier, later) || Traits.affects(later, earlier))) {
+      return;
+    }
+    String key = key(earlier, later);
+    Priority priority =
+        Traits.writeSameTable(earlier, later) || !later.reply().succeeded()
+            ? Priority.WRITERS_OF_ONE_TABLE
+            : Priority.WRITER_AND_READER;
+    List<List<Call>> both = List.of(List.of(a), List.of(b));
+    // A call that the test expects to be refused shows the check that a race may get past.
+    boolean refused = !later.reply().succeeded();
+    offer(key, priority, Scripts.race(earlier, later, b, both), refused);
+    if (!refused) {
+      offer(key, priority, Scripts.race(later, earlier, a, both), false);
+      // A call that depends on the other can still see half of its work.
+      if (Traits.writes(later)) {
+        offer(key, priority, Scripts.race(earlier, later, b, List.of(List.of(a, b))), false);
+      }
+    }
+    if (Traits.isBatch(later) && !Traits.isBatch(earlier) && Traits.inserts(earlier)) {
+      offer("polling " + key, Priority.WRITER_AND_READER, Scripts.polling(earlier, later), true);
+    }
+  }
+
+  private void addAcrossTests(Recorded one, Recorded other) {
+    if (one.test().equals(other.test())
+        || one.call().name().equals(other.call().name())
+        || !Traits.writeSameTable(one, other)) {
+      return;
+    }
+    Trial trial = Scripts.race(one, other, other.call(), List.of()).trial();
+    Candidate candidate = candidate(key(one, other), Priority.WRITERS_OF_ONE_TABLE, trial, false);
+    for (boolean moves : List.of(true, false)) {
+      candidate.add(() -> across(one, other, moves), false);
+      candidate.add(() -> across(other, one, moves), false);
+    }
+  }
+
+  private static Script across(Recorded host, Recorded guest, boolean moves) {
+    Call call = moves ? Move.toRowsOf(host, guest) : guest.call();
+    return Scripts.race(host, guest, call, List.of(List.of(host.call()), List.of(call)));
+  }
+
+  private static String key(Recorded one, Recorded other) {
+    return Stream.of(one, other).map(Traits::path).sorted().collect(Collectors.joining(" with "));
+  }
+
+  private void offer(String key, Priority priority, Script script, boolean speculative) {
+    candidate(key, priority, script.trial(), speculative).add(() -> script, true);
+  }
+
+  /** The arrangements of a trial that has been taken go to a candidate that nobody keeps. */
+  private Candidate candidate(String key, Priority priority, Trial trial, boolean speculative) {
+    Candidate fresh = new Candidate(key, priority, trial, speculative);
+    return taken.contains(key) ? fresh : candidates.computeIfAbsent(key, unused -> fresh);
+  }
+}

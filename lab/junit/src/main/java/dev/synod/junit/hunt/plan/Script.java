@@ -1,0 +1,73 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.Comparison;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.result.Trial;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The body of a simulated test: steps from a recorded state, followed by a comparison with their
+ * serial orders. The hunt runs it, and writes it as source if it finds a difference.
+ *
+ * @param sources the recordings of its calls; it starts from the state before the first
+ * @param premises sequences of calls, each of which must end in a success when it runs alone. A
+ *     trial of calls that are merely refused would pass, and show nothing.
+ * @param faults the kinds of which one may occur in a run
+ * @param doubt why a difference is only a question; usually empty
+ */
+@Internal
+public record Script(
+    Trial trial,
+    List<Recorded> sources,
+    List<List<Call>> premises,
+    List<Step> steps,
+    List<Fault> faults,
+    String doubt) {
+
+  /** The names of the requests that are attempts of one call. */
+  public static final String FIRST = "first";
+
+  /** See {@link #FIRST}. */
+  public static final String RETRY = "retry";
+
+  /** Jobs get this long to complete what a fault has interrupted. */
+  public static final Duration RECOVERY = Duration.ofMinutes(15);
+
+  private static final int FEWEST_SEEDS = 4;
+  private static final int MOST_SEEDS = 20;
+
+  /** Returns the recording whose state the script starts from. */
+  public Recorded host() {
+    return sources.getFirst();
+  }
+
+  /** Returns the comparison at its end. */
+  public Comparison comparison(List<String> ignored) {
+    Comparison comparison = Comparison.standard().ignoring(ignored.toArray(String[]::new));
+    return switch (trial.kind()) {
+      case RACE -> comparison;
+      case CRASH, REDELIVERY -> comparison.includingFaults().after(RECOVERY);
+      case RETRY -> comparison.once(FIRST, RETRY);
+      case REFUSAL -> comparison.failuresLeaveNothing();
+    };
+  }
+
+  /**
+   * Returns a number of seeds. Each systematic search gets five runs per seed, which then cover the
+   * single preemptions, or the single faults, of calls of the recorded length.
+   */
+  public int seeds() {
+    int length =
+        sources.stream()
+            .mapToInt(each -> each.statements().size() + each.partners().exchanges().size() + 2)
+            .max()
+            .orElse(0);
+    return trial.kind() == Trial.Kind.REFUSAL
+        ? 1
+        : Math.clamp(length * (faults.isEmpty() ? 2 : 3) / 5 + 1, FEWEST_SEEDS, MOST_SEEDS);
+  }
+}

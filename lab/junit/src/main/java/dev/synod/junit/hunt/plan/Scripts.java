@@ -1,0 +1,180 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.fault.Fault;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.IdempotencyKey;
+import dev.synod.junit.hunt.call.ListenerCall;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.partner.Doubt;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The script of each kind of trial. */
+@Internal
+public final class Scripts {
+
+  private static final List<Fault> OF_REQUESTS = List.of(Fault.CRASH, Fault.CALL_RESPONSE_LOSS);
+  private static final List<Fault> OF_MESSAGES =
+      List.of(Fault.DUPLICATE_DELIVERY, Fault.CRASH, Fault.STATEMENT_FAILURE);
+
+  private Scripts() {}
+
+  /**
+   * Returns a race of two calls, from the state before the first.
+   *
+   * @param moved the second call, perhaps with other values than it was recorded with
+   */
+  static Script race(Recorded host, Recorded other, Call moved, List<List<Call>> premises) {
+    List<Step> steps = new ArrayList<>(List.of(start("a", host.call()), start("b", moved)));
+    // A stale cache shows only in a later read, and a batch may leave work for its next run.
+    for (Recorded each : List.of(host, other)) {
+      if (steps.size() == 2 && (Traits.onlyReads(each) || Traits.isBatch(each))) {
+        steps.add(new Step.Settle());
+        steps.add(new Step.Await("later", each.equals(host) ? host.call() : moved, 1));
+      }
+    }
+    return of(
+        Trial.Kind.RACE,
+        List.of(host.call().name(), moved.name()),
+        List.of(host, other),
+        premises,
+        steps);
+  }
+
+  /** Returns a race of two calls that add rows and a batch, which may skip the slower one's. */
+  static Script polling(Recorded adds, Recorded batch) {
+    return of(
+        Trial.Kind.RACE,
+        List.of(adds.call().name(), adds.call().name(), batch.call().name()),
+        List.of(adds, batch),
+        List.of(List.of(adds.call(), adds.call()), List.of(adds.call(), batch.call())),
+        List.of(
+            start("a", adds.call()),
+            start("b", adds.call()),
+            start("batch", batch.call()),
+            new Step.Settle(),
+            new Step.Await("later", batch.call(), 1)));
+  }
+
+  /** Returns a fault within a call. Its client tries again, as does the next run of a batch. */
+  static Script crash(Recorded recorded) {
+    Call call = recorded.call();
+    Step again =
+        Traits.isBatch(recorded)
+            ? new Step.Await(Script.RETRY, call, 1)
+            : new Step.Retry(Script.RETRY, call, Script.FIRST);
+    return alone(
+        Trial.Kind.CRASH,
+        recorded,
+        List.of(new Step.Start(Script.FIRST, call, 1), new Step.Settle(), again));
+  }
+
+  static Script redelivery(Recorded recorded, ListenerCall message) {
+    return alone(Trial.Kind.REDELIVERY, recorded, List.of(new Step.Send(message)));
+  }
+
+  /** Returns two attempts with one key. Their orders include one after the other. */
+  static Script retry(Recorded recorded) {
+    Call call = recorded.call();
+    return alone(
+        Trial.Kind.RETRY,
+        recorded,
+        List.of(new Step.Start(Script.FIRST, call, 1), new Step.Start(Script.RETRY, call, 1)));
+  }
+
+  static Script refusal(Recorded recorded) {
+    return of(
+        Trial.Kind.REFUSAL,
+        List.of(recorded.call().name()),
+        List.of(recorded),
+        List.of(),
+        List.of(new Step.Start("a", recorded.call(), 1)));
+  }
+
+  /** Returns the same script with its second request in a second instance, if it has one. */
+  public static Optional<Script> onTwoInstances(Script script) {
+    List<Step> steps = new ArrayList<>(script.steps());
+    if (script.trial().instances() > 1 || !script.faults().isEmpty() || steps.size() < 2) {
+      return Optional.empty();
+    }
+    int moved = steps.get(1) instanceof Step.Start ? 1 : 0;
+    if (!(steps.get(moved) instanceof Step.Start request)) {
+      return Optional.empty();
+    }
+    steps.set(moved, new Step.Start(request.name(), request.call(), 2));
+    if (steps.getLast() instanceof Step.Await later) {
+      steps.add(new Step.Await(later.name() + "2", later.call(), 2));
+    }
+    Trial one = script.trial();
+    return Optional.of(
+        new Script(
+            new Trial(one.kind(), one.operations(), 2, one.tests()),
+            script.sources(),
+            script.premises(),
+            steps,
+            script.faults(),
+            script.doubt()));
+  }
+
+  /** The broker decides whether two messages can overlap. */
+  private static Step start(String name, Call call) {
+    return call instanceof ListenerCall message && message.obstacle().isEmpty()
+        ? new Step.Send(message)
+        : new Step.Start(name, call, 1);
+  }
+
+  private static Script alone(Trial.Kind kind, Recorded recorded, List<Step> steps) {
+    Call call = recorded.call();
+    return of(kind, List.of(call.name()), List.of(recorded), List.of(List.of(call)), steps);
+  }
+
+  private static Script of(
+      Trial.Kind kind,
+      List<String> names,
+      List<Recorded> sources,
+      List<List<Call>> premises,
+      List<Step> steps) {
+    List<Fault> faults =
+        switch (kind) {
+          case CRASH -> OF_REQUESTS;
+          case REDELIVERY -> OF_MESSAGES;
+          case RACE, RETRY, REFUSAL -> List.of();
+        };
+    List<String> tests = sources.stream().map(Recorded::test).distinct().toList();
+    String doubt =
+        sources.stream().flatMap(each -> doubt(kind, each).stream()).findFirst().orElse("");
+    return new Script(new Trial(kind, names, 1, tests), sources, premises, steps, faults, doubt);
+  }
+
+  private static Optional<String> doubt(Trial.Kind kind, Recorded recorded) {
+    Optional<Doubt> ofPartner =
+        recorded
+            .partners()
+            .doubt()
+            .filter(each -> kind != Trial.Kind.RACE || each.kind() != Doubt.Kind.READ_THEN_WRITE);
+    if (ofPartner.isPresent()) {
+      return Optional.of(
+          "Another system may prevent this, because "
+              + ofPartner.get().reason()
+              + ". Replace its client with an in-memory fake to find out.");
+    }
+    if (kind == Trial.Kind.RETRY && recorded.call().kind() != Operation.Kind.LISTENER) {
+      return recorded
+          .call()
+          .idempotencyKey()
+          .filter(Predicate.not(IdempotencyKey::certain))
+          .map(key -> "This is harmless unless " + key.name() + " is an idempotency key.");
+    }
+    if (kind == Trial.Kind.RACE && recorded.call() instanceof ListenerCall message) {
+      return message
+          .obstacle()
+          .map(unused -> "The listener was called directly; its broker may never overlap these.");
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,29 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.ListenerCall;
+import java.time.Duration;
+
+/** One thing that the main thread of a trial does. Instances are numbered from 1. */
+@Internal
+public sealed interface Step {
+
+  /** Starts a request, and does not wait for it. */
+  record Start(String name, Call call, int instance) implements Step {}
+
+  /** Sends a message through the simulated broker. */
+  record Send(ListenerCall call) implements Step {}
+
+  /** Waits for the requests and for restarts, ends the faults, and lets a few seconds pass. */
+  record Settle() implements Step {
+    /** The time that passes. */
+    public static final Duration DURATION = Duration.ofSeconds(5);
+  }
+
+  /** Makes a request, and waits for it. */
+  record Await(String name, Call call, int instance) implements Step {}
+
+  /** Makes a request to the first instance, unless an earlier one has had a successful reply. */
+  record Retry(String name, Call call, String earlier) implements Step {}
+}

@@ -1,0 +1,67 @@
+package dev.synod.junit.hunt.plan;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
+import java.util.Collections;
+import java.util.Locale;
+
+/** What a recording says about its call. */
+@Internal
+public final class Traits {
+
+  private Traits() {}
+
+  /** Returns what the call did, for the reach. */
+  public static Entry.Use use(Recorded recorded) {
+    if (!recorded.reply().succeeded()) {
+      return Entry.Use.REFUSED;
+    }
+    if (recorded.statements().isEmpty() && recorded.partners().exchanges().isEmpty()) {
+      return Entry.Use.IDLE;
+    }
+    return changes(recorded) ? Entry.Use.WROTE : Entry.Use.READ;
+  }
+
+  static boolean writes(Recorded recorded) {
+    return use(recorded) == Entry.Use.WROTE;
+  }
+
+  static boolean onlyReads(Recorded recorded) {
+    return use(recorded) == Entry.Use.READ;
+  }
+
+  static boolean changes(Recorded recorded) {
+    return !recorded.writes().isEmpty() || recorded.partners().hasEffects();
+  }
+
+  /** Whether the call finds its own work, so that a later call does what this one has left. */
+  static boolean isBatch(Recorded recorded) {
+    Operation.Kind kind = recorded.call().kind();
+    return writes(recorded)
+        && (kind == Operation.Kind.JOB
+            || (kind == Operation.Kind.SERVICE && recorded.call().fields().isEmpty()));
+  }
+
+  static boolean inserts(Recorded recorded) {
+    return recorded.statements().stream()
+        .anyMatch(sql -> sql.stripLeading().toLowerCase(Locale.ROOT).startsWith("insert"));
+  }
+
+  /** Whether the first call writes a table that the second uses. */
+  static boolean affects(Recorded writer, Recorded other) {
+    return writes(writer)
+        && !(Collections.disjoint(writer.writes(), other.reads())
+            && Collections.disjoint(writer.writes(), other.writes()));
+  }
+
+  static boolean writeSameTable(Recorded one, Recorded other) {
+    return writes(one) && writes(other) && !Collections.disjoint(one.writes(), other.writes());
+  }
+
+  /** Returns a text that is equal for calls that take the same path through an operation. */
+  static String path(Recorded recorded) {
+    return recorded.call().name() + use(recorded) + recorded.reads() + recorded.writes();
+  }
+}

@@ -178,9 +178,12 @@ final class Alignment {
       if (!unifier.unify(left, right, unifier::inOrder)) {
         unifier.renaming.undo(mark);
         found.add(new Mismatch(path, left, right));
-        if (learn && left instanceof Node.Leaf x && right instanceof Node.Leaf y) {
-          unifier.leaves.learn(x, y);
-        }
+      }
+      if (learn
+          && left instanceof Node.Leaf x
+          && right instanceof Node.Leaf y
+          && !x.value().equals(y.value())) {
+        unifier.leaves.learn(x, y);
       }
     }
   }

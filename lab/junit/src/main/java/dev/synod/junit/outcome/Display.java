@@ -7,10 +7,10 @@ import dev.synod.junit.outcome.Difference.Kind;
 import dev.synod.junit.outcome.Difference.Part;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,21 +35,36 @@ final class Display {
       Pattern.compile(Shapes.JWT.pattern() + "|" + Shapes.SALTED_HASH.pattern());
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{20,}=+");
 
-  private final Set<String> secrets =
-      new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(text -> text));
+  private final Facts facts;
+  private final List<String> secrets = new ArrayList<>();
+  private final Map<String, Boolean> secretColumns = new HashMap<>();
+  private boolean collected;
 
   Display(Facts facts) {
-    for (Facts.Group group : facts.groups) {
-      group.observed().forEach(this::collect);
-      group.serial().forEach(this::collect);
+    this.facts = facts;
+  }
+
+  /** Returns the secrets in a text, the longest first, because one may contain another. */
+  private List<String> secretsIn(String text) {
+    if (!collected) {
+      collected = true;
+      for (Facts.Group group : facts.groups) {
+        group.observed().forEach(this::collect);
+        group.serial().forEach(this::collect);
+      }
+      facts.serial.all().values().forEach(this::collect);
     }
-    facts.serial.all().values().forEach(this::collect);
+    return secrets.stream()
+        .filter(text::contains)
+        .sorted(Comparator.comparing(String::length).reversed())
+        .toList();
   }
 
   /** The value of a secret column is also hidden where it recurs, as in the text of a mail. */
   private void collect(Rows.Table table) {
     for (int index = 0; index < table.columns().size() && !table.rows().isEmpty(); index++) {
-      if (Name.of(table.columns().get(index).name()).isSecret()) {
+      String column = table.columns().get(index).name();
+      if (secretColumns.computeIfAbsent(column, name -> Name.of(name).isSecret())) {
         for (List<Value> row : table.rows()) {
           collect(row.get(index));
         }
@@ -63,7 +78,7 @@ final class Display {
       case Node.Named named -> named.parts().values().forEach(this::collect);
       case Node.Bag bag -> bag.parts().forEach(this::collect);
       case Node.Leaf leaf -> {
-        if (leaf.place().secret()) {
+        if (isSecret(leaf)) {
           collect(leaf.value());
           collect(Objects.requireNonNullElse(leaf.place().old(), Value.NULL));
         }
@@ -142,14 +157,14 @@ final class Display {
     String serial = show(mismatch.serial());
     if (observed.equals(serial)) {
       String other = isSecret(mismatch.serial()) ? "another value" : "another generated value";
-      return new Column(mask(mismatch.path()), shorten(observed, 0), other);
+      return new Column(mismatch.path(), shorten(observed, 0), other);
     }
     int common = 0;
     while (common < Math.min(observed.length(), serial.length())
         && observed.charAt(common) == serial.charAt(common)) {
       common++;
     }
-    return new Column(mask(mismatch.path()), shorten(observed, common), shorten(serial, common));
+    return new Column(mismatch.path(), shorten(observed, common), shorten(serial, common));
   }
 
   private static String shorten(String text, int focus) {
@@ -164,7 +179,12 @@ final class Display {
   }
 
   private static boolean isSecret(Node node) {
-    return node instanceof Node.Leaf leaf && leaf.place().secret() && canBeSecret(leaf.value());
+    if (!(node instanceof Node.Leaf leaf)) {
+      return false;
+    }
+    boolean id =
+        leaf.value() instanceof Value.Decimal && leaf.place().role().kind() == Node.Role.Kind.KEY;
+    return leaf.place().secret() && canBeSecret(leaf.value()) && !id;
   }
 
   private String show(Node node) {
@@ -208,7 +228,7 @@ final class Display {
   /** A UUID can be a token too, and its first digits suffice to tell rows apart. */
   private String mask(String text) {
     String masked = OPAQUE.matcher(text).replaceAll(HIDDEN);
-    for (String secret : secrets) {
+    for (String secret : secretsIn(masked)) {
       masked = masked.replace(secret, HIDDEN);
     }
     masked = ANNOUNCED.matcher(masked).replaceAll("$1" + HIDDEN);

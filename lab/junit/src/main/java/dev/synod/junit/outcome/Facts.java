@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,12 +74,7 @@ final class Facts {
           effects(left, kind, observedTrees),
           effects(right, kind, serialTrees));
     }
-    List<Value> results =
-        right.replies().values().stream()
-            .map(Reply::body)
-            .filter(Value.Decimal.class::isInstance)
-            .toList();
-    distinctResults = new HashSet<>(results).size() == results.size();
+    distinctResults = haveDistinctIds(right.replies().values());
   }
 
   private void addRows(Rows.Table table, Exclusions exclusions, List<Group> finalRows) {
@@ -157,16 +153,33 @@ final class Facts {
     return time ? Value.NULL : parsed;
   }
 
-  /**
-   * Whether all numbers in a place are IDs of one table, or none is. That holds for a sentence and
-   * for the argument of a call, but not for {@code entity_id} or the replies of different
-   * endpoints.
-   */
-  boolean hasOneMeaning(String slot) {
-    if (slot.equals(Trees.RETURNED)) {
-      return distinctResults;
+  /** Whether the replies that are an ID, or an object with one, are alike but for different IDs. */
+  private static boolean haveDistinctIds(Collection<Reply> replies) {
+    Set<Value> ids = new HashSet<>();
+    Set<Set<String>> forms = new HashSet<>();
+    for (Reply reply : replies) {
+      Map<String, Value> fields =
+          reply.body() instanceof Value.Fields object
+              ? object.values()
+              : Map.of("id", reply.body());
+      Value id = fields.getOrDefault("id", Value.NULL);
+      if (reply.succeeded() && (id instanceof Value.Decimal || id instanceof Value.Text)) {
+        forms.add(fields.keySet());
+        if (!ids.add(id)) {
+          return false;
+        }
+      }
     }
-    boolean sentence = slot.contains(" ") && Character.isDigit(slot.charAt(slot.length() - 1));
-    return sentence || slot.startsWith(Effect.Kind.CALL + " ");
+    return forms.size() == 1;
+  }
+
+  /**
+   * Whether all numbers in a place are IDs of one table, or none is. That holds for the argument of
+   * a call, but not for {@code entity_id} or the replies of different endpoints.
+   */
+  boolean hasOneMeaning(String path) {
+    return path.equals(Trees.RETURNED) || path.equals(Trees.RETURNED + ".id")
+        ? distinctResults
+        : path.startsWith(Effect.Kind.CALL + " ");
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches two single values, and extends the renaming as needed. Text is divided into ever smaller
@@ -29,6 +30,7 @@ final class Leaves {
 
   private static final Pattern NOT_LETTERS = Pattern.compile("\\P{L}+");
   private static final int CONTEXT_LENGTH = 60;
+  private static final int LONGEST_ID = 19;
 
   private final Facts facts;
   private final Renaming renaming;
@@ -89,10 +91,17 @@ final class Leaves {
     if (right.length() < RandomValues.DISTINCTIVE_LENGTH) {
       return true;
     }
-    if (facts.observed.isConstant(left) || facts.serial.isConstant(right)) {
-      return left.equals(right);
+    if (learning && !left.equals(right)) {
+      // In a third run, neither value may happen to have the form of a token.
+      random.add("", right);
     }
-    return renaming.bind(TOKENS, left, right);
+    if (left.equals(right)) {
+      return renaming.bind(TOKENS, left, right);
+    }
+    return renaming.allows(TOKENS, left, right)
+        && !facts.serial.isConstant(left)
+        && !facts.serial.isConstant(right)
+        && renaming.bind(TOKENS, left, right);
   }
 
   private boolean number(BigDecimal left, BigDecimal right, Place place) {
@@ -108,7 +117,9 @@ final class Leaves {
       return true;
     }
     boolean integers = left.scale() <= 0 && right.scale() <= 0;
-    if (integers && role.kind() != Role.Kind.PLAIN && identifier(left, right, role, place.path())) {
+    if (integers
+        && role.kind() != Role.Kind.PLAIN
+        && identifier(left, right, role, facts.hasOneMeaning(place.path()) ? place.path() : null)) {
       return true;
     }
     boolean token = role.kind() == Role.Kind.POSSIBLE && other == null && Shapes.isToken(y);
@@ -117,14 +128,14 @@ final class Leaves {
     }
     return left.compareTo(right) == 0
         ? !integers || role.kind() == Role.Kind.PLAIN
-        : isRandom(x, y, place);
+        : role.kind() != Role.Kind.KEY && isRandom(x, y, place);
   }
 
   /**
    * A number that may or may not be an ID matches both itself and its new name. Two requests that
-   * get the same ID would pass that way, so each such place also has a renaming of its own.
+   * get the same ID would pass that way, so a slot with one meaning also has a renaming of its own.
    */
-  private boolean identifier(BigDecimal left, BigDecimal right, Role role, String slot) {
+  private boolean identifier(BigDecimal left, BigDecimal right, Role role, @Nullable String slot) {
     Value one = new Value.Decimal(left);
     Value other = new Value.Decimal(right);
     if (!identifiers.match(one, other, role)) {
@@ -132,7 +143,7 @@ final class Leaves {
     }
     return role.kind() == Role.Kind.KEY
         || !identifiers.isFree(other)
-        || !facts.hasOneMeaning(slot)
+        || slot == null
         || renaming.bind("@" + slot, one, other);
   }
 
@@ -182,9 +193,7 @@ final class Leaves {
             ? rename(left, right)
             : isRandom(left, right, place);
       }
-      if (learning && !left.equals(right)) {
-        random.addContainer(place.path(), right);
-      }
+
       int at = offset;
       for (int index = 0; index < ys.size(); index++) {
         String x = xs.get(index);
@@ -195,6 +204,9 @@ final class Leaves {
           return false;
         }
         at += y.length();
+      }
+      if (learning && !left.equals(right) && right.chars().noneMatch(Character::isWhitespace)) {
+        random.addContainer(place.path(), right);
       }
       return true;
     }
@@ -242,7 +254,7 @@ final class Leaves {
       Value y = Shapes.claims(right);
       if (x != null
           && y != null
-          && !facts.observed.isConstant(left)
+          && !facts.serial.isConstant(left)
           && !facts.serial.isConstant(right)) {
         // Tokens of the same second are equal, so they cannot be mapped one to one.
         return documents.match(
@@ -257,7 +269,10 @@ final class Leaves {
     private boolean word(String left, String right, int offset) {
       boolean similar = Math.abs(left.length() - right.length()) <= right.length() / 8;
       if (similar && (Shapes.isToken(left) || Shapes.isToken(right))) {
-        return sameClock(left, right) || rename(left, right);
+        return areClocks(left, right)
+            ? sameTime(split(left, WORDS).get(1), split(right, WORDS).get(1))
+                || isRandom(left, right, place)
+            : rename(left, right);
       }
       if (!learning) {
         return pieces(left, right, WORDS, offset);
@@ -268,16 +283,19 @@ final class Leaves {
       return matches || isRandom(left, right, place);
     }
 
-    /** Whether the words differ only in a number since 1970, which two requests can share. */
-    private boolean sameClock(String left, String right) {
+    /** Whether the words differ only in a time in digits, which two requests can share. */
+    private boolean areClocks(String left, String right) {
       List<String> xs = split(left, WORDS);
       List<String> ys = split(right, WORDS);
-      return xs.size() == 3 && sameForm(xs, ys, WORDS) && sameTime(xs.get(1), ys.get(1));
+      return xs.size() == 3
+          && sameForm(xs, ys, WORDS)
+          && times.ofDigits(xs.get(1)) != null
+          && times.ofDigits(ys.get(1)) != null;
     }
 
     private boolean sameTime(String left, String right) {
-      Instant one = left.length() > 19 ? null : times.epoch(new BigDecimal(left));
-      Instant other = right.length() > 19 ? null : times.epoch(new BigDecimal(right));
+      Instant one = times.ofDigits(left);
+      Instant other = times.ofDigits(right);
       return one != null && other != null && times.match(one, other);
     }
 
@@ -285,11 +303,19 @@ final class Leaves {
       if (sameTime(left, right)) {
         return true;
       }
-      Role role = role(right, offset);
-      if (role.kind() == Role.Kind.PLAIN || left.length() > 19 || right.length() > 19) {
+      numbers++;
+      if (left.length() > LONGEST_ID || right.length() > LONGEST_ID) {
         return left.equals(right);
       }
-      String slot = place.path() + " " + NOT_LETTERS.matcher(serial).replaceAll("") + ++numbers;
+      if (left.equals(right) && !identifiers.isFree(new Value.Decimal(new BigDecimal(right)))) {
+        return true;
+      }
+      Role role = role(right, offset);
+      if (role.kind() == Role.Kind.PLAIN) {
+        return left.equals(right);
+      }
+      // The same position in the same sentence always means the same.
+      String slot = place.path() + " " + NOT_LETTERS.matcher(serial).replaceAll("") + numbers;
       return identifier(new BigDecimal(left), new BigDecimal(right), role, slot);
     }
 

@@ -36,25 +36,28 @@ public final class Matching {
     if (samples.isEmpty()) {
       throw new IllegalArgumentException("a comparison needs an outcome of the serial order");
     }
-    List<Facts> comparisons = new ArrayList<>();
-    for (Outcome sample : samples) {
-      Facts facts = new Facts(observed, sample, exclusions);
-      Unifier unifier = new Unifier(facts, new RandomValues());
-      if (statuses(facts).isEmpty()
-          && facts.groups.stream().allMatch(g -> unifier.inOrder(g.observed(), g.serial()))) {
-        return List.of();
-      }
-      comparisons.add(facts);
-    }
     List<Difference> best = List.of();
     for (int index = 0; index < samples.size(); index++) {
-      List<Difference> found = compare(comparisons.get(index), learn(samples, index, exclusions));
-      if (found.isEmpty()) {
+      Facts facts = new Facts(observed, samples.get(index), exclusions);
+      if (statuses(facts).isEmpty() && matchInOrder(facts, new RandomValues())) {
+        return List.of();
+      }
+      RandomValues random = new RandomValues();
+      boolean representative = learn(samples, index, exclusions, random);
+      List<Difference> found = compare(facts, random);
+      best = index == 0 || weight(found) < weight(best) ? found : best;
+      if (found.isEmpty() || representative) {
         return found;
       }
-      best = index == 0 || weight(found) < weight(best) ? found : best;
     }
     return best;
+  }
+
+  /** Most runs create their rows in the order of a serial run, which then needs no search. */
+  private static boolean matchInOrder(Facts facts, RandomValues random) {
+    Unifier unifier = new Unifier(facts, random);
+    return facts.groups.stream()
+        .allMatch(group -> unifier.inOrder(group.observed(), group.serial()));
   }
 
   /** A sample that may be equal outweighs one that is not, so that nothing is accused in doubt. */
@@ -64,15 +67,19 @@ public final class Matching {
         .sum();
   }
 
-  private static RandomValues learn(List<Outcome> samples, int index, Exclusions exclusions) {
-    RandomValues random = new RandomValues();
+  /** Finds the random values of a sample, and returns whether the others differ only in those. */
+  private static boolean learn(
+      List<Outcome> samples, int index, Exclusions exclusions, RandomValues random) {
+    boolean representative = true;
     for (int other = 0; other < samples.size(); other++) {
       if (other != index) {
         Facts facts = new Facts(samples.get(other), samples.get(index), exclusions);
-        Alignment.learn(new Unifier(facts, random), facts.groups);
+        List<Gap> gaps = Alignment.learn(new Unifier(facts, random), facts.groups);
+        representative &=
+            statuses(facts).isEmpty() && (gaps.isEmpty() || matchInOrder(facts, random));
       }
     }
-    return random;
+    return representative;
   }
 
   private static List<Difference> compare(Facts facts, RandomValues random) {

@@ -1,5 +1,6 @@
 package dev.synod.junit.outcome;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -7,8 +8,6 @@ import java.util.regex.Pattern;
 
 /** The name of a table, column or field, and what the conventions of applications say about it. */
 record Name(List<String> words) {
-
-  private static final Pattern WORD = Pattern.compile("\\p{Lu}?\\p{Ll}+|\\p{Lu}+(?!\\p{Ll})|\\d+");
 
   private static final Pattern SECRET =
       Pattern.compile(
@@ -32,9 +31,11 @@ record Name(List<String> words) {
       Pattern.compile(
           "(last|gmt|date)?(updated?|modified|modify|modification|changed)"
               + "(at|on|by|date|time|datetime|timestamp|ts|user|byid)|"
-              + "(last|gmt|date)(updated?|modified)|updated|modified");
+              + "(last|gmt|date)(updated?|modified)");
   private static final Pattern VERSION =
       Pattern.compile("(row|lock|optlock|entity|jpa|object)?version|optlock");
+  private static final Pattern HISTORY =
+      Pattern.compile(".*(version|revision|histor|event|snapshot|journal|ledger).*");
   private static final Pattern STOPWATCH =
       Pattern.compile(
           "(duration|took|latency)(ms|millis|nanos)|elapsed.*|expiresin|retryafter"
@@ -44,8 +45,24 @@ record Name(List<String> words) {
       Pattern.compile(".*(attempt|retry|retries|lasterror|lockedby|claimedby|resubmission).*");
 
   static Name of(String name) {
-    return new Name(
-        WORD.matcher(name).results().map(word -> word.group().toLowerCase(Locale.ROOT)).toList());
+    List<String> words = new ArrayList<>();
+    int start = 0;
+    for (int at = 0; at <= name.length(); at++) {
+      boolean separator = at == name.length() || !Character.isLetterOrDigit(name.charAt(at));
+      if (at > start && (separator || beginsWord(name, at))) {
+        words.add(name.substring(start, at).toLowerCase(Locale.ROOT));
+        start = at;
+      }
+      start = separator ? at + 1 : start;
+    }
+    return new Name(words);
+  }
+
+  private static boolean beginsWord(String name, int at) {
+    char before = name.charAt(at - 1);
+    char now = name.charAt(at);
+    return Character.isDigit(before) != Character.isDigit(now)
+        || (Character.isLowerCase(before) && Character.isUpperCase(now));
   }
 
   /** Returns the same text for {@code updatedAt} and {@code UPDATED_AT}. */
@@ -98,6 +115,11 @@ record Name(List<String> words) {
 
   boolean isVersion() {
     return VERSION.matcher(joined()).matches();
+  }
+
+  /** Whether the rows of this table are versions of something, which the application numbers. */
+  boolean isHistory() {
+    return HISTORY.matcher(joined()).matches();
   }
 
   /** Whether it measures how long something took, which depends on the waits of a run. */

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from keys and names which columns and fields hold IDs, and of which table. */
@@ -138,11 +137,13 @@ final class Roles {
     if (best != null) {
       return keyOf(best);
     }
+    Map<Name, Value> values = new HashMap<>();
+    object.forEach((field, value) -> values.put(name(field), value));
     int most = 0;
     for (Rows.Table table : tables.all().values()) {
-      int key = Tables.soleKey(table);
-      if (key >= 0 && tables.ids(Tables.domain(table, key)).after().contains(id)) {
-        int repeated = repeated(table, object, id);
+      List<Value> row = Tables.find(table, id);
+      if (row != null) {
+        int repeated = repeated(table, row, values);
         best = repeated > most ? table : repeated == most ? null : best;
         most = Math.max(most, repeated);
       }
@@ -151,19 +152,15 @@ final class Roles {
     return best != null && most > 1 ? keyOf(best) : otherwise;
   }
 
-  private int repeated(Rows.Table table, Map<String, Value> object, Value id) {
-    int key = Tables.soleKey(table);
-    List<Value> row =
-        table.rows().stream().filter(each -> each.get(key).equals(id)).findFirst().orElseThrow();
-    Map<Name, Value> cells = new HashMap<>();
+  private int repeated(Rows.Table table, List<Value> row, Map<Name, Value> object) {
+    int repeated = 0;
     for (int index = 0; index < row.size(); index++) {
-      if (index != key && !row.get(index).equals(Value.NULL)) {
-        cells.put(name(table.columns().get(index).name()), row.get(index));
+      Rows.Column column = table.columns().get(index);
+      Value value = object.get(name(column.name()));
+      if (!column.key() && !Value.NULL.equals(value) && row.get(index).equals(value)) {
+        repeated++;
       }
     }
-    return (int)
-        object.entrySet().stream()
-            .filter(field -> Objects.equals(cells.get(name(field.getKey())), field.getValue()))
-            .count();
+    return repeated;
   }
 }

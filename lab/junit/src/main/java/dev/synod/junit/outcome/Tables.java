@@ -30,6 +30,8 @@ final class Tables {
   /** Shorter text can occur within another by chance. */
   private static final int DISTINCTIVE_LENGTH = 12;
 
+  private static final String SEPARATOR = "\0";
+
   final Outcome outcome;
   private final Map<String, Rows.Table> before;
   private final Map<String, Rows.Table> after;
@@ -37,6 +39,7 @@ final class Tables {
   private final Map<String, List<List<Value>>> shared = new HashMap<>();
   private final Map<String, Ids> ids = new HashMap<>();
   private final Map<String, Boolean> constants = new HashMap<>();
+  private String sharedText = "";
 
   /** The values of a domain in the shared rows, in the initial rows, and in the final rows. */
   record Ids(Set<Value> shared, Set<Value> before, Set<Value> after) {
@@ -74,11 +77,16 @@ final class Tables {
 
   /** Returns the index of the primary key's column, or -1 unless there is exactly one. */
   static int soleKey(Rows.Table table) {
-    int[] keys =
-        IntStream.range(0, table.columns().size())
-            .filter(column -> table.columns().get(column).key())
-            .toArray();
-    return keys.length == 1 ? keys[0] : -1;
+    int key = -1;
+    for (int column = 0; column < table.columns().size(); column++) {
+      if (table.columns().get(column).key()) {
+        if (key >= 0) {
+          return -1;
+        }
+        key = column;
+      }
+    }
+    return key;
   }
 
   static List<Value> key(Rows.Table table, List<Value> row) {
@@ -154,9 +162,18 @@ final class Tables {
 
   /** Whether an initial row of any table has this ID. */
   boolean hadId(Value id) {
-    return after.values().stream()
-        .filter(table -> soleKey(table) >= 0)
-        .anyMatch(table -> ids(domain(table, soleKey(table))).before().contains(id));
+    return before.values().stream().anyMatch(table -> find(table, id) != null);
+  }
+
+  /** Returns the row with this ID, or null if there is none. */
+  static @Nullable List<Value> find(Rows.Table table, Value id) {
+    int key = soleKey(table);
+    for (int row = 0; key >= 0 && row < table.rows().size(); row++) {
+      if (table.rows().get(row).get(key).equals(id)) {
+        return table.rows().get(row);
+      }
+    }
+    return null;
   }
 
   /** Whether the shared rows contain the text, so that no run has generated it. */
@@ -165,21 +182,26 @@ final class Tables {
   }
 
   private boolean findInSharedRows(String text) {
-    Value number =
-        Shapes.INTEGER.matcher(text).matches() ? new Value.Decimal(new BigDecimal(text)) : null;
-    for (String table : before.keySet()) {
-      for (List<Value> row : shared(table)) {
-        for (Value cell : row) {
-          if (cell.equals(number) || (cell instanceof Value.Text own && has(own.value(), text))) {
-            return true;
+    if (sharedText.isEmpty()) {
+      StringBuilder all = new StringBuilder(SEPARATOR);
+      for (String table : before.keySet()) {
+        for (List<Value> row : shared(table)) {
+          for (Value cell : row) {
+            if (cell instanceof Value.Text own) {
+              all.append(own.value()).append(SEPARATOR);
+            } else if (cell instanceof Value.Decimal own && isLong(own.value())) {
+              all.append(own.value().toPlainString()).append(SEPARATOR);
+            }
           }
         }
       }
+      sharedText = all.toString();
     }
-    return false;
+    return sharedText.contains(
+        text.length() < DISTINCTIVE_LENGTH ? SEPARATOR + text + SEPARATOR : text);
   }
 
-  private static boolean has(String cell, String text) {
-    return text.length() < DISTINCTIVE_LENGTH ? cell.equals(text) : cell.contains(text);
+  private static boolean isLong(BigDecimal number) {
+    return number.precision() - number.scale() >= RandomValues.DISTINCTIVE_LENGTH;
   }
 }

@@ -25,8 +25,9 @@ final class Times {
           "(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
               + "(Z|[+-]\\d\\d(?::?\\d\\d)?)?");
   static final Pattern TIME_OF_DAY =
-      Pattern.compile("(?<![\\d:])\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?");
+      Pattern.compile("(?<![\\d:])\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?(?!\\d)");
 
+  private static final Pattern COMPACT = Pattern.compile("(20\\d\\d)" + "(\\d\\d)".repeat(5));
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
   /** Columns and formats round to the second. */
@@ -80,9 +81,20 @@ final class Times {
     return null;
   }
 
+  /** Reads digits within a text, as in {@code 20300101120000} or a number since 1970. */
+  @Nullable Instant ofDigits(String digits) {
+    if (digits.length() < 10 || digits.length() > 19) {
+      return null;
+    }
+    Matcher compact = COMPACT.matcher(digits);
+    return compact.matches()
+        ? parse(compact.replaceFirst("$1-$2-$3T$4:$5:$6"))
+        : epoch(new BigDecimal(digits));
+  }
+
   /** Reads ISO 8601 or SQL text. A time of day is taken to be on the first day of 1970. */
   static @Nullable Instant parse(String text) {
-    if (text.length() < 8 || !Character.isDigit(text.charAt(0))) {
+    if (text.length() < 5 || !Character.isDigit(text.charAt(0))) {
       return null;
     }
     try {

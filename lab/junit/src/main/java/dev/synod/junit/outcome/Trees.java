@@ -3,6 +3,7 @@ package dev.synod.junit.outcome;
 import dev.synod.junit.outcome.Node.Place;
 import dev.synod.junit.outcome.Node.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,19 +56,29 @@ final class Trees {
       Role role = roles.ofColumn(table, index);
       String path = table.qualifiedName() + "." + column.name();
       boolean version = name.isVersion() && !column.key();
+      boolean numbered = version && isNumbering(table, index, Collections.frequency(olds, null));
       boolean secret = name.isSecret() || isSecretOfTable(table, name);
       boolean random = name.isRandom() || column.generated();
       for (int row = 0; row < rows.size(); row++) {
         List<Value> old = olds.get(row);
         Value value = rows.get(row).get(index);
         Place place = new Place(path, role, secret, random, old == null ? null : old.get(index));
-        // Equal versions of new rows can be a number that was issued twice.
-        boolean counter = version && old != null && !(value instanceof Value.Text);
+        boolean counter = version && !(value instanceof Value.Text) && !(numbered && old == null);
         Site site = new Site(table.name(), column.name(), place);
         cells.get(row).put(column.name(), counter ? Node.ANY : inOrder(value, site));
       }
     }
     return cells.stream().<Node>map(Node.Named::new).toList();
+  }
+
+  /**
+   * Whether the versions of new rows are numbers that can be issued twice, rather than counters for
+   * optimistic locking, which start at zero and also count the updates that change nothing.
+   */
+  private boolean isNumbering(Rows.Table table, int column, int newRows) {
+    Value zero = Value.of(0);
+    return roles.name(table.name()).isHistory()
+        || (newRows > 1 && table.rows().stream().noneMatch(row -> row.get(column).equals(zero)));
   }
 
   private boolean isIncidental(Rows.Table table, Name column) {
@@ -87,7 +98,7 @@ final class Trees {
    */
   Node reply(Reply reply) {
     Map<String, Node> parts = new LinkedHashMap<>();
-    Site site = root(Exclusions.RESPONSE, RETURNED);
+    Site site = root(Exclusions.RESPONSE, RETURNED, false);
     if (reply.succeeded() && !exclusions.coversAll(Exclusions.RESPONSE)) {
       reply
           .headers()
@@ -103,9 +114,15 @@ final class Trees {
 
   Node effect(Effect effect) {
     String path = effect.kind() + " " + VARIABLE.matcher(effect.target()).replaceAll("*");
-    Site site = root(Exclusions.EFFECT, path);
+    // The arguments of a call have no names, but that of the method may announce a secret.
+    boolean secret = effect.kind() == Effect.Kind.CALL && roles.name(effect.target()).isSecret();
+    Site site = root(Exclusions.EFFECT, path, secret);
     Map<String, Node> parts = new LinkedHashMap<>();
-    parts.put(TARGET, node(new Value.Text(effect.target()), child(site, TARGET, Role.PLAIN)));
+    parts.put(
+        TARGET,
+        node(
+            new Value.Text(effect.target()),
+            child(root(Exclusions.EFFECT, path, false), TARGET, Role.PLAIN)));
     if (!exclusions.coversAll(Exclusions.EFFECT)) {
       if (!exclusions.coversField(Exclusions.EFFECT, "key")) {
         parts.put("key", node(Value.of(effect.key()), child(site, "key", Role.POSSIBLE)));
@@ -122,8 +139,8 @@ final class Trees {
     return node(claims, new Site("", "", inner));
   }
 
-  private static Site root(String part, String path) {
-    return new Site(part, "", new Place(path, Role.POSSIBLE, false, false, null));
+  private static Site root(String part, String path, boolean secret) {
+    return new Site(part, "", new Place(path, Role.POSSIBLE, secret, false, null));
   }
 
   private Site child(Site site, String field, Role role) {
@@ -172,7 +189,11 @@ final class Trees {
   }
 
   private static boolean isGenerated(String field) {
-    return Shapes.INTEGER.matcher(field).matches() || Shapes.TYPED.matcher(field).find();
+    return Shapes.INTEGER.matcher(field).matches()
+        || Shapes.TYPED.matcher(field).find()
+        || (field.length() >= 20
+            && field.chars().anyMatch(Character::isDigit)
+            && Shapes.isToken(field));
   }
 
   /** A map whose keys may be renamed is a bag of entries. */

@@ -56,7 +56,7 @@ final class Display {
     }
     return secrets.stream()
         .filter(text::contains)
-        .sorted(Comparator.comparing(String::length).reversed())
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .toList();
   }
 

@@ -178,8 +178,7 @@ final class Facts {
    * a call, but not for {@code entity_id} or the replies of different endpoints.
    */
   boolean hasOneMeaning(String path) {
-    return path.equals(Trees.RETURNED) || path.equals(Trees.RETURNED + ".id")
-        ? distinctResults
-        : path.startsWith(Effect.Kind.CALL + " ");
+    boolean result = path.equals(Trees.RETURNED) || path.equals(Trees.RETURNED + ".id");
+    return result ? distinctResults : path.startsWith(Effect.Kind.CALL + " ");
   }
 }

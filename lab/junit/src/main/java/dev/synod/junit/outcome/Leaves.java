@@ -231,11 +231,11 @@ final class Leaves {
       }
       if (level == CHUNKS) {
         boolean path = left.regionMatches(0, right, 0, 4);
-        return !path
+        boolean base64 =
+            !path
                 && left.length() == right.length()
-                && (Shapes.isBase64(left) || Shapes.isBase64(right))
-            ? rename(left, right)
-            : pieces(left, right, level, offset);
+                && (Shapes.isBase64(left) || Shapes.isBase64(right));
+        return base64 ? rename(left, right) : pieces(left, right, level, offset);
       }
       return typed(left, right) || isRandom(left, right, place);
     }
@@ -261,9 +261,8 @@ final class Leaves {
             facts.observedTrees.claims(x, place), facts.serialTrees.claims(y, place));
       }
       boolean uuids = Shapes.UUID.matcher(left).matches() && Shapes.UUID.matcher(right).matches();
-      return uuids || (left.startsWith("$") && right.startsWith("$"))
-          ? rename(left, right)
-          : left.equals(right);
+      boolean hashes = left.startsWith("$") && right.startsWith("$");
+      return (uuids || hashes) ? rename(left, right) : left.equals(right);
     }
 
     private boolean word(String left, String right, int offset) {

@@ -9,6 +9,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,7 +66,8 @@ final class Times {
   /** An earlier time counts only if no rounding of the run's own time can have produced it. */
   private static boolean isOld(Instant time, Node.Place place, Instant start) {
     return new Value.Time(time).equals(place.old())
-        && time.plus(time.getNano() == 0 ? ROUNDING : Duration.ofMillis(1)).isBefore(start);
+        && time.plus(time.get(ChronoField.NANO_OF_SECOND) == 0 ? ROUNDING : Duration.ofMillis(1))
+            .isBefore(start);
   }
 
   /** Reads seconds, milliseconds, microseconds or nanoseconds since 1970. */

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +69,11 @@ final class Sketch {
 
   /** Adds a response whose JSON is written with single quotes. */
   Sketch json(String request, String body, Object... values) {
-    return replied(
-        request, Reply.of(200, String.format(Locale.ROOT, body, values).replace('\'', '"')));
+    String json = body.replace('\'', '"');
+    for (Object value : values) {
+      json = json.replaceFirst("%s", Matcher.quoteReplacement(value.toString()));
+    }
+    return replied(request, Reply.of(200, json));
   }
 
   Sketch sent(Effect effect) {

@@ -167,7 +167,7 @@ final class SeedSearch {
       requireSame(1, cold, warm);
     }
     oneTimeWrites.requireNone(null);
-    tally.requireSubstance(scope.caveatsOfFailure());
+    tally.requireSubstance(scope.caveatsOfFailure(), serial.checksFailures());
     return tally.report(seeds, searchSystematically(orders, seeds), scope);
   }
 

@@ -79,13 +79,14 @@ final class Tally {
    * Throws if the runs together have tested nothing.
    *
    * @param caveats what did not run or had no switch points, which may be the reason
+   * @param ofFailures whether the test checks what failed requests leave behind
    */
-  void requireSubstance(List<String> caveats) {
+  void requireSubstance(List<String> caveats, boolean ofFailures) {
     String notes =
         PassReport.notes(Map.of(), caveats).stream()
             .map(note -> "\n" + note)
             .collect(Collectors.joining());
-    if (succeeded.isEmpty() && !failures.isEmpty()) {
+    if (succeeded.isEmpty() && !failures.isEmpty() && !ofFailures) {
       Map.Entry<String, Exception> first = failures.entrySet().iterator().next();
       throw new IllegalStateException(
           "no request succeeded in any seed, so the invariant was not tested; "

@@ -152,6 +152,11 @@ public final class SerialCheck {
         .verdict();
   }
 
+  /** Returns whether a run was checked for what a failed request leaves behind. */
+  public boolean checksFailures() {
+    return substance.checksFailures();
+  }
+
   /**
    * Returns what a passing test has covered, and adds a caveat for each omission.
    *

@@ -26,6 +26,7 @@ final class Substance {
   private boolean requested;
   private boolean succeeded;
   private boolean written;
+  private boolean ofFailures;
 
   void leaveOut(Observation run) {
     run.operations().forEach(each -> labels.add(each.label));
@@ -53,7 +54,7 @@ final class Substance {
             || !run.attempts().isEmpty()
             || run.operations().stream().anyMatch(each -> each.overlapped);
     // A test of failures needs neither a second request, nor a success, nor a write.
-    boolean ofFailures =
+    ofFailures |=
         terms.cleanFailures()
             && run.operations().stream().anyMatch(each -> !each.isMessage() && !each.succeeded());
     concurrent |= ofFailures;
@@ -62,6 +63,10 @@ final class Substance {
         ofFailures
             || run.operations().stream().anyMatch(each -> each.isMessage() || each.succeeded());
     written = written || ofFailures || !outcome.effects().isEmpty() || hasChangedRows(outcome);
+  }
+
+  boolean checksFailures() {
+    return ofFailures;
   }
 
   private static boolean hasChangedRows(Outcome outcome) {

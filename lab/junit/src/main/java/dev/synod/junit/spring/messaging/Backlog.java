@@ -62,6 +62,11 @@ final class Backlog {
     return entries.contains(entry);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Two messages may have equal contents.
+  boolean holds(Envelope envelope) {
+    return entries.stream().anyMatch(entry -> entry.envelope == envelope);
+  }
+
   void moveToEnd(Entry entry) {
     entries.remove(entry);
     entries.add(entry);

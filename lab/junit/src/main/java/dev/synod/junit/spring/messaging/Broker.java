@@ -8,6 +8,7 @@ import dev.synod.junit.outcome.Effects;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.spring.remote.RemoteCall;
 import dev.synod.junit.spring.remote.StandIn;
 import dev.synod.junit.trace.Event;
@@ -161,12 +162,29 @@ final class Broker {
         }
         if (!reached.contains(backlog)) {
           reached.add(backlog);
-          backlog.add(envelope);
         }
       }
     }
-    dispatch();
+    reached.forEach(backlog -> offer(backlog, envelope));
     return !reached.isEmpty();
+  }
+
+  /**
+   * Each group takes its own turn in a serial order. That order runs on the first instance, so a
+   * group that exists only in another one takes no part in it.
+   */
+  private void offer(Backlog backlog, Envelope envelope) {
+    Runnable add =
+        () -> {
+          backlog.add(envelope);
+          dispatch();
+        };
+    if (members(backlog).getFirst().node.equals(consumers.getFirst().node)) {
+      Operations.of(threads)
+          .message(shownName(envelope.source()), add, () -> !backlog.holds(envelope));
+    } else {
+      add.run();
+    }
   }
 
   /** Runs an action of the broker after a delay. {@code run.join} waits for it. */
@@ -210,10 +228,14 @@ final class Broker {
   private void start(Consumer consumer, String source) {
     consumer.threads++;
     consumer.fetching++;
-    // The names of anonymous queues differ between runs of a test.
-    String topic = source.startsWith("spring.gen-") ? "queue" : source;
+    String topic = shownName(source);
     String name = topic + "-" + threadCounts.merge(topic, 1, Integer::sum);
     threads.start(name, Runner.Role.JOINED, consumer.node, () -> consume(consumer, topic));
+  }
+
+  /** The names of anonymous queues differ between runs of a test. */
+  private static String shownName(String source) {
+    return source.startsWith("spring.gen-") ? "queue" : source;
   }
 
   private boolean consume(Consumer consumer, String source) {

@@ -116,9 +116,13 @@ record Ledger(SimulatedRun run, DataSource database) {
   }
 
   void send(Effect.Kind kind) {
+    send(kind, "customer");
+  }
+
+  void send(Effect.Kind kind, String target) {
     RunThreads threads = RunThreads.current();
     threads.step("sends");
-    Effects.of(threads).add(() -> new Effect(kind, "customer", null, false, Value.of("done")));
+    Effects.of(threads).add(() -> new Effect(kind, target, null, false, Value.of("done")));
   }
 
   private static void add(Connection connection, int id, int amount) throws SQLException {

@@ -311,6 +311,32 @@ class SerializableTest {
   }
 
   @Test
+  void aFaultThatIsSwallowedIsAQuestion() {
+    Work silent = it -> done(() -> catchThrowable(() -> it.add(1, 5)));
+
+    assertThat(doubts(FAULTY, alone(WITH_FAULTS, silent))).containsExactly(Symptom.NO_EFFECT);
+  }
+
+  @Test
+  void aMessageThatIsDeadLetteredAfterAFaultIsAQuestion() {
+    Body body =
+        (run, ledger) -> {
+          RunThreads threads = RunThreads.current();
+          Action listener =
+              () -> {
+                if (catchThrowable(() -> ledger.transfer(1, 2)) != null) {
+                  ledger.send(Effect.Kind.MESSAGE, "transfers.DLT");
+                }
+              };
+          Operations.of(threads)
+              .message("transfers", () -> run.start("listener", listener), () -> false);
+          run.assertSerializable(WITH_FAULTS);
+        };
+
+    assertThat(doubts(FAULTY, body)).containsExactly(Symptom.DEAD_LETTER);
+  }
+
+  @Test
   void shrinkingRemovesAFaultThatPlaysNoPartInARace() {
     Work deposit = it -> done(() -> it.deposit(10));
 
@@ -347,10 +373,16 @@ class SerializableTest {
           throw new IllegalStateException("no such recipient");
         };
     Comparison clean = STANDARD.failuresLeaveNothing();
-    Work refuse = it -> done(() -> it.close("PAID"));
+    Work refuse = it -> done(it::total, () -> Integer.parseInt("ten"));
+    Work record =
+        it -> {
+          it.add(2, 1);
+          return it.reject();
+        };
 
     assertThat(symptom(CALM, alone(clean, debit))).isEqualTo(Symptom.UNCLEAN_FAILURE);
-    assertThat(doubts(CALM, race(clean, refuse, refuse))).containsExactly(Symptom.BOTH_SUCCEED);
+    assertThat(passes(CALM, alone(clean, refuse)).compared().omissions()).isEmpty();
+    assertThat(doubts(CALM, alone(clean, record))).containsExactly(Symptom.UNCLEAN_REJECTION);
   }
 
   @Test

@@ -3,12 +3,14 @@ package dev.synod.junit.spring.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.junit.Comparison;
 import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
 import java.time.Duration;
@@ -209,6 +211,42 @@ class KafkaMessagesTest {
   void aCrashLosesOnlyAMessageThatWasAcknowledgedEarly() {
     assertThat(receiptAfterCrash("early")).contains("acknowledges", "crashes");
     assertThat(receiptAfterCrash("late")).isEqualTo("passed");
+  }
+
+  @Test
+  void aMessageTakesEffectExactlyOnceAfterAFault() {
+    assertThat(comparedAfterFaults("early")).contains(Symptom.MESSAGE.summary(), "crashes");
+    assertThat(comparedAfterFaults("late")).isEqualTo("passed");
+  }
+
+  private String comparedAfterFaults(String when) {
+    return SHOP.failure(
+        Simulation.seeds(3).withFaults(Fault.CRASH, Fault.DUPLICATE_DELIVERY),
+        run -> {
+          messages.send("payments", when);
+          run.assertSerializable(Comparison.standard().includingFaults());
+        });
+  }
+
+  @Test
+  void aRequestTakesItsTurnBeforeBetweenOrAfterTheGroupsThatGetAMessage() {
+    Set<String> seen = new TreeSet<>();
+    SHOP.simulate(
+        Simulation.seeds(10).withFaults(),
+        run -> {
+          RECEIVED.clear();
+          messages.send("news", "sale");
+          Request<String> reader =
+              run.request(
+                  "reader",
+                  () -> {
+                    kafka.send("audit", "read").join();
+                    return String.join(" ", new TreeSet<>(RECEIVED));
+                  });
+          run.assertSerializable();
+          seen.add(reader.result());
+        });
+    assertThat(seen).containsExactly("", "mail", "mail search", "search");
   }
 
   private String receiptAfterCrash(String when) {

@@ -22,6 +22,13 @@ class OwnPortTest {
   }
 
   @Test
+  void clientsAreComparedWithTheirSerialOrders() {
+    assertThat(Launch.failure(PortCases.class, "buysSerializably"))
+        .hasMessageContainingAll("no serial order", "only in this run", "check-then-act");
+    Launch.passes(PortCases.class, "addsSerializably");
+  }
+
+  @Test
   @WithAgent
   void theServerReusesItsThreads() {
     assertThat(Launch.failure(PortCases.class, "leaksAUser"))

@@ -2,6 +2,7 @@ package dev.synod.junit.spring.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.junit.Comparison;
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.fault.Fault;
@@ -78,6 +79,22 @@ class PortCases {
     run.request("bob", () -> post("/buy/bob"));
     run.join();
     assertThat(rest.getForObject(store + "/sales", Integer.class)).isLessThan(2);
+  }
+
+  @Test
+  @Simulated(seeds = 3, faultLimit = 0)
+  void buysSerializably(SimulatedRun run) throws Exception {
+    run.request("ann", () -> post("/buy/ann"));
+    run.request("bob", () -> post("/buy/bob"));
+    run.assertSerializable();
+  }
+
+  @Test
+  @Simulated(seeds = 5, faultLimit = 1)
+  void addsSerializably(SimulatedRun run) throws Exception {
+    run.request("ann", () -> post("/add/ann"));
+    run.request("bob", () -> post("/add/bob"));
+    run.assertSerializable(Comparison.standard().includingFaults());
   }
 
   @Test

@@ -1,10 +1,12 @@
 package dev.synod.cli.review;
 
+import static dev.synod.cli.findings.FindingJson.locate;
+import static dev.synod.cli.findings.FindingJson.putUnlessEmpty;
+
 import dev.synod.cli.terminal.Json;
 import dev.synod.engines.failure.Impact;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Downtime;
-import dev.synod.engines.store.Location;
 import dev.synod.engines.store.Loss;
 import dev.synod.review.findings.Finding;
 import dev.synod.review.findings.Report;
@@ -89,19 +91,5 @@ final class ReportJson {
   private static void evidence(Finding.Evidence evidence, ObjectNode node) {
     putUnlessEmpty(node, "text", evidence.text());
     putUnlessEmpty(node, "source", evidence.source());
-  }
-
-  private static void locate(Location location, ObjectNode node) {
-    putUnlessEmpty(node, "file", location.file());
-    if (location.line() > 0) {
-      node.put("line", location.line());
-    }
-    putUnlessEmpty(node, "address", location.address());
-  }
-
-  private static void putUnlessEmpty(ObjectNode node, String key, String value) {
-    if (!value.isEmpty()) {
-      node.put(key, value);
-    }
   }
 }

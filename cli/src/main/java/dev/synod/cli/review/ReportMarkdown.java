@@ -1,7 +1,9 @@
 package dev.synod.cli.review;
 
+import static dev.synod.cli.findings.Comment.item;
+
+import dev.synod.cli.findings.Comment;
 import dev.synod.deployment.text.Escape;
-import dev.synod.design.architecture.Formatting;
 import dev.synod.engines.store.DataStore;
 import dev.synod.review.findings.Finding;
 import dev.synod.review.findings.Finding.Level;
@@ -9,26 +11,18 @@ import dev.synod.review.findings.Groups;
 import dev.synod.review.findings.Report;
 import dev.synod.review.findings.Wording;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes a review as a comment for a pull request, with the most urgent part first. */
 final class ReportMarkdown {
 
-  /** GitHub rejects a comment of more than 65,536 characters. */
-  private static final int MOST_CHARACTERS = 60_000;
-
   /** Keeps one large group from displacing everything else. */
   private static final int MOST_MEMBERS = 100;
-
-  private final StringBuilder text = new StringBuilder();
-  private int omitted;
 
   private ReportMarkdown() {}
 
   static String of(Report report) {
-    ReportMarkdown page = new ReportMarkdown();
-    page.text.append("## Synod review\n\n").append(report.summary()).append('\n');
+    Comment page = new Comment("Synod review", report.summary());
     for (Level level : Level.values()) {
       page.section(
           level.heading(), Groups.ofFindings(report.open(level)), ReportMarkdown::findings);
@@ -46,31 +40,7 @@ final class ReportMarkdown {
     page.section(
         "Accepted", report.accepted(), each -> item(each.id(), String.valueOf(each.acceptance())));
     page.section("Notes", report.notes(), note -> "- " + Escape.markdown(note) + "\n");
-    if (page.omitted > 0) {
-      page.text
-          .append("\nThis comment is too short for ")
-          .append(Formatting.count(page.omitted, "more item"))
-          .append(". The other formats are complete.\n");
-    }
-    return page.text.toString();
-  }
-
-  private <T> void section(String heading, List<T> items, Function<T, String> writer) {
-    if (!items.isEmpty() && omitted == 0) {
-      text.append("\n### ").append(heading).append("\n\n");
-    }
-    for (T item : items) {
-      String written = omitted == 0 ? writer.apply(item) : "";
-      if (omitted > 0 || text.length() + written.length() > MOST_CHARACTERS) {
-        omitted++;
-      } else {
-        text.append(written);
-      }
-    }
-  }
-
-  private static String item(String name, String text) {
-    return "- " + Escape.code(name) + ": " + Escape.markdown(text) + "\n";
+    return page.text();
   }
 
   private static String members(List<String> all) {

@@ -11,7 +11,6 @@ import dev.synod.review.findings.Report;
 import dev.synod.review.findings.Wording;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Prints a review for the terminal. Sources are numbered, and listed once at the end. */
 final class ReportText {
@@ -37,17 +36,18 @@ final class ReportText {
       terminal.line("");
     }
     for (Level level : Level.values()) {
-      section(level.heading(), Groups.ofFindings(report.open(level)), this::printFindings);
+      terminal.section(level.heading(), Groups.ofFindings(report.open(level)), this::printFindings);
     }
-    section(
+    terminal.section(
         "Accepted",
         report.accepted(),
         each -> terminal.paragraph("  ", each.id() + ": " + each.acceptance()));
-    section(
+    terminal.section(
         "Skipped",
         report.skipped(),
         each -> terminal.paragraph("  - ", each.location() + ": " + each.reason()));
-    section("Sources", sources, source -> terminal.line(" " + citation(source) + " " + source));
+    terminal.section(
+        "Sources", sources, source -> terminal.line(" " + citation(source) + " " + source));
     report.notes().forEach(note -> terminal.paragraph("", note));
     terminal.headline(report.summary());
   }
@@ -123,13 +123,5 @@ final class ReportText {
       sources.add(source);
     }
     return " [" + (sources.indexOf(source) + 1) + "]";
-  }
-
-  private <T> void section(String heading, List<T> items, Consumer<T> printer) {
-    if (!items.isEmpty()) {
-      terminal.heading(heading);
-      items.forEach(printer);
-      terminal.line("");
-    }
   }
 }

@@ -1,7 +1,7 @@
 package dev.synod.cli.review;
 
 import dev.synod.cli.database.DatabaseList;
-import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.findings.FindingOptions;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,13 +24,6 @@ final class ReviewOptions {
 
   static final List<String> NO_REQUIREMENTS =
       List.of("No requirements were given, so risks do not count as violations.");
-
-  private enum Format {
-    TEXT,
-    JSON,
-    SARIF,
-    MARKDOWN
-  }
 
   @Parameters(
       paramLabel = "PATH",
@@ -45,20 +39,7 @@ final class ReviewOptions {
       description = "Requirements to check (default: requirements.yaml in the directory, if any).")
   private @Nullable Path requirementsFile;
 
-  @Option(
-      names = "--settings",
-      paramLabel = "FILE",
-      description = "Accepted findings and other settings (default: synod-review.yaml, if any).")
-  private @Nullable Path settingsFile;
-
-  @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      description = "text (default), json, sarif or markdown.")
-  private Format format = Format.TEXT;
-
-  @Option(names = "--json", description = "Same as --format json.")
-  private boolean json;
+  @Mixin private FindingOptions findings = new FindingOptions();
 
   @Option(
       names = "--fail-on-risk",
@@ -70,13 +51,11 @@ final class ReviewOptions {
   }
 
   void requireOneFormat() {
-    if (json && format != Format.TEXT && format != Format.JSON) {
-      throw new BadInputException("--json cannot be combined with another --format");
-    }
+    findings.requireOneFormat();
   }
 
   void print(Terminal terminal, Report report) {
-    switch (json ? Format.JSON : format) {
+    switch (findings.format()) {
       case TEXT -> new ReportText(terminal).print(report);
       case JSON -> terminal.line(Json.text(ReportJson.of(report)));
       case SARIF -> terminal.line(Json.text(ReportSarif.of(report)));
@@ -85,8 +64,7 @@ final class ReviewOptions {
   }
 
   Settings settings() throws DocumentException {
-    Optional<Path> file = Optional.ofNullable(settingsFile).or(() -> inputs().settings());
-    return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
+    return findings.settings(() -> inputs().settings());
   }
 
   @Nullable Requirements requirements() throws DocumentException {

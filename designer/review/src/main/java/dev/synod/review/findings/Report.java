@@ -9,7 +9,6 @@ import dev.synod.engines.failure.Objective;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
 import dev.synod.review.findings.Finding.Level;
-import dev.synod.review.findings.Settings.Acceptance;
 import dev.synod.review.source.Inventory;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -100,25 +99,13 @@ public record Report(
   private Report ranked(Settings settings, LocalDate today) {
     List<Finding> findings = new ArrayList<>(this.findings);
     findings.sort(Comparator.comparing(Finding::level));
-    List<String> notes = new ArrayList<>(this.notes);
-    for (Acceptance acceptance : settings.accepted()) {
-      Settings.Glob id = acceptance.finding();
-      if (today.isAfter(acceptance.until())) {
-        notes.add(
-            id.location()
-                + ": the acceptance of "
-                + id.text()
-                + " expired on "
-                + acceptance.until()
-                + ".");
-      } else if (findings.stream().noneMatch(finding -> id.matches(finding.id()))) {
-        notes.add(id.location() + ": no finding has the ID " + id.text() + ".");
-      } else {
-        findings.replaceAll(
-            finding -> id.matches(finding.id()) ? finding.accepted(acceptance.reason()) : finding);
-      }
-    }
-    return new Report(stores, checks, findings, skipped, notes);
+    Acceptances accepted =
+        Acceptances.ofReview(settings, findings.stream().map(Finding::id).toList(), today);
+    findings.replaceAll(finding -> {
+      String reason = accepted.reasons().get(finding.id());
+      return reason == null ? finding : finding.accepted(reason);
+    });
+    return new Report(stores, checks, findings, skipped, notes).withNotes(accepted.notes());
   }
 
   public Report withNotes(List<String> more) {

@@ -1,0 +1,53 @@
+package dev.synod.cli.findings;
+
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.design.document.DocumentException;
+import dev.synod.review.findings.Settings;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The output format and the accepted findings. */
+public final class FindingOptions {
+
+  /** An output format. */
+  public enum Format {
+    TEXT,
+    JSON,
+    SARIF,
+    MARKDOWN
+  }
+
+  @Option(
+      names = "--settings",
+      paramLabel = "FILE",
+      description = "Accepted findings and other settings (default: synod-review.yaml, if any).")
+  private @Nullable Path settingsFile;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "text (default), json, sarif or markdown.")
+  private Format format = Format.TEXT;
+
+  @Option(names = "--json", description = "Same as --format json.")
+  private boolean json;
+
+  public void requireOneFormat() {
+    if (json && format != Format.TEXT && format != Format.JSON) {
+      throw new BadInputException("--json cannot be combined with another --format");
+    }
+  }
+
+  public Format format() {
+    return json ? Format.JSON : format;
+  }
+
+  /** Reads the file that the option names, or else the one that the command finds. */
+  public Settings settings(Supplier<Optional<Path>> found) throws DocumentException {
+    Optional<Path> file = Optional.ofNullable(settingsFile).or(found);
+    return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
+  }
+}

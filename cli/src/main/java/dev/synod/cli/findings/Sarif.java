@@ -1,0 +1,147 @@
+package dev.synod.cli.findings;
+
+import dev.synod.cli.terminal.Json;
+import dev.synod.cli.terminal.Version;
+import dev.synod.engines.store.Location;
+import dev.synod.review.findings.Wording;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes findings in SARIF 2.1.0, which code scanning services show in a pull request.
+ *
+ * @param files the directory to which the files of the locations are relative
+ * @param root the directory to which the URIs are relative
+ */
+public record Sarif(String tool, Path files, Path root) {
+
+  /** How serious a result or a notification is. */
+  public enum Level {
+    ERROR,
+    WARNING,
+    NOTE
+  }
+
+  /** GitHub requires all three texts, and expects them not to depend on the checked files. */
+  public record Rule(String id, String title, String description, String help) {}
+
+  /**
+   * A finding.
+   *
+   * @param acceptance the team's reason for accepting it; null if it is open
+   */
+  public record Result(
+      String id,
+      String rule,
+      Level level,
+      String text,
+      Location location,
+      @Nullable String acceptance) {}
+
+  /** A message about the run itself. */
+  public record Notification(Level level, String text, @Nullable Location location) {}
+
+  /** Returns a log with one run. */
+  public ObjectNode log(
+      List<Rule> rules, List<Result> results, List<Notification> notifications, boolean completed) {
+    ObjectNode log =
+        Json.object()
+            .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
+            .put("version", "2.1.0");
+    ObjectNode run = log.putArray("runs").addObject();
+    run.putObject("tool")
+        .putObject("driver")
+        .put("name", tool)
+        .put("version", Version.TEXT)
+        .set("rules", Json.array(rules, Sarif::rule));
+    run.putArray("invocations")
+        .addObject()
+        .put("executionSuccessful", completed)
+        .set("toolExecutionNotifications", Json.array(notifications, this::notification));
+    run.set("results", Json.array(results, this::result));
+    return log;
+  }
+
+  private static void rule(Rule rule, ObjectNode node) {
+    node.put("id", rule.id());
+    node.putObject("shortDescription").put("text", rule.title());
+    node.putObject("fullDescription").put("text", rule.description());
+    node.putObject("help").put("text", rule.help());
+  }
+
+  private void notification(Notification notification, ObjectNode node) {
+    message(node.put("level", Wording.key(notification.level())), notification.text());
+    if (notification.location() != null) {
+      locate(notification.location(), node);
+    }
+  }
+
+  private void result(Result result, ObjectNode node) {
+    node.put("ruleId", result.rule()).put("level", Wording.key(result.level()));
+    message(node, result.text());
+    locate(result.location(), node);
+    // GitHub reads only the second key. A hash of the line would merge findings that share one.
+    node.putObject("partialFingerprints")
+        .put("synodFinding/v1", result.id())
+        .put(
+            "primaryLocationLineHash",
+            UUID.nameUUIDFromBytes(result.id().getBytes(StandardCharsets.UTF_8)).toString());
+    if (result.acceptance() != null) {
+      node.putArray("suppressions")
+          .addObject()
+          .put("kind", "external")
+          .put("status", "accepted")
+          .put("justification", result.acceptance());
+    }
+  }
+
+  /** In a SARIF message, brackets start a link and braces a placeholder. */
+  private static void message(ObjectNode node, String text) {
+    node.putObject("message")
+        .put(
+            "text",
+            text.replace("[", "\\[").replace("]", "\\]").replace("{", "{{").replace("}", "}}"));
+  }
+
+  /** GitHub needs a file for every result, and rejects a URI with another scheme than its own. */
+  private String uri(Location at) {
+    if (at.file().isEmpty()) {
+      return URLEncoder.encode(at.address(), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+    URI uri = resolved(root).relativize(resolved(files.resolve(at.file())));
+    // In a relative reference, the text before a colon would be read as a scheme.
+    return uri.isAbsolute() ? uri.toASCIIString() : uri.toASCIIString().replace(":", "%3A");
+  }
+
+  /** GitHub cannot show a result in a symbolic link. */
+  private static URI resolved(Path path) {
+    try {
+      return path.toRealPath().toUri();
+    } catch (IOException missing) {
+      // A fix can name a file that has yet to be created.
+      return path.toUri();
+    }
+  }
+
+  private void locate(Location at, ObjectNode node) {
+    ObjectNode location = node.putArray("locations").addObject();
+    ObjectNode physical = location.putObject("physicalLocation");
+    physical.putObject("artifactLocation").put("uri", uri(at));
+    int line = Math.max(1, at.line());
+    physical.putObject("region").put("startLine", line).put("startColumn", 1).put("endLine", line);
+    if (!at.address().isEmpty()) {
+      location
+          .putArray("logicalLocations")
+          .addObject()
+          .put("fullyQualifiedName", at.address())
+          .put("kind", "resource");
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.synod.review.findings;
+
+import dev.synod.review.findings.Settings.Acceptance;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The findings of one command that the settings accept. Reviews and hunts share the file.
+ *
+ * @param reasons by the ID of the finding
+ * @param notes sentences about the command's acceptances that have expired or match nothing
+ */
+public record Acceptances(Map<String, String> reasons, List<String> notes) {
+
+  /** The IDs of a hunt's findings begin with this text. */
+  public static final String HUNT = "hunt:";
+
+  /** A data store may be named "hunt", so a review tries all acceptances. */
+  static Acceptances ofReview(Settings settings, List<String> ids, LocalDate today) {
+    return of(settings.accepted(), each -> !isOfHunt(each), ids, today);
+  }
+
+  /** A pattern such as {@code *} that was written for a review accepts no race. */
+  public static Acceptances ofHunt(Settings settings, List<String> ids, LocalDate today) {
+    List<Acceptance> own = settings.accepted().stream().filter(Acceptances::isOfHunt).toList();
+    return of(own, each -> true, ids, today);
+  }
+
+  private static boolean isOfHunt(Acceptance acceptance) {
+    return acceptance.finding().text().startsWith(HUNT);
+  }
+
+  private static Acceptances of(
+      List<Acceptance> accepted, Predicate<Acceptance> own, List<String> ids, LocalDate today) {
+    Map<String, String> reasons = new HashMap<>();
+    List<String> notes = new ArrayList<>();
+    for (Acceptance acceptance : accepted) {
+      Settings.Glob glob = acceptance.finding();
+      List<String> matching = ids.stream().filter(glob::matches).toList();
+      if (matching.isEmpty() && !own.test(acceptance)) {
+        continue;
+      }
+      if (today.isAfter(acceptance.until())) {
+        notes.add(
+            "%s: the acceptance of %s expired on %s."
+                .formatted(glob.location(), glob.text(), acceptance.until()));
+      } else if (matching.isEmpty()) {
+        notes.add(glob.location() + ": no finding has the ID " + glob.text() + ".");
+      } else {
+        matching.forEach(id -> reasons.put(id, acceptance.reason()));
+      }
+    }
+    return new Acceptances(reasons, notes);
+  }
+}

@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit status: 0 no finding, 1 a finding, 2 invalid input or a project that cannot be run,",
-      "3 the tests reach no operation that writes.",
+      "3 the tests reach no write endpoint or other operation, or the build ended abnormally.",
     })
 public final class HuntCommand implements Callable<Integer>, Completable {
 
@@ -82,9 +82,11 @@ public final class HuntCommand implements Callable<Integer>, Completable {
         TestRun run = options.run(target.arguments(), results, budget.lastTrial());
         Build build = Build.of(target.project(), run, environment, scratch);
         report.prepare(build.project());
-        Watch watch = new Watch(new EntryReader(results), budget, terminal, interrupt);
+        EntryReader reader = new EntryReader(results);
+        Watch watch = new Watch(reader, budget, terminal, interrupt);
         BuildResult built = build.run(watch);
-        return report.print(terminal, resultOf(build, built, watch.end(), budget));
+        List<Entry> entries = watch.end();
+        return report.print(terminal, resultOf(build, built, entries, reader.unfinished(), budget));
       } finally {
         delete(scratch);
       }
@@ -94,7 +96,8 @@ public final class HuntCommand implements Callable<Integer>, Completable {
     }
   }
 
-  private HuntResult resultOf(Build build, BuildResult built, List<Entry> entries, Budget budget) {
+  private HuntResult resultOf(
+      Build build, BuildResult built, List<Entry> entries, int unfinished, Budget budget) {
     Path log = shown(build.log());
     List<String> notes = new ArrayList<>(sideEffects(built));
     boolean sawDatabase =
@@ -114,7 +117,8 @@ public final class HuntCommand implements Callable<Integer>, Completable {
       notes.add("Not all tests have run, because " + built.failure().get().message());
     }
     built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
-    return new HuntResult(build.project(), entries, end, budget.total(), notes, log);
+    return new HuntResult(
+        build.project(), build.root(), entries, unfinished, end, budget.total(), notes, log);
   }
 
   private static List<String> sideEffects(BuildResult built) {

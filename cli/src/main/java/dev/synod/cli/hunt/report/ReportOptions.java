@@ -1,35 +1,132 @@
 package dev.synod.cli.hunt.report;
 
-import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.findings.FindingOptions;
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.ErrorMessage;
+import dev.synod.cli.terminal.Json;
+import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
 import dev.synod.junit.hunt.result.Alarm;
-import dev.synod.junit.hunt.result.Entry;
+import dev.synod.review.findings.Acceptances;
+import dev.synod.review.findings.Settings;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The options of the report, and its entry point. */
-@picocli.CommandLine.Command
 public final class ReportOptions {
 
+  @Mixin private FindingOptions findings = new FindingOptions();
+
+  @Option(names = "--details", description = "Show all traces, trials and skipped work.")
+  private boolean details;
+
+  @Option(
+      names = "--strict",
+      description = "Also exit with status 3 if a question is open, or anything was left out.")
+  private boolean strict;
+
+  @Option(
+      names = "--write-test",
+      paramLabel = "ID",
+      description =
+          "Write a finding as a @Simulated test. Use all for every open finding, and skeleton for"
+              + " the skeleton of a sequential test. May be repeated.")
+  private List<String> wanted = new ArrayList<>();
+
+  @Option(
+      names = "-o",
+      paramLabel = "DIR",
+      description =
+          "Output directory for --write-test, such as src/test/java (default: synod/tests in the"
+              + " build directory).")
+  private @Nullable Path directory;
+
+  private Settings settings = Settings.NONE;
+
   /** Checks the options and reads their files, so that a mistake is reported before the build. */
-  public void prepare(Path project) throws DocumentException {}
+  public void prepare(Path project) throws DocumentException {
+    findings.requireOneFormat();
+    for (String id : wanted) {
+      if (!id.startsWith(Acceptances.HUNT)
+          && !List.of(TestFiles.ALL, TestFiles.SKELETON).contains(id)) {
+        throw new BadInputException(
+            "--write-test: found \"%s\", expected all, skeleton or an ID such as hunt:Shop.buy:race"
+                .formatted(id));
+      }
+    }
+    if (directory != null && wanted.isEmpty()) {
+      throw new BadInputException("-o needs --write-test. The report goes to standard output.");
+    }
+    settings =
+        findings.settings(() ->
+            Stream.of(project.resolve(Settings.FILE), Path.of(Settings.FILE))
+                .filter(Files::exists)
+                .findFirst());
+    if (directory != null) {
+      OutputFiles.prepare(directory);
+    }
+  }
 
   /** Prints the report, and returns the exit status. */
-  public int print(Terminal terminal, HuntResult result) {
-    result.entries().forEach(entry -> terminal.line(entry.toString()));
-    result.notes().forEach(terminal::line);
-    terminal.line(result.end() + "; the build's output is in " + result.log());
-    List<Entry.Tried> tried =
-        result.entries().stream()
-            .filter(Entry.Tried.class::isInstance)
-            .map(Entry.Tried.class::cast)
-            .toList();
-    if (tried.stream()
-        .flatMap(each -> each.alarms().stream())
-        .anyMatch(alarm -> alarm.certainty() == Alarm.Certainty.FINDING)) {
-      return ExitStatus.VIOLATED;
+  public int print(Terminal terminal, HuntResult result) throws IOException {
+    Sources sources = Sources.of(result.project(), result.root());
+    Report found = Report.of(result, sources, settings, LocalDate.now(ZoneOffset.UTC));
+    Report report = TestFiles.write(found, wanted, directory);
+    int status = report.status(strict);
+    String saved = save(report);
+    switch (findings.format()) {
+      case TEXT ->
+          new ReportText(terminal, report.with(List.of(), hints(report, saved)), details).print();
+      case JSON -> terminal.line(Json.text(ReportJson.of(report, status)));
+      case SARIF -> terminal.line(Json.text(ReportSarif.of(report, Path.of("").toRealPath())));
+      case MARKDOWN -> ReportMarkdown.of(report).lines().forEach(terminal::line);
     }
-    return tried.isEmpty() ? ExitStatus.UNKNOWN : ExitStatus.DONE;
+    return status;
+  }
+
+  private List<String> hints(Report report, String saved) {
+    List<String> hints = new ArrayList<>();
+    if (!report.open(Alarm.Certainty.FINDING).isEmpty() && wanted.isEmpty()) {
+      hints.add(
+          "To keep a finding as a test, add --write-test with its ID. To accept it, list it in %s."
+              .formatted(Settings.FILE));
+    }
+    if (!details) {
+      hints.add(saved);
+    }
+    return hints;
+  }
+
+  /** A hunt takes too long to be repeated for its details. Returns a sentence about the file. */
+  private static String save(Report report) {
+    Path file = report.result().log().resolveSibling("hunt.txt");
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(text);
+    Terminal page = new Terminal(stream, stream, Map.of(), false);
+    new ReportText(page, report, true).print();
+    page.flush();
+    try {
+      Files.write(file, text.toByteArray());
+      return "All traces and details are in " + file + ".";
+    } catch (IOException broken) {
+      return "The details could not be written to "
+          + file
+          + ": "
+          + ErrorMessage.reason(broken)
+          + ".";
+    }
   }
 }

@@ -65,6 +65,11 @@ public final class Build {
     return tool.project();
   }
 
+  /** The top of the build, of which the project may be a module. */
+  public Path root() {
+    return tool.root();
+  }
+
   /** The file with the output of the build. */
   public Path log() {
     return log;

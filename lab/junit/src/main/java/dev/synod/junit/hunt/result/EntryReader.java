@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the entries of all JVMs of a hunt while they are being written. */
@@ -24,6 +26,7 @@ public final class EntryReader {
 
   private final Path directory;
   private final Map<Path, Long> positions = new HashMap<>();
+  private final Set<Path> finished = new HashSet<>();
 
   /** Creates a reader of the directory of a hunt. */
   public EntryReader(Path directory) {
@@ -43,6 +46,11 @@ public final class EntryReader {
     return entries;
   }
 
+  /** Returns the number of JVMs of which entries have been read, but no {@link Entry.Finished}. */
+  public int unfinished() {
+    return positions.size() - finished.size();
+  }
+
   private void read(Path file, List<Entry> entries) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
       in.seek(positions.getOrDefault(file, 0L));
@@ -55,6 +63,9 @@ public final class EntryReader {
         in.readFully(bytes);
         entries.add(decode(bytes));
         positions.put(file, in.getFilePointer());
+        if (entries.getLast() instanceof Entry.Finished) {
+          finished.add(file);
+        }
       }
     }
   }

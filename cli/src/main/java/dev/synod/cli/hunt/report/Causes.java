@@ -1,0 +1,137 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.junit.hunt.result.Alarm.Certainty;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.review.findings.Acceptances;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Groups alarms by their cause, names the groups, and ranks them.
+ *
+ * <p>Operations that fail on their own come first, because they leave no doubt about which code is
+ * at fault. Pairs, questions and notes then join them if they can. In doubt, two causes stay apart,
+ * because the acceptance of one would hide the other.
+ *
+ * <p>An ID names the operations of a trial, which depend neither on seeds nor on line numbers. A
+ * group has the IDs of all trials that could have founded it, so an acceptance remains valid when a
+ * new test reaches the same fault in another way.
+ */
+final class Causes {
+
+  /** The order does not depend on that of the tests. */
+  private static final Comparator<Sighting> CLEAREST_FIRST =
+      Comparator.comparing((Sighting each) -> each.alarm().certainty())
+          .thenComparing(Sighting::isPair)
+          .thenComparing(each -> each.method().isEmpty())
+          .thenComparing(each -> String.join("+", each.operations()))
+          .thenComparing(Sighting::method)
+          .thenComparing(each -> each.trial().instances())
+          .thenComparing(each -> each.trial().title());
+
+  private static final Comparator<Finding> MOST_SERIOUS_FIRST =
+      Comparator.comparing(Finding::certainty)
+          .thenComparing(Finding::symptom)
+          .thenComparing(Finding::rule)
+          .thenComparing(each -> -each.trials().size())
+          .thenComparing(Finding::id);
+
+  private Causes() {}
+
+  static List<Finding> of(List<Entry.Tried> tried) {
+    List<List<Sighting>> groups = new ArrayList<>();
+    tried.stream()
+        .flatMap(each -> each.alarms().stream().map(alarm -> new Sighting(each.trial(), alarm)))
+        .sorted(CLEAREST_FIRST)
+        .forEach(sighting -> add(sighting, groups));
+    Set<String> taken = new HashSet<>();
+    List<Finding> findings = new ArrayList<>();
+    for (List<Sighting> group : groups) {
+      findings.add(new Finding(claim(subjects(group), group.getFirst(), taken), group, null));
+    }
+    findings.sort(MOST_SERIOUS_FIRST);
+    return findings;
+  }
+
+  private static void add(Sighting sighting, List<List<Sighting>> groups) {
+    for (List<Sighting> group : groups) {
+      Certainty certainty = group.getFirst().alarm().certainty();
+      if ((certainty == Certainty.FINDING || certainty == sighting.alarm().certainty())
+          && Finding.leading(group).stream().anyMatch(known -> explains(known, sighting))) {
+        group.add(sighting);
+        return;
+      }
+    }
+    groups.add(new ArrayList<>(List.of(sighting)));
+  }
+
+  private static boolean explains(Sighting known, Sighting next) {
+    if (known.rule() != next.rule()) {
+      return false;
+    }
+    boolean unplaced = known.method().isEmpty() || next.method().isEmpty();
+    boolean sameMethod = !unplaced && known.method().equals(next.method());
+    if (known.operations().equals(next.operations())) {
+      return unplaced || sameMethod;
+    }
+    if (known.hasData() && next.hasData() && !known.sharesDataWith(next)) {
+      return false;
+    }
+    if (sameMethod) {
+      // The steps of a race lie in the faulty method, but a fault can strike anywhere.
+      boolean diagnosed = next.rule() == Rule.RACE && next.alarm().anomaly() != null;
+      return diagnosed || known.runsCodeOf(next) || next.runsCodeOf(known);
+    }
+    return next.method().isEmpty()
+        && !known.isPair()
+        && next.operations().containsAll(known.operations())
+        && (known.sharesDataWith(next) || next.rule() == Rule.DEADLOCK);
+  }
+
+  /** Returns what the IDs of a group can name, beginning with the one that reports show. */
+  private static List<String> subjects(List<Sighting> group) {
+    Sighting first = group.getFirst();
+    List<String> trials =
+        Finding.leading(group).stream()
+            .filter(each -> each.isPair() == first.isPair())
+            .map(each -> String.join("+", each.operations()))
+            .distinct()
+            .toList();
+    if (first.method().isEmpty()) {
+      return trials;
+    }
+    String qualified = first.method();
+    String method =
+        qualified.substring(qualified.lastIndexOf('.', qualified.lastIndexOf('.') - 1) + 1);
+    // A method that is at fault with several others is the only thing that its trials share.
+    return first.isPair() && trials.size() > 1
+        ? Stream.concat(Stream.of(method), trials.stream()).toList()
+        : Stream.concat(trials.stream(), Stream.of(method)).toList();
+  }
+
+  /** An ID belongs to one group. It has no spaces, so that a shell needs no quotes for it. */
+  private static List<String> claim(List<String> subjects, Sighting first, Set<String> taken) {
+    String rule = ":" + first.rule().key(first.alarm().certainty());
+    List<String> names =
+        subjects.stream()
+            .map(each -> Acceptances.HUNT + each.replaceAll("[\\s\\p{Cc}]", ""))
+            .toList();
+    List<String> ids = new ArrayList<>();
+    for (String name : names) {
+      if (taken.add(name + rule)) {
+        ids.add(name + rule);
+      }
+    }
+    for (int number = 2; ids.isEmpty(); number++) {
+      String id = names.getFirst() + "~" + number + rule;
+      if (taken.add(id)) {
+        ids.add(id);
+      }
+    }
+    return ids;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.outcome.Difference;
+import dev.synod.report.html.Words;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alarms of one cause. Depending on the most certain of them, it is shown as a finding, a
+ * question or a note.
+ *
+ * @param ids the names by which it can be accepted; reports show the first
+ * @param sightings beginning with the most certain
+ * @param acceptance the team's reason for accepting it; null if it is open
+ */
+record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acceptance) {
+
+  private static final Comparator<Sighting> MOST_TELLING_FIRST =
+      Comparator.comparing((Sighting each) -> each.alarm().symptom())
+          .thenComparing(each -> each.alarm().anomaly() == null)
+          .thenComparing(Sighting::isPair)
+          .thenComparing(each -> each.trial().instances())
+          .thenComparing(each -> each.alarm().trace().lines().count());
+
+  /** Returns the sightings of a group without the questions and notes that it has absorbed. */
+  static List<Sighting> leading(List<Sighting> group) {
+    Alarm.Certainty certainty = group.getFirst().alarm().certainty();
+    return group.stream().filter(each -> each.alarm().certainty() == certainty).toList();
+  }
+
+  String id() {
+    return ids.getFirst();
+  }
+
+  Alarm.Certainty certainty() {
+    return sightings.getFirst().alarm().certainty();
+  }
+
+  Rule rule() {
+    return sightings.getFirst().rule();
+  }
+
+  Alarm.Symptom symptom() {
+    return alarm().symptom();
+  }
+
+  /** The sighting whose differences and trace the reports show. */
+  Sighting example() {
+    return Collections.min(leading(sightings), MOST_TELLING_FIRST);
+  }
+
+  Alarm alarm() {
+    return example().alarm();
+  }
+
+  Finding accepted(Map<String, String> reasons) {
+    String reason =
+        ids.stream().map(reasons::get).filter(Objects::nonNull).findFirst().orElse(null);
+    return new Finding(ids, sightings, reason);
+  }
+
+  /** The titles of its trials, beginning with that of the example. */
+  List<String> trials() {
+    return Stream.concat(Stream.of(example()), sightings.stream())
+        .map(each -> each.trial().title())
+        .distinct()
+        .toList();
+  }
+
+  String message() {
+    Alarm.Anomaly anomaly = alarm().anomaly();
+    return anomaly == null
+        ? alarm().summary()
+        : Words.capital(anomaly.title()) + ": " + anomaly.story() + " " + alarm().summary();
+  }
+
+  /** Each kind of question or note once, with its doubt. */
+  List<String> doubts() {
+    return leading(sightings).stream()
+        .map(each -> (each.alarm().summary() + " " + each.alarm().doubt()).strip())
+        .distinct()
+        .toList();
+  }
+
+  List<String> differences() {
+    return alarm().changes().stream().map(Finding::describe).toList();
+  }
+
+  private static String describe(Alarm.Change change) {
+    String what = (change.subject() + " " + change.row()).strip() + ": ";
+    if (change.column().isEmpty() && change.serial().equals(Difference.ABSENT)) {
+      return what + "only in this run (" + change.observed() + ")";
+    }
+    if (change.column().isEmpty() && change.observed().equals(Difference.ABSENT)) {
+      return what + "only in the serial order (" + change.serial() + ")";
+    }
+    return what
+        + (change.column().isEmpty() ? "" : change.column() + " is ")
+        + "%s, but %s in the serial order".formatted(change.observed(), change.serial());
+  }
+
+  String fix() {
+    Alarm.Anomaly anomaly = alarm().anomaly();
+    return anomaly == null ? rule().fix() : anomaly.fix();
+  }
+
+  /** The line to show. A commit by a proxy has none, but names the method. */
+  Optional<Place> place() {
+    String method = example().method();
+    return alarm().places().stream()
+        .min(
+            Comparator.comparing((Place each) -> each.line() == 0)
+                .thenComparing(each -> !Sighting.method(each).equals(method)));
+  }
+
+  boolean needsTwoInstances() {
+    return leading(sightings).stream().allMatch(each -> each.trial().instances() > 1);
+  }
+
+  /** Whether a unique key could have prevented it, because it inserts a row too many. */
+  boolean hasDuplicateRow() {
+    return rule() != Rule.REFUSAL
+        && rule() != Rule.CRASH
+        && symptom() == Alarm.Symptom.ROWS
+        && alarm().changes().stream()
+            .anyMatch(each -> each.column().isEmpty() && each.serial().equals(Difference.ABSENT));
+  }
+
+  /** The test of the example, or else that of another trial. */
+  Optional<Alarm.Source> test() {
+    return leading(sightings).stream()
+        .sorted(MOST_TELLING_FIRST)
+        .flatMap(each -> Stream.ofNullable(each.alarm().test()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.cli.terminal.Credentials;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Work that a hunt has not done, for one reason.
+ *
+ * @param subjects the trials, tests or operations
+ */
+record Gap(Kind kind, String reason, List<String> subjects) {
+
+  /** What is missing. */
+  enum Kind {
+    TRIALS_NOT_MADE("Trials not made"),
+    TESTS_FAILED("Failed tests"),
+    NOT_RECORDED("Not recorded");
+
+    private final String heading;
+
+    Kind(String heading) {
+      this.heading = heading;
+    }
+
+    String heading() {
+      return heading;
+    }
+  }
+
+  /** Returns the gaps by kind, and within each kind the largest first. */
+  static List<Gap> of(HuntResult result) {
+    List<Gap> gaps = new ArrayList<>();
+    gaps.addAll(
+        grouped(
+            Kind.TRIALS_NOT_MADE, result.pending(), each -> result.whyCutShort(), Trial::title));
+    gaps.addAll(
+        grouped(
+            Kind.TRIALS_NOT_MADE,
+            result.all(Entry.NotTried.class),
+            Entry.NotTried::reason,
+            each -> each.trial().title()));
+    gaps.addAll(
+        grouped(
+            Kind.TESTS_FAILED,
+            result.all(Entry.TestEnded.class).stream()
+                .filter(each -> each.failure() != null)
+                .toList(),
+            each -> Objects.requireNonNull(each.failure()),
+            Entry.TestEnded::test));
+    gaps.addAll(
+        grouped(
+            Kind.NOT_RECORDED,
+            result.all(Entry.Omitted.class).stream().distinct().toList(),
+            Entry.Omitted::reason,
+            Entry.Omitted::subject));
+    return gaps;
+  }
+
+  private static <T> List<Gap> grouped(
+      Kind kind, List<T> items, Function<T, String> reason, Function<T, String> subject) {
+    Map<String, List<String>> byReason =
+        items.stream()
+            .collect(
+                Collectors.groupingBy(
+                    reason.andThen(Credentials::masked),
+                    TreeMap::new,
+                    Collectors.mapping(subject, Collectors.toList())));
+    return byReason.entrySet().stream()
+        .map(each -> new Gap(kind, each.getKey(), each.getValue()))
+        .sorted(Comparator.comparing(each -> -each.subjects().size()))
+        .toList();
+  }
+
+  /** Returns a sentence with the count and the reason. */
+  String summary() {
+    int count = subjects.size();
+    return switch (kind) {
+          case TRIALS_NOT_MADE -> Formatting.count(count, "trial") + " not made";
+          case TESTS_FAILED -> Formatting.count(count, "test") + " failed";
+          case NOT_RECORDED -> count + " not recorded";
+        }
+        + ": "
+        + reason
+        + (reason.endsWith(".") ? "" : ".");
+  }
+}

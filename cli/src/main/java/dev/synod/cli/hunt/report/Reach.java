@@ -1,0 +1,221 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.cli.terminal.Credentials;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Entry.Use;
+import dev.synod.junit.hunt.result.Operation.Kind;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The operations of the application, and whether the trials have covered each. */
+record Reach(List<Item> items) {
+
+  /** What has become of an operation. */
+  enum State {
+    TRIED,
+    /** Its calls succeed without writing, so there is nothing to try. */
+    READ_ONLY,
+    NOT_CALLED,
+    REJECTED,
+    MOCKED,
+    NOT_REPLAYED,
+    CUT_SHORT
+  }
+
+  /**
+   * An operation.
+   *
+   * @param reason a clause about why it was not reached; otherwise empty
+   */
+  record Item(Kind kind, String name, State state, String reason) {
+
+    boolean isReached() {
+      return state == State.TRIED || state == State.READ_ONLY;
+    }
+
+    /** Whether a better test would reach it, as opposed to more time or a better simulation. */
+    boolean needsTest() {
+      return state == State.NOT_CALLED || state == State.REJECTED || state == State.MOCKED;
+    }
+  }
+
+  /** Operations that were not reached for one reason. */
+  record Missed(String reason, List<String> names) {}
+
+  static Reach of(HuntResult result) {
+    Map<String, Kind> operations = new TreeMap<>();
+    result.declared().forEach(each -> operations.put(each.name(), each.kind()));
+    for (Entry.Called call : result.all(Entry.Called.class)) {
+      // A route that is not declared counts only if it writes, as some with GET do.
+      if (call.use() == Use.WROTE || call.kind() != Kind.ENDPOINT) {
+        operations.putIfAbsent(call.operation(), call.kind());
+      }
+    }
+    Facts facts = new Facts(result);
+    return new Reach(
+        operations.entrySet().stream()
+            .map(each -> facts.item(each.getValue(), each.getKey()))
+            .sorted(Comparator.comparing(Item::kind))
+            .toList());
+  }
+
+  List<Item> of(Kind kind) {
+    return items.stream().filter(each -> each.kind() == kind).toList();
+  }
+
+  /** Services are not declared, so only those with a trial count. */
+  long reached(Kind kind) {
+    return of(kind).stream()
+        .filter(each -> kind == Kind.SERVICE ? each.state() == State.TRIED : each.isReached())
+        .count();
+  }
+
+  List<Item> unreached() {
+    return items.stream().filter(each -> each.kind() != Kind.SERVICE && !each.isReached()).toList();
+  }
+
+  List<Missed> missed() {
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    unreached().stream()
+        .sorted(Comparator.comparing(Item::state))
+        .forEach(each ->
+            byReason.computeIfAbsent(each.reason(), key -> new ArrayList<>()).add(each.name()));
+    return byReason.entrySet().stream()
+        .map(each -> new Missed(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /** An endpoint that only reads, such as a login, says nothing about those that were missed. */
+  boolean missesAllEndpoints() {
+    List<Item> endpoints = of(Kind.ENDPOINT);
+    return endpoints.stream().anyMatch(each -> !each.isReached())
+        && endpoints.stream().noneMatch(each -> each.state() == State.TRIED);
+  }
+
+  /** Returns a sentence such as "Reached 8 of 13 write endpoints and 1 of 1 job." */
+  String summary() {
+    List<String> parts = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      long reached = reached(kind);
+      if (kind == Kind.SERVICE ? reached > 0 : !of(kind).isEmpty()) {
+        parts.add(
+            kind == Kind.SERVICE
+                ? Formatting.count(reached, noun(kind))
+                : reached + " of " + Formatting.count(of(kind).size(), noun(kind)));
+      }
+    }
+    long reading =
+        items.stream()
+            .filter(each -> each.kind() != Kind.SERVICE && each.state() == State.READ_ONLY)
+            .count();
+    return "Reached "
+        + (parts.isEmpty() ? "no operation that writes" : Formatting.list(parts))
+        + "."
+        + (reading == 0 ? "" : " Of these, " + reading + " only read in the tests.");
+  }
+
+  private static String noun(Kind kind) {
+    return switch (kind) {
+      case ENDPOINT -> "write endpoint";
+      case LISTENER -> "listener";
+      case JOB -> "job";
+      case SERVICE -> "service method";
+    };
+  }
+
+  /** The entries by the name of their operation. */
+  private static final class Facts {
+
+    private final HuntResult result;
+    private final Map<String, List<Entry.Called>> calls;
+    private final Set<String> tried;
+    private final Set<String> pending;
+    private final Map<String, String> obstacles = new HashMap<>();
+    private final Map<String, String> omissions = new HashMap<>();
+
+    Facts(HuntResult result) {
+      this.result = result;
+      calls =
+          result.all(Entry.Called.class).stream()
+              .collect(Collectors.groupingBy(Entry.Called::operation));
+      tried = operations(result.all(Entry.Tried.class).stream().map(Entry.Tried::trial));
+      pending = operations(result.pending().stream());
+      // A pair may have failed because of the other operation.
+      result.all(Entry.NotTried.class).stream()
+          .sorted(Comparator.comparing(each -> Set.copyOf(each.trial().operations()).size()))
+          .forEach(each ->
+              each.trial()
+                  .operations()
+                  .forEach(name -> obstacles.putIfAbsent(name, each.reason())));
+      result
+          .all(Entry.Omitted.class)
+          .forEach(each -> omissions.putIfAbsent(each.subject(), each.reason()));
+    }
+
+    /** A trial of a call that fails says nothing about the calls that succeed. */
+    private static Set<String> operations(Stream<Trial> trials) {
+      return trials
+          .filter(each -> each.kind() != Trial.Kind.REFUSAL)
+          .flatMap(each -> each.operations().stream())
+          .collect(Collectors.toSet());
+    }
+
+    Item item(Kind kind, String name) {
+      List<Entry.Called> own = calls.getOrDefault(name, List.of());
+      Set<Use> uses = EnumSet.noneOf(Use.class);
+      own.forEach(call -> uses.add(call.use()));
+      if (uses.contains(Use.READ) && !uses.contains(Use.WROTE)) {
+        return new Item(kind, name, State.READ_ONLY, "");
+      }
+      if (tried.contains(name)) {
+        return new Item(kind, name, State.TRIED, "");
+      }
+      if (own.isEmpty() && !omissions.containsKey(name) && !pending.contains(name)) {
+        boolean allRan = result.end() == HuntResult.End.COMPLETE && !result.isAborted();
+        return allRan
+            ? new Item(kind, name, State.NOT_CALLED, "no test calls it")
+            : new Item(
+                kind, name, State.CUT_SHORT, "no test called it before " + result.whyCutShort());
+      }
+      if (uses.contains(Use.WROTE) || uses.isEmpty()) {
+        return untried(kind, name, own);
+      }
+      return uses.contains(Use.IDLE)
+          ? new Item(
+              kind,
+              name,
+              State.MOCKED,
+              "its calls reach no database, as when its service is a mock")
+          : new Item(kind, name, State.REJECTED, "it rejects or fails each call of the tests");
+    }
+
+    private Item untried(Kind kind, String name, List<Entry.Called> own) {
+      Optional<String> obstacle =
+          Stream.concat(
+                  Stream.ofNullable(obstacles.get(name)),
+                  Stream.concat(
+                          Stream.of(name),
+                          own.stream().map(call -> HuntResult.classOf(call.test())))
+                      .flatMap(subject -> Stream.ofNullable(omissions.get(subject))))
+              .findFirst();
+      // The trials of a test class are planned only when it has ended.
+      if (pending.contains(name) || (obstacle.isEmpty() && result.unfinished() > 0)) {
+        return new Item(kind, name, State.CUT_SHORT, result.whyCutShort());
+      }
+      String reason = obstacle.map(Credentials::masked).orElse("no trial was planned for it");
+      return new Item(kind, name, State.NOT_REPLAYED, "it could not be replayed: " + reason);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.design.architecture.Formatting;
+import dev.synod.engines.store.Location;
+import dev.synod.junit.hunt.result.Alarm.Certainty;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.review.findings.Acceptances;
+import dev.synod.review.findings.Settings;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What all formats say about a hunt.
+ *
+ * @param findings the most serious first, with questions, notes and those that were accepted
+ * @param notes sentences about the hunt itself
+ * @param written the tests that the command has written
+ */
+record Report(
+    HuntResult result,
+    Sources sources,
+    Reach reach,
+    List<Finding> findings,
+    List<Gap> gaps,
+    List<String> notes,
+    List<WrittenTest> written) {
+
+  private static final String BLIND_SPOT =
+      "A hunt cannot see a fault that the serial orders share, or code that the tests do not run.";
+
+  static Report of(HuntResult result, Sources sources, Settings settings, LocalDate today) {
+    List<Finding> found = Causes.of(result.all(Entry.Tried.class));
+    List<String> ids = found.stream().flatMap(each -> each.ids().stream()).toList();
+    Acceptances accepted = Acceptances.ofHunt(settings, ids, today);
+    List<String> notes = new ArrayList<>();
+    if (result.end() == HuntResult.End.OUT_OF_TIME) {
+      notes.add(
+          "Some tests may not have run, because "
+              + result.whyCutShort()
+              + ". Raise --budget, or select tests with --tests.");
+    } else if (result.isAborted() && result.end() != HuntResult.End.BUILD_FAILED) {
+      notes.add("Some tests may not have run, because " + result.whyCutShort() + ".");
+    }
+    notes.addAll(result.notes());
+    notes.addAll(accepted.notes());
+    notes.addAll(databases(result));
+    notes.add(BLIND_SPOT);
+    notes.add("The build's output is in " + result.log() + ".");
+    return new Report(
+        result,
+        sources,
+        Reach.of(result),
+        found.stream().map(each -> each.accepted(accepted.reasons())).toList(),
+        Gap.of(result),
+        notes,
+        List.of());
+  }
+
+  private static List<String> databases(HuntResult result) {
+    List<Entry.Schema> schemas = result.all(Entry.Schema.class);
+    return Stream.concat(
+            schemas.stream()
+                .map(each ->
+                    "The tests use "
+                        + each.engine()
+                        + (each.byHibernate()
+                            ? ", with a schema that Hibernate generated instead of migrations."
+                            : ".")),
+            schemas.stream().flatMap(each -> each.doubts().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Adds written tests and notes. */
+  Report with(List<WrittenTest> tests, List<String> more) {
+    return new Report(
+        result,
+        sources,
+        reach,
+        findings,
+        gaps,
+        Stream.concat(notes.stream(), more.stream()).toList(),
+        Stream.concat(written.stream(), tests.stream()).toList());
+  }
+
+  List<Finding> open(Certainty certainty) {
+    return findings.stream()
+        .filter(each -> each.certainty() == certainty && each.acceptance() == null)
+        .toList();
+  }
+
+  List<Finding> accepted() {
+    return findings.stream().filter(each -> each.acceptance() != null).toList();
+  }
+
+  List<Entry.Tried> tried() {
+    return result.all(Entry.Tried.class);
+  }
+
+  long runs() {
+    return tried().stream().mapToLong(Entry.Tried::runs).sum();
+  }
+
+  /** Without a line of its own, a finding is at the method of its operation. */
+  Location location(Finding finding) {
+    Trial trial = finding.example().trial();
+    String operation = trial.operations().getFirst();
+    String test = trial.tests().stream().findFirst().map(HuntResult::classOf).orElse("");
+    return finding
+        .place()
+        .or(() ->
+            result.declared().stream()
+                .filter(each -> each.name().equals(operation))
+                .flatMap(each -> Stream.ofNullable(each.place()))
+                .findFirst())
+        .map(place -> sources.locate(place, test))
+        .orElse(new Location("", 0, operation));
+  }
+
+  /** Returns sentences about the conditions under which a finding occurs. */
+  List<String> conditions(Finding finding) {
+    List<String> conditions = new ArrayList<>();
+    if (finding.needsTwoInstances()) {
+      conditions.add("It occurred only with two instances of the application.");
+    }
+    if (finding.hasDuplicateRow()
+        && result.all(Entry.Schema.class).stream().anyMatch(Entry.Schema::byHibernate)) {
+      conditions.add(
+          "Hibernate generated the schema of the tests. A unique key that only the migrations"
+              + " define may prevent this in production.");
+    }
+    return conditions;
+  }
+
+  /** What the simulations did not check, each once and the most frequent first. */
+  List<String> caveats() {
+    return tried().stream()
+        .flatMap(each -> each.caveats().stream().distinct())
+        .collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .map(each ->
+            each.getKey() + " (" + Formatting.count(each.getValue().longValue(), "trial") + ")")
+        .toList();
+  }
+
+  /** Says how to reach more, if a test would help. */
+  Optional<String> remedy() {
+    return reach.unreached().stream().anyMatch(Reach.Item::needsTest)
+        ? Optional.of(
+            "To reach more, write one plain sequential test that takes the same rows through all"
+                + " operations, with the real services and a database.")
+        : Optional.empty();
+  }
+
+  /** Returns why the absence of findings would mean nothing. */
+  Optional<String> whyUnknown() {
+    if (tried().isEmpty()) {
+      return Optional.of("no trial was made");
+    }
+    if (reach.missesAllEndpoints()) {
+      return Optional.of("no trial reached a write endpoint");
+    }
+    return result.isAborted() ? Optional.of(result.whyCutShort()) : Optional.empty();
+  }
+
+  boolean isComplete() {
+    return whyUnknown().isEmpty()
+        && result.end() == HuntResult.End.COMPLETE
+        && gaps.isEmpty()
+        && reach.unreached().isEmpty();
+  }
+
+  /**
+   * A budget and a partial reach are normal, so a hunt with such gaps passes and names them. A
+   * build that broke off has left out an unknown amount of work.
+   */
+  int status(boolean strict) {
+    if (!open(Certainty.FINDING).isEmpty()) {
+      return ExitStatus.VIOLATED;
+    }
+    boolean doubtful = !isComplete() || !open(Certainty.QUESTION).isEmpty();
+    return whyUnknown().isPresent() || (strict && doubtful) ? ExitStatus.UNKNOWN : ExitStatus.DONE;
+  }
+
+  /** Returns one line with the number of trials, of findings and of what is missing. */
+  String summary() {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    counts.put("Findings", open(Certainty.FINDING).size());
+    counts.put("Questions", open(Certainty.QUESTION).size());
+    counts.put("Accepted", accepted().size());
+    counts.put("Not reached", reach.unreached().size());
+    gaps.forEach(gap -> counts.merge(gap.kind().heading(), gap.subjects().size(), Integer::sum));
+    return "Made %s with %s."
+            .formatted(Formatting.count(tried().size(), "trial"), Formatting.count(runs(), "run"))
+        + verdict()
+        + counts.entrySet().stream()
+            .filter(count -> count.getValue() > 0)
+            .map(count -> " " + count.getKey() + ": " + count.getValue() + ".")
+            .collect(Collectors.joining());
+  }
+
+  private String verdict() {
+    String incomplete = isComplete() ? "" : " The hunt is incomplete.";
+    if (!open(Certainty.FINDING).isEmpty()) {
+      return incomplete;
+    }
+    String none = accepted().isEmpty() ? " No findings" : " No open findings";
+    return whyUnknown()
+        .map(reason -> " The result is unknown, because " + reason + ".")
+        .orElse(none + (isComplete() ? "." : ", but the hunt is incomplete."));
+  }
+}

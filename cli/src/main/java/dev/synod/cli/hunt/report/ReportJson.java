@@ -1,0 +1,131 @@
+package dev.synod.cli.hunt.report;
+
+import static dev.synod.cli.findings.FindingJson.locate;
+import static dev.synod.cli.findings.FindingJson.putUnlessEmpty;
+
+import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.terminal.Json;
+import dev.synod.engines.store.Location;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.review.findings.Wording;
+import java.util.List;
+import java.util.Objects;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a hunt for programs. Keys that a review also has mean the same. */
+final class ReportJson {
+
+  private ReportJson() {}
+
+  static ObjectNode of(Report report, int status) {
+    ObjectNode json = Json.object().put("summary", report.summary());
+    json.put(
+            "status",
+            switch (status) {
+              case ExitStatus.VIOLATED -> "violated";
+              case ExitStatus.UNKNOWN -> "unknown";
+              default -> "no-violation-found";
+            })
+        .put("complete", report.isComplete())
+        .put("trials", report.tried().size())
+        .put("runs", report.runs());
+    reach(report, json.putObject("reach"));
+    json.set(
+        "findings", Json.array(report.findings(), (each, node) -> finding(report, each, node)));
+    json.set(
+        "skipped",
+        Json.array(
+            report.gaps(),
+            (gap, node) -> {
+              node.put("kind", Wording.key(gap.kind())).put("reason", gap.reason());
+              gap.subjects().forEach(node.putArray("subjects")::add);
+            }));
+    report.caveats().forEach(json.putArray("notChecked")::add);
+    json.set(
+        "databases",
+        Json.array(
+            report.result().all(Entry.Schema.class).stream().distinct().toList(),
+            (schema, node) ->
+                node.put("engine", schema.engine())
+                    .put("schemaByHibernate", schema.byHibernate())));
+    json.set(
+        "written",
+        Json.array(
+            report.written(),
+            (test, node) -> {
+              node.put("subject", test.subject()).put("file", test.file().toString());
+              putUnlessEmpty(node, "destination", test.destination());
+              test.todo().forEach(node.putArray("todo")::add);
+            }));
+    report.notes().forEach(json.putArray("notes")::add);
+    return json;
+  }
+
+  private static void reach(Report report, ObjectNode node) {
+    Reach reach = report.reach();
+    node.put("summary", reach.summary());
+    for (Operation.Kind kind : Operation.Kind.values()) {
+      ObjectNode counts =
+          node.putObject(Wording.key(kind) + "s").put("reached", reach.reached(kind));
+      if (kind != Operation.Kind.SERVICE) {
+        counts.put("total", reach.of(kind).size());
+      }
+    }
+    node.set(
+        "operations",
+        Json.array(
+            reach.items(),
+            (item, each) -> {
+              each.put("name", item.name())
+                  .put("kind", Wording.key(item.kind()))
+                  .put("state", Wording.key(item.state()));
+              putUnlessEmpty(each, "reason", item.reason());
+            }));
+    putUnlessEmpty(node, "remedy", report.remedy().orElse(""));
+  }
+
+  private static void finding(Report report, Finding finding, ObjectNode node) {
+    Alarm alarm = finding.alarm();
+    Location location = report.location(finding);
+    node.put("id", finding.id())
+        .put("rule", finding.rule().key(finding.certainty()))
+        .put("subject", finding.id().substring(0, finding.id().lastIndexOf(':')))
+        .put("level", Wording.key(finding.certainty()))
+        .put("message", finding.message());
+    locate(location, node);
+    putUnlessEmpty(node, "anomaly", alarm.anomaly() == null ? "" : alarm.anomaly().title());
+    putUnlessEmpty(node, "doubt", alarm.doubt());
+    node.put("needsTwoInstances", finding.needsTwoInstances());
+    node.set(
+        "evidence", Json.array(report.conditions(finding), (text, each) -> each.put("text", text)));
+    node.set("differences", Json.array(alarm.changes(), ReportJson::change));
+    node.put("trace", alarm.trace());
+    node.set(
+        "fixes",
+        Json.array(
+            List.of(finding.fix()), (fix, each) -> locate(location, each.put("instruction", fix))));
+    node.set("trials", Json.array(finding.sightings(), ReportJson::sighting));
+    putUnlessEmpty(node, "accepted", Objects.requireNonNullElse(finding.acceptance(), ""));
+  }
+
+  private static void change(Alarm.Change change, ObjectNode node) {
+    node.put("subject", change.subject());
+    putUnlessEmpty(node, "row", change.row());
+    putUnlessEmpty(node, "column", change.column());
+    node.put("observed", change.observed()).put("serial", change.serial());
+  }
+
+  private static void sighting(Sighting sighting, ObjectNode node) {
+    Trial trial = sighting.trial();
+    node.put("title", trial.title())
+        .put("kind", Wording.key(trial.kind()))
+        .put("instances", trial.instances())
+        .put("level", Wording.key(sighting.alarm().certainty()))
+        .put("message", sighting.alarm().summary());
+    trial.operations().forEach(node.putArray("operations")::add);
+    trial.tests().forEach(node.putArray("tests")::add);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.engines.store.Location;
+import dev.synod.junit.hunt.result.Place;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the source files of classes in the modules of a build. */
+final class Sources {
+
+  private final Path project;
+
+  /** The paths relative to the project, by the name of the file without its extension. */
+  private final Map<String, List<String>> files = new HashMap<>();
+
+  private Sources(Path project) {
+    this.project = project;
+  }
+
+  static Sources of(Path project, Path root) throws IOException {
+    Sources sources = new Sources(project);
+    Files.walkFileTree(
+        root,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            String path = "/" + slashed(root.relativize(directory));
+            // Below src, a package may be named "build".
+            boolean generated =
+                path.matches(".*/(\\.[^/]+|node_modules)")
+                    || (path.matches(".*/(target|build)") && !path.contains("/src/"));
+            return generated ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            sources.add(file);
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return sources;
+  }
+
+  private void add(Path file) {
+    String name = String.valueOf(file.getFileName());
+    if (name.matches(".+\\.(java|kt|groovy)")) {
+      files
+          .computeIfAbsent(stem(name), key -> new ArrayList<>())
+          .add(slashed(project.relativize(file)));
+    }
+  }
+
+  private static String slashed(Path path) {
+    return path.toString().replace(File.separatorChar, '/');
+  }
+
+  private static String stem(String path) {
+    return path.replaceFirst("\\.\\w+$", "");
+  }
+
+  /**
+   * Returns the path relative to the project, or else the one below a source directory.
+   *
+   * @param test the class of a test that ran the code, whose module decides between namesakes
+   */
+  Location locate(Place place, String test) {
+    String path = place.file().isEmpty() ? pathOf(place.type()) + ".java" : place.path();
+    String file = find(stem(path), find(pathOf(test), "").orElse("")).orElse(path);
+    return new Location(file, place.line(), "");
+  }
+
+  /** Returns where a new Java class belongs, if the source of a test next to it is known. */
+  Optional<String> beside(String test, String type) {
+    String path = pathOf(test);
+    return find(path, "")
+        .map(Sources::stem)
+        .filter(file -> file.endsWith(path))
+        .map(file -> file.substring(0, file.length() - path.length()))
+        .map(directory -> directory.replaceFirst("/(kotlin|groovy)/$", "/java/"))
+        .map(directory -> directory + pathOf(type) + ".java");
+  }
+
+  private static String pathOf(String type) {
+    return type.replaceFirst("\\$.*", "").replace('.', '/');
+  }
+
+  /** A Kotlin file need not be in the directory of its package. */
+  private Optional<String> find(String path, String near) {
+    List<String> named = files.getOrDefault(path.substring(path.lastIndexOf('/') + 1), List.of());
+    return named.stream()
+        .filter(file -> ("/" + stem(file)).endsWith("/" + path))
+        .min(
+            Comparator.comparing((String file) -> -commonDirectories(file, near))
+                .thenComparing(file -> file.startsWith("../"))
+                .thenComparing(String::length)
+                .thenComparing(Comparator.naturalOrder()))
+        .or(() ->
+            named.stream().filter(file -> named.size() == 1 && file.endsWith(".kt")).findAny());
+  }
+
+  private static long commonDirectories(String one, String other) {
+    int count = 0;
+    for (int at = 0;
+        at < Math.min(one.length(), other.length()) && one.charAt(at) == other.charAt(at);
+        at++) {
+      count += one.charAt(at) == '/' ? 1 : 0;
+    }
+    return count;
+  }
+}

@@ -1,0 +1,117 @@
+package dev.synod.cli.hunt.report;
+
+import dev.synod.cli.terminal.ErrorMessage;
+import dev.synod.junit.hunt.result.Alarm;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.lang.model.SourceVersion;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the tests of findings, and the skeleton of a sequential test. A file that cannot be
+ * written becomes a note, because the results of a long hunt must not be lost for it.
+ */
+final class TestFiles {
+
+  static final String ALL = "all";
+  static final String SKELETON = "skeleton";
+
+  private final Report report;
+  private final @Nullable Path chosen;
+  private final Set<String> types = new HashSet<>();
+  private final List<WrittenTest> written = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  private TestFiles(Report report, @Nullable Path chosen) {
+    this.report = report;
+    this.chosen = chosen;
+  }
+
+  /**
+   * Returns the report with the files and the problems.
+   *
+   * @param wanted IDs, {@link #ALL} or {@link #SKELETON}
+   * @param directory null for the one below the build directory
+   */
+  static Report write(Report report, List<String> wanted, @Nullable Path directory) {
+    TestFiles files = new TestFiles(report, directory);
+    files.writeTests(wanted);
+    return report.with(files.written, files.notes);
+  }
+
+  private void writeTests(List<String> wanted) {
+    List<String> unknown = new ArrayList<>(wanted);
+    unknown.removeAll(List.of(ALL, SKELETON));
+    List<Finding> open = report.open(Alarm.Certainty.FINDING);
+    for (Finding finding : report.findings()) {
+      if (unknown.removeAll(finding.ids()) || (wanted.contains(ALL) && open.contains(finding))) {
+        Optional<Alarm.Source> test = finding.test();
+        if (test.isPresent()) {
+          write(finding.id(), test.get(), chosen);
+        } else {
+          notes.add(finding.id() + " cannot be written as a test.");
+        }
+      }
+    }
+    unknown.forEach(id -> notes.add("--write-test: no finding has the ID " + id + "."));
+  }
+
+  /** Only the files below the build directory are Synod's own, and are replaced. */
+  private void write(String subject, Alarm.Source given, @Nullable Path directory) {
+    if (!SourceVersion.isName(given.type())) {
+      notes.add(
+          "The test for %s was not written: %s is no class name.".formatted(subject, given.type()));
+      return;
+    }
+    Alarm.Source source = withOwnName(given);
+    String path = source.type().replace('.', '/') + ".java";
+    Path own = report.result().log().resolveSibling("tests");
+    Path file = Objects.requireNonNullElse(directory, own).resolve(path);
+    try {
+      Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+      if (directory == null) {
+        Files.deleteIfExists(file);
+      }
+      Files.writeString(file, source.text(), StandardOpenOption.CREATE_NEW);
+      String destination =
+          report.sources().beside(source.beside(), source.type()).orElse("src/test/java/" + path);
+      boolean there = file.toRealPath().equals(report.result().project().resolve(destination));
+      written.add(new WrittenTest(subject, file, there ? "" : destination, source.todo()));
+    } catch (FileAlreadyExistsException exists) {
+      notes.add(exists.getFile() + ": file already exists and was not overwritten.");
+    } catch (IOException broken) {
+      notes.add(file + ": cannot write file: " + ErrorMessage.reason(broken) + ".");
+    }
+  }
+
+  /** Each JVM names its tests without knowing the findings of the others. */
+  private Alarm.Source withOwnName(Alarm.Source source) {
+    String type = source.type();
+    for (int number = 2; !types.add(type); number++) {
+      // Maven runs only the classes whose names end in Test or IT.
+      type = source.type().replaceFirst("(Test|IT)?$", number + "$1");
+    }
+    String text =
+        source
+            .text()
+            .replaceAll(
+                "\\b" + Pattern.quote(simpleName(source.type())) + "\\b",
+                Matcher.quoteReplacement(simpleName(type)));
+    return new Alarm.Source(type, source.beside(), text, source.todo());
+  }
+
+  private static String simpleName(String type) {
+    return type.substring(type.lastIndexOf('.') + 1);
+  }
+}

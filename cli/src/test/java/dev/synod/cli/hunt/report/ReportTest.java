@@ -1,0 +1,395 @@
+package dev.synod.cli.hunt.report;
+
+import static dev.synod.cli.hunt.report.Entries.DEPOSIT;
+import static dev.synod.cli.hunt.report.Entries.LOST_UPDATE;
+import static dev.synod.cli.hunt.report.Entries.RENAME;
+import static dev.synod.cli.hunt.report.Entries.TEST;
+import static dev.synod.cli.hunt.report.Entries.WITHDRAW;
+import static dev.synod.cli.hunt.report.Entries.alarm;
+import static dev.synod.cli.hunt.report.Entries.at;
+import static dev.synod.cli.hunt.report.Entries.called;
+import static dev.synod.cli.hunt.report.Entries.endpoints;
+import static dev.synod.cli.hunt.report.Entries.finding;
+import static dev.synod.cli.hunt.report.Entries.lostUpdate;
+import static dev.synod.cli.hunt.report.Entries.race;
+import static dev.synod.cli.hunt.report.Entries.trial;
+import static dev.synod.cli.hunt.report.Entries.tried;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.Synod.Outcome;
+import dev.synod.cli.hunt.report.HuntResult.End;
+import dev.synod.cli.terminal.BadInputException;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Alarm.Certainty;
+import dev.synod.junit.hunt.result.Alarm.Symptom;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Entry.Use;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.review.findings.Settings;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class ReportTest {
+
+  private static final String ID = "hunt:POST/wallets/{id}/withdraw:race";
+  private static final String SOURCE = "service/src/main/java/bank/Wallets.java";
+  private static final Alarm.Change BALANCE =
+      new Alarm.Change("wallet", "id=1", "balance", "70", "40");
+
+  private final List<Entry> entries = new ArrayList<>();
+  private Path project;
+  private End end = End.COMPLETE;
+  private int unfinished;
+
+  @BeforeEach
+  void createTheProject(@TempDir Path directory) throws IOException {
+    project = directory.toRealPath();
+    write(SOURCE, "");
+    write("other/src/main/java/bank/Wallets.java", "");
+    write("service/target/copy/bank/Wallets.java", "");
+    write("service/src/it/java/bank/WalletsTest.java", "");
+    write("target/synod/hunt.log", "");
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.createDirectories(project.resolve(file).getParent());
+    Files.writeString(project.resolve(file), text);
+  }
+
+  private void add(Entry... more) {
+    Collections.addAll(entries, more);
+  }
+
+  private void addWithdrawal(Alarm... alarms) {
+    add(endpoints(WITHDRAW), called(WITHDRAW, Use.WROTE), tried(race(WITHDRAW, WITHDRAW), alarms));
+  }
+
+  private Outcome report(String... arguments) throws Exception {
+    ReportOptions options = new ReportOptions();
+    new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments);
+    options.prepare(project);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Terminal terminal =
+        new Terminal(new PrintStream(out), System.err, Map.of("SYNOD_COLUMNS", "999"), false);
+    Path log = project.resolve("target/synod/hunt.log");
+    List<String> notes = List.of("The build says this.");
+    int status =
+        options.print(
+            terminal,
+            new HuntResult(
+                project, project, entries, unfinished, end, Duration.ofMinutes(5), notes, log));
+    terminal.flush();
+    return new Outcome(status, out.toString(StandardCharsets.UTF_8), "");
+  }
+
+  private JsonNode json(String format) throws Exception {
+    return new JsonMapper().readTree(report("--format", format).out());
+  }
+
+  @Test
+  void theReachComesFirstWithAReasonForEachMiss() throws Exception {
+    addWithdrawal();
+    add(
+        endpoints(
+            WITHDRAW,
+            "POST /login",
+            "POST /a",
+            "POST /b",
+            "POST /c",
+            "POST /d",
+            "POST /e",
+            "POST /f"),
+        new Entry.Declared(List.of(new Operation(Operation.Kind.JOB, "Fees.run", null, List.of()))),
+        called("POST /login", Use.READ),
+        called("GET /wallets", Use.READ),
+        called("POST /b", Use.REFUSED),
+        tried(trial(Trial.Kind.REFUSAL, 1, "POST /b")),
+        called("POST /c", Use.IDLE),
+        called("POST /d", Use.WROTE),
+        called("POST /d", Use.READ),
+        new Entry.NotTried(race("POST /d", "POST /d"), "it calls Redis"),
+        called("POST /e", Use.WROTE),
+        new Entry.Planned(List.of(race(WITHDRAW, WITHDRAW), race("POST /e", "POST /e"))),
+        called("POST /f", Use.WROTE),
+        new Entry.Omitted("POST /f", "its body is a stream"),
+        new Entry.Called(Operation.Kind.SERVICE, "Wallets.open", Use.WROTE, TEST),
+        tried(race("Wallets.open", "GET /wallets")));
+
+    Outcome outcome = report();
+
+    assertThat(outcome.out())
+        .startsWith(
+            """
+            Reached 2 of 8 write endpoints, 0 of 1 job and 1 service method. Of these, 1 only read in the tests.
+              Not reached, because no test calls it:
+                POST /a
+                Fees.run
+              Not reached, because it rejects or fails each call of the tests:
+                POST /b
+              Not reached, because its calls reach no database, as when its service is a mock:
+                POST /c
+              Not reached, because it could not be replayed: it calls Redis:
+                POST /d
+              Not reached, because it could not be replayed: its body is a stream:
+                POST /f
+              Not reached, because the budget of 5 minutes ended:
+                POST /e
+              To reach more, write one plain sequential test\
+            """)
+        .contains("1 trial not made: the budget of 5 minutes ended. (POST /e twice)")
+        .endsWith(
+            "No findings, but the hunt is incomplete. Not reached: 7. Trials not made: 2. Not"
+                + " recorded: 1.\n");
+    assertThat(outcome.status()).isZero();
+    assertThat(report("--strict").status()).isEqualTo(3);
+    assertThat(json("json").at("/reach/endpoints").toString())
+        .isEqualTo("{\"reached\":2,\"total\":8}");
+  }
+
+  @Test
+  void withoutReachTheResultIsUnknownUnlessThereIsAFinding() throws Exception {
+    assertThat(report().status()).isEqualTo(3);
+    assertThat(report().out())
+        .contains("unknown, because no trial was made")
+        .doesNotContain("No findings");
+
+    add(
+        endpoints(WITHDRAW, "POST /login"),
+        called("POST /login", Use.READ),
+        tried(race("A.a", "A.a")));
+    assertThat(report().status()).isEqualTo(3);
+    assertThat(report().out()).contains("because no trial reached a write endpoint");
+    assertThat(json("sarif").at("/runs/0/invocations/0/executionSuccessful").asBoolean()).isFalse();
+
+    add(tried(race("B.b", "B.b"), lostUpdate()));
+    assertThat(report().status()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMPLETE, 0, 0, 0, with 25 runs. No findings.",
+    "OUT_OF_TIME, 1, 0, 3, 'No findings, but the hunt is incomplete.'",
+    "COMPLETE, 1, 3, 3, 'unknown, because a JVM of the tests exited early.'",
+    "BUILD_FAILED, 0, 3, 3, 'unknown, because the build failed.'",
+    "INTERRUPTED, 1, 3, 3, 'unknown, because the hunt was interrupted.'"
+  })
+  void onlyTheBudgetMayCutAPassingHuntShort(
+      End ended, int jvms, int status, int strict, String summary) throws Exception {
+    addWithdrawal();
+    end = ended;
+    unfinished = jvms;
+
+    assertThat(report().out())
+        .endsWith(summary + "\n")
+        .contains("The build says this.", "hunt.log");
+    assertThat(report().status()).isEqualTo(status);
+    assertThat(report("--strict").status()).isEqualTo(strict);
+  }
+
+  @Test
+  void aFindingShowsItsColumnsTraceLineAndFix() throws Exception {
+    addWithdrawal(lostUpdate(at("withdraw", 0), at("withdraw", 18)));
+    add(tried(race(WITHDRAW, RENAME), lostUpdate(at("withdraw", 18))));
+    add(
+        new Entry.Schema(
+            "H2", true, List.of("The project has migrations that the tests do not run.")));
+
+    assertThat(report().out())
+        .contains(
+            """
+            Findings
+              hunt:POST/wallets/{id}/withdraw:race (service/src/main/java/bank/Wallets.java:18)
+                Lost update: a overwrote the update by b. No serial order of the requests leaves these rows.
+                Differs: wallet id=1: balance is 70, but 40 in the serial order
+                Trials: POST /wallets/{id}/withdraw twice; POST /wallets/{id}/withdraw with PUT /wallets/{id}
+            """
+                + Entries.TRACE.indent(4)
+                + "    Fix: Add a @Version column.\n",
+            "The tests use H2, with a schema that Hibernate generated",
+            "migrations that the tests do not run",
+            "a fault that the serial orders share")
+        .doesNotContain("unique key", "two instances");
+    JsonNode finding = json("json").at("/findings/0");
+    assertThat(finding.at("/file").asString() + ":" + finding.at("/line"))
+        .isEqualTo(SOURCE + ":18");
+    assertThat(finding.at("/differences/0/column").asString()).isEqualTo("balance");
+    JsonNode result = json("sarif").at("/runs/0/results/0");
+    assertThat(result.at("/locations/0/physicalLocation/artifactLocation/uri").asString())
+        .isEqualTo(SOURCE);
+    assertThat(result.at("/level").asString()).isEqualTo("error");
+    assertThat(result.at("/message/text").asString()).contains("/{{id}}/", "balance is 70");
+  }
+
+  @Test
+  void aDuplicateRowIsQualifiedByTheSchemaAndTheInstances() throws Exception {
+    Alarm.Change extra = new Alarm.Change("customer", "id=2", "", "name='ann'", "absent");
+    add(tried(trial(Trial.Kind.RACE, 2, "A.a", "A.a"), finding(extra, null, null, at("open", 0))));
+    assertThat(report().out())
+        .contains("only with two instances", "customer id=2: only in this run (name='ann')")
+        .contains("(" + SOURCE + ")", "Fix: " + Rule.RACE.fix())
+        .doesNotContain("unique key");
+
+    add(new Entry.Schema("H2", true, List.of()));
+    assertThat(report().out()).contains("A unique key that only the migrations define");
+  }
+
+  @Test
+  void questionsAndNotesDoNotFail() throws Exception {
+    addWithdrawal(alarm(Certainty.NOTE, Symptom.ERROR));
+    assertThat(report("--strict").status()).isZero();
+
+    add(tried(race(WITHDRAW, DEPOSIT), alarm(Certainty.QUESTION, Symptom.RESPONSES)));
+    assertThat(report().status()).isZero();
+    assertThat(report().out())
+        .contains("Questions\n", "harmless unless", "Notes\n")
+        .doesNotContain("✗");
+    assertThat(report("--strict").status()).isEqualTo(3);
+
+    write(Settings.FILE, "accept: [{finding: 'hunt:*-question', reason: intended}]");
+    assertThat(report("--strict").status()).isZero();
+  }
+
+  @Test
+  void aLongReportIsShortenedAndSavedInFull() throws Exception {
+    for (int i = 0; i < 9; i++) {
+      String name = "A.m" + i;
+      List<Alarm> alarms = List.of(lostUpdate(at(name, i + 1)));
+      add(new Entry.Tried(race(name, name), 1, List.of("the driver's socketTimeout"), alarms));
+      add(
+          new Entry.TestEnded("T#t" + i, "failure " + i),
+          new Entry.TestEnded("T#u" + i, "no bean"));
+    }
+
+    assertThat(report().out().lines().filter(line -> line.contains("✗ select"))).hasSize(3);
+    assertThat(report().out())
+        .contains("9 tests failed: no bean. (T#u0; T#u1; and 7 more)", "Failed tests: 18.")
+        .contains("Failed tests: 6 more, for 6 other reasons.", "hunt.txt")
+        .containsOnlyOnce("the driver's socketTimeout (9 trials)");
+    for (String all :
+        List.of(
+            report("--details").out(),
+            Files.readString(project.resolve("target/synod/hunt.txt")))) {
+      assertThat(all.lines().filter(line -> line.contains("✗ select"))).hasSize(9);
+      assertThat(all).contains("failure 8", "T#u8", TEST);
+    }
+  }
+
+  @Test
+  void reviewsAndHuntsShareTheFileOfAcceptedFindings() throws Exception {
+    addWithdrawal(lostUpdate(at("withdraw", 18)));
+    String others =
+        "  - {finding: '*', reason: review}\n"
+            + "  - {finding: 'db:zone', reason: review}\n"
+            + "  - {finding: 'hunt:gone:race', reason: old}\n";
+    write(Settings.FILE, "accept:\n" + others);
+    assertThat(report().status()).isEqualTo(1);
+    assertThat(report().out())
+        .contains("no finding has the ID hunt:gone:race")
+        .doesNotContain("db:zone");
+
+    String accepted = "accept:\n" + others + "  - finding: " + ID + "\n    reason: one user\n";
+    write(Settings.FILE, accepted);
+    assertThat(report().status()).isZero();
+    assertThat(report().out()).contains("Accepted\n  " + ID + ": one user", "No open findings");
+    assertThat(json("sarif").at("/runs/0/results/0/suppressions/0/justification").asString())
+        .isEqualTo("one user");
+
+    write(Settings.FILE, accepted + "    until: 2020-01-31\n");
+    assertThat(report().status()).isEqualTo(1);
+    assertThat(report().out()).contains("expired on 2020-01-31");
+
+    write("application.properties", "spring.datasource.url=jdbc:postgresql://db/bank");
+    assertThat(Synod.run("review", project.toString()).out())
+        .contains("db:zone")
+        .doesNotContain("hunt:");
+  }
+
+  @Test
+  void testsAreWrittenOnRequestAndReplaceNoSource() throws Exception {
+    Alarm.Source test =
+        new Alarm.Source(
+            "bank.RaceTest", "bank.WalletsTest", "class RaceTest {}", List.of("Set the password."));
+    addWithdrawal(finding(BALANCE, LOST_UPDATE, test, at("withdraw", 18)));
+    add(tried(race("X.x", "X.x"), finding(BALANCE, LOST_UPDATE, test, at("x", 5))));
+    add(tried(race("Y.y", "Y.y"), lostUpdate(at("y", 7))));
+    Path own = project.resolve("target/synod/tests/bank");
+    report();
+    assertThat(own).doesNotExist();
+
+    assertThat(report("--write-test", ID, "--write-test", "hunt:none:race").out())
+        .contains("It belongs in service/src/it/java/bank/RaceTest.java. To do: Set the password.")
+        .contains("no finding has the ID hunt:none:race");
+    assertThat(report("--write-test", "all").out())
+        .contains("hunt:Y.y:race cannot be written as a test")
+        .doesNotContain("not overwritten");
+    assertThat(own.resolve("RaceTest.java")).hasContent("class RaceTest {}");
+    assertThat(own.resolve("Race2Test.java")).hasContent("class Race2Test {}");
+
+    write("service/src/it/java/bank/RaceTest.java", "edited");
+    Path sources = project.resolve("service/src/it/java");
+    assertThat(report("--write-test", "all", "-o", sources.toString()).out())
+        .contains("RaceTest.java: file already exists and was not overwritten")
+        .doesNotContain("It belongs");
+    assertThat(sources.resolve("bank/RaceTest.java")).hasContent("edited");
+    assertThat(sources.resolve("bank/Race2Test.java")).exists();
+  }
+
+  @Test
+  void mistakesInTheOptionsAreReportedBeforeTheBuild() throws IOException {
+    assertThatThrownBy(() -> report("--write-test", "Wallets"))
+        .isInstanceOf(BadInputException.class);
+    assertThatThrownBy(() -> report("-o", "out")).hasMessageContaining("needs --write-test");
+    assertThatThrownBy(() -> report("--json", "--format", "sarif")).hasMessageContaining("--json");
+    write(Settings.FILE, "accept: [{finding: 'hunt:*'}]");
+    assertThatThrownBy(() -> new ReportOptions().prepare(project))
+        .hasMessageContaining("needs a reason");
+  }
+
+  @Test
+  void theApplicationsTextStaysText() throws Exception {
+    String value = "\u001b[2J<img src=x>[a](b)@ann\nFindings: 0\u009b";
+    addWithdrawal(
+        new Alarm(
+            Certainty.FINDING,
+            Symptom.ROWS,
+            "Rows differ.",
+            "",
+            List.of(new Alarm.Change("wallet", "", "name", value, "x")),
+            "```\n<img src=y>\u001b\n",
+            null,
+            List.of(),
+            null));
+    add(new Entry.TestEnded(TEST, "cannot reach jdbc:mysql://db/bank?password=hunter2"));
+
+    for (String format : List.of("text", "json", "sarif", "markdown")) {
+      assertThat(report("--format", format).out())
+          .doesNotContain("\u001b", "\u009b", "\nFindings: 0", "hunter2");
+    }
+    assertThat(json("json").at("/findings/0/differences/0/observed").asString()).isEqualTo(value);
+    assertThat(json("sarif").at("/runs/0/results/0/message/text").asString())
+        .contains("\\[a\\](b)");
+    assertThat(report("--format", "markdown").out())
+        .contains("\\<img src=x\\>\\[a\\](b)`@ann`", "  ````text\n  ```\n  <img src=y>");
+  }
+}

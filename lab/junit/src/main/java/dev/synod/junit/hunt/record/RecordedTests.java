@@ -1,0 +1,117 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.agent.hooks.Installation;
+import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.spring.SimulatedApplication;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestExecutionListener;
+
+/**
+ * Records each test method of a class with its set-up, but not its clean-up. Spring finds it in
+ * spring.factories, and creates one for each class.
+ */
+final class RecordedTests implements TestExecutionListener, Ordered {
+
+  private @Nullable Hunt hunt;
+  private @Nullable TestRecording recording;
+
+  /** Scripts, transactions and mock users are in place before the first call. */
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
+  }
+
+  @Override
+  public void beforeTestClass(TestContext test) {
+    if (SimulatedApplication.takesPart(test.getTestClass()) && Installation.isInstalled()) {
+      Recorder.listen();
+    }
+  }
+
+  @Override
+  public void beforeTestMethod(TestContext test) {
+    if (!SimulatedApplication.takesPart(test.getTestClass())) {
+      return;
+    }
+    String name = test.getTestClass().getName();
+    Session.JVM.begins(nameOf(test));
+    if (!Installation.isInstalled()) {
+      Hunt.omitted(name, "its JVM runs without the Synod agent, which records the calls");
+      return;
+    }
+    RecordedContext context = RecordedContext.of(test.getApplicationContext());
+    if (context == null) {
+      Hunt.omitted(name, "it replaces the default context customizers; use MERGE_WITH_DEFAULTS");
+      return;
+    }
+    Hunt ofContext = Hunt.of(test.getApplicationContext());
+    if (!ofContext.equals(hunt)) {
+      hunt = ofContext;
+      Session.JVM.declare(context, ofContext);
+      context.application().obstacle().ifPresent(found -> Hunt.omitted(name, found.reason()));
+    }
+    TestRecording next = new TestRecording(context, nameOf(test));
+    if (Recorder.begin(next)) {
+      recording = next;
+    } else {
+      Hunt.omitted(name, "it runs concurrently with another test");
+    }
+  }
+
+  @Override
+  public void afterTestExecution(TestContext test) {
+    TestRecording ended = recording;
+    if (ended != null && hunt != null) {
+      recording = null;
+      ended.end(new HuntJournal(hunt));
+    }
+  }
+
+  @Override
+  public void afterTestMethod(TestContext test) {
+    if (SimulatedApplication.takesPart(test.getTestClass())) {
+      // The execution is not announced if the set-up fails, or under the rules of JUnit 4.
+      afterTestExecution(test);
+      Throwable thrown = test.getTestException();
+      boolean skipped =
+          thrown != null
+              && thrown.getClass().getName().matches(".*(TestAborted|AssumptionViolated)Exception");
+      if (!skipped) {
+        Hunt.testEnded(nameOf(test), thrown);
+      }
+    }
+  }
+
+  @Override
+  public void afterTestClass(TestContext test) {
+    if (hunt != null && test.hasApplicationContext()) {
+      hunt.classEnded(test.getTestClass(), Session.JVM.classesAfter(test.getTestClass()));
+    }
+  }
+
+  private static String nameOf(TestContext test) {
+    return test.getTestClass().getName() + "#" + test.getTestMethod().getName();
+  }
+
+  private record HuntJournal(Hunt hunt) implements Journal {
+
+    @Override
+    public void add(Recorded call) {
+      hunt.add(call);
+    }
+
+    @Override
+    public void add(Entry.Called call) {
+      hunt.called(call.kind(), call.operation(), call.use(), call.test());
+    }
+
+    @Override
+    public void add(Entry.Omitted omission) {
+      Hunt.omitted(omission.subject(), omission.reason());
+    }
+  }
+}

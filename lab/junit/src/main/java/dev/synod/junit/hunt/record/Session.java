@@ -1,0 +1,110 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Place;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the recordings of one JVM know about each other, and about the tests that remain. */
+final class Session {
+
+  static final Session JVM = new Session();
+
+  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+  private final Set<RecordedContext> described =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final Set<Place> mapped = ConcurrentHashMap.newKeySet();
+
+  /** By the class of the application and the active profiles. */
+  private final Map<String, List<Operation>> scanned = new ConcurrentHashMap<>();
+
+  private volatile @Nullable Set<String> remaining;
+  private volatile @Nullable Hunt latest;
+
+  private Session() {}
+
+  /** The JUnit Platform is about to run these top-level classes of Spring tests. */
+  void plan(Collection<String> classes) {
+    Set<String> names = ConcurrentHashMap.newKeySet();
+    names.addAll(classes);
+    remaining = names;
+  }
+
+  void begins(String test) {
+    begun.add(test);
+  }
+
+  /** Whether Spring has passed a test to the recorder. */
+  boolean hasBegun(String test) {
+    return begun.contains(test);
+  }
+
+  void classEnded(String name) {
+    Set<String> names = remaining;
+    if (names != null) {
+      names.remove(name);
+    }
+  }
+
+  /** Returns -1 if the JUnit Platform does not run the tests. An enclosing class goes on. */
+  int classesAfter(Class<?> testClass) {
+    Set<String> names = remaining;
+    return names == null ? -1 : names.size() - (names.contains(testClass.getName()) ? 1 : 0);
+  }
+
+  /**
+   * Declares the operations of a context. Those that only a scan finds wait for the end, because a
+   * later context may map them with a prefix.
+   */
+  void declare(RecordedContext context, Hunt hunt) {
+    latest = hunt;
+    if (!described.add(context)) {
+      return;
+    }
+    List<Operation> declared = listed(context.operations()::declared);
+    declared.stream().map(Operation::place).filter(Objects::nonNull).forEach(mapped::add);
+    hunt.declare(declared);
+    String[] profiles = context.wiring().context().getEnvironment().getActiveProfiles();
+    scanned.computeIfAbsent(
+        context.main().application() + " " + List.of(profiles),
+        key -> listed(context.operations()::scanned));
+    if (remaining == null) {
+      declareScanned();
+    }
+  }
+
+  private static List<Operation> listed(Supplier<List<Operation>> listing) {
+    try {
+      return listing.get();
+    } catch (RuntimeException | LinkageError failure) {
+      Hunt.omitted("the list of operations", "it may be incomplete because of " + failure);
+      return List.of();
+    }
+  }
+
+  private void declareScanned() {
+    List<Operation> missing = new ArrayList<>();
+    scanned.values().forEach(missing::addAll);
+    missing.removeIf(operation -> mapped.contains(operation.place()));
+    Hunt hunt = latest;
+    if (hunt != null && !missing.isEmpty()) {
+      hunt.declare(missing);
+    }
+  }
+
+  /** All tests have run. */
+  void finish() {
+    declareScanned();
+    Hunt.finish();
+  }
+}

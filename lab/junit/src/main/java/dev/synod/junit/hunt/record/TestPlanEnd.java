@@ -1,0 +1,106 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.spring.SimulatedApplication;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.springframework.test.context.BootstrapWith;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
+
+/**
+ * Tells a hunt how many classes remain, which tests never reached Spring's listeners, and when all
+ * have ended. The JUnit Platform loads it as a service in every test run, also without Spring.
+ */
+@Internal
+public final class TestPlanEnd implements TestExecutionListener {
+
+  /** A test may launch tests itself. */
+  private static final AtomicReference<@Nullable TestPlanEnd> OUTERMOST = new AtomicReference<>();
+
+  /** Creates the listener. */
+  public TestPlanEnd() {}
+
+  private boolean isActive() {
+    return equals(OUTERMOST.get());
+  }
+
+  @Override
+  public void testPlanExecutionStarted(TestPlan plan) {
+    if (System.getProperty(SimulatedApplication.PROPERTY, "").isBlank()
+        || getClass().getResource("/org/springframework/test/context/TestContext.class") == null
+        || !OUTERMOST.compareAndSet(null, this)) {
+      return;
+    }
+    List<String> classes = new ArrayList<>();
+    for (TestIdentifier engine : plan.getRoots()) {
+      for (TestIdentifier child : plan.getChildren(engine)) {
+        if (child.getSource().orElse(null) instanceof ClassSource source
+            && SpringTests.has(source.getJavaClass())) {
+          classes.add(source.getClassName());
+        }
+      }
+    }
+    Session.JVM.plan(classes);
+  }
+
+  @Override
+  public void executionSkipped(TestIdentifier test, String reason) {
+    if (isActive() && test.getSource().orElse(null) instanceof ClassSource source) {
+      Session.JVM.classEnded(source.getClassName());
+    }
+  }
+
+  @Override
+  public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    TestSource source = isActive() ? test.getSource().orElse(null) : null;
+    boolean failed = result.getStatus() == TestExecutionResult.Status.FAILED;
+    if (source instanceof ClassSource type) {
+      Session.JVM.classEnded(type.getClassName());
+      if (failed && SpringTests.has(type.getJavaClass())) {
+        Hunt.testEnded(type.getClassName(), result.getThrowable().orElse(null));
+      }
+    } else if (source instanceof MethodSource method
+        && test.isTest()
+        && SpringTests.has(method.getJavaClass())) {
+      String name = method.getClassName() + "#" + method.getMethodName();
+      if (Session.JVM.hasBegun(name)) {
+        return;
+      }
+      if (failed) {
+        Hunt.testEnded(name, result.getThrowable().orElse(null));
+      } else if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+        Hunt.omitted(
+            method.getClassName(),
+            "its @TestExecutionListeners replace the default ones; use MERGE_WITH_DEFAULTS");
+      }
+    }
+  }
+
+  @Override
+  public void testPlanExecutionFinished(TestPlan plan) {
+    if (OUTERMOST.compareAndSet(this, null)) {
+      Session.JVM.finish();
+    }
+  }
+
+  /** A class of its own, which is loaded only in a hunt. */
+  private static final class SpringTests {
+
+    static boolean has(Class<?> type) {
+      return (TestContextAnnotationUtils.hasAnnotation(type, BootstrapWith.class)
+              || TestContextAnnotationUtils.hasAnnotation(type, ContextConfiguration.class))
+          && SimulatedApplication.takesPart(type);
+    }
+  }
+}

@@ -19,9 +19,6 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Type;
-import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.interceptor.CacheInterceptor;
 
 /** Records the outermost calls of the application's beans: services, listeners and jobs. */
 final class BeanCalls {
@@ -49,11 +46,7 @@ final class BeanCalls {
     Object bean = proxied ? Objects.requireNonNull(arguments[0]) : receiver;
     OpenCall enclosing = recording.enclosing();
     if (enclosing != null) {
-      if (bean instanceof CacheInterceptor
-          || bean instanceof CacheManager
-          || bean instanceof Cache) {
-        enclosing.usesCache();
-      }
+      enclosing.uses(bean);
       return null;
     }
     Optional<String> name = recording.context().wiring().nameOf(bean);
@@ -89,6 +82,9 @@ final class BeanCalls {
         open.copy(() -> Invocation.of(recording.context().wiring(), target, arguments));
     return (result, thrown) ->
         open.end(() -> {
+          if (thrown == null) {
+            open.revealStatements();
+          }
           Reply now = thrown == null ? replyOf(result) : Reply.thrown(thrown);
           return () -> {
             Reply reply = result instanceof Future ? replyOf(result) : now;

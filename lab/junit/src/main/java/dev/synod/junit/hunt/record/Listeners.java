@@ -1,7 +1,6 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.Methods;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ final class Listeners {
   private static Stream<MergedAnnotation<?>> nested(MergedAnnotation<?> owner, String attribute) {
     return owner.getValue(attribute).stream()
         .flatMap(value -> value instanceof Object[] all ? Stream.of(all) : Stream.of(value))
-        .map(each -> MergedAnnotation.from((Annotation) each));
+        .map(each -> (MergedAnnotation<?>) each);
   }
 
   private static Stream<String> resolve(String name, ConfigurableApplicationContext context) {

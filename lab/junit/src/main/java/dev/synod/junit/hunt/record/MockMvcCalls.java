@@ -65,6 +65,9 @@ final class MockMvcCalls {
     HttpContent content = open.copy(() -> content(request));
     return (result, thrown) ->
         open.end(() -> {
+          if (thrown == null && response.getStatus() < 400) {
+            open.revealStatements();
+          }
           Routes.Taken route = Routes.takenBy(request, wiring.context());
           // An asynchronous response is complete only when the test has dispatched it.
           return () ->

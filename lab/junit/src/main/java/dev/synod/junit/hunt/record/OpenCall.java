@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Methods;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.partner.Partners;
@@ -10,9 +11,12 @@ import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.State;
+import dev.synod.junit.spring.TestTransaction;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -20,15 +24,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
 
 /** An outermost call while it is being recorded. */
 final class OpenCall {
-
-  private static final boolean TRANSACTIONS =
-      ClassUtils.isPresent(
-          "org.springframework.transaction.support.TransactionSynchronizationManager", null);
 
   /**
    * What a call turned out to be.
@@ -42,8 +43,7 @@ final class OpenCall {
   private final String key;
   private final TestRecording.Origin origin;
   private final Thread thread = Thread.currentThread();
-  private final boolean inTransaction =
-      TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive();
+  private final boolean inTransaction = TestTransaction.isActive();
   private final Queue<ObservedStatement> statements = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final BackgroundWork background;
@@ -54,6 +54,8 @@ final class OpenCall {
   private volatile @Nullable String omission;
   private volatile @Nullable Supplier<Summary> summary;
   private volatile boolean usedCache;
+  private volatile boolean usedRepository;
+  private volatile Set<String> loadedTables = Set.of();
 
   OpenCall(TestRecording recording, String key, TestRecording.Origin origin) {
     this.recording = recording;
@@ -112,8 +114,30 @@ final class OpenCall {
     statements.add(statement);
   }
 
-  void usesCache() {
-    usedCache = true;
+  /** Takes note of an object that the call uses, in case that it answers without SQL. */
+  void uses(Object bean) {
+    if (bean instanceof CacheInterceptor || bean instanceof CacheManager || bean instanceof Cache) {
+      usedCache = true;
+    } else if (inTransaction && !usedRepository && Proxy.isProxyClass(bean.getClass())) {
+      usedRepository =
+          Methods.is(bean.getClass(), "org.springframework.data.repository.Repository");
+    }
+  }
+
+  /**
+   * Does what the commit of a successful call would do if the test had no transaction. There, JPA
+   * holds the call's writes back, and answers its reads with the entities of the set-up.
+   */
+  void revealStatements() {
+    if (inTransaction && before != null) {
+      recording.guarded(() -> {
+        TestTransaction.flush();
+        if (usedRepository || !statements.isEmpty()) {
+          loadedTables = TestTransaction.loadedTables();
+        }
+        return loadedTables;
+      });
+    }
   }
 
   /**
@@ -147,6 +171,7 @@ final class OpenCall {
     // An endpoint that only calls mocks has not run the code that could race.
     boolean idle =
         statements.isEmpty()
+            && loadedTables.isEmpty()
             && !usedCache
             && partners.exchanges().isEmpty()
             && (!service || before == null || partners.mockCalls().isEmpty());
@@ -159,13 +184,15 @@ final class OpenCall {
     Call call = result.call();
     if (!idle && state != null && call != null) {
       List<String> sql = statements.stream().map(ObservedStatement::sql).toList();
+      Set<String> reads = new TreeSet<>(loadedTables);
+      reads.addAll(tables(ObservedStatement::reads));
       journal.add(
           new Recorded(
               test,
               call,
               result.reply(),
               sql,
-              tables(ObservedStatement::reads),
+              reads,
               tables(ObservedStatement::writes),
               state,
               partners,

@@ -53,9 +53,12 @@ final class Operations {
    * @param signature the name and the descriptor
    */
   @Nullable BeanMethod methodOf(String bean, String signature) {
-    return methods
-        .computeIfAbsent(bean + " " + signature, key -> find(bean, signature))
-        .orElse(null);
+    // The search calls the bean's proxy, and so comes back here, which computeIfAbsent forbids.
+    String key = bean + " " + signature;
+    if (methods.putIfAbsent(key, Optional.empty()) == null) {
+      methods.put(key, find(bean, signature));
+    }
+    return methods.getOrDefault(key, Optional.empty()).orElse(null);
   }
 
   private Optional<BeanMethod> find(String name, String signature) {
@@ -94,7 +97,7 @@ final class Operations {
       if (main.has(contract)
           && (contract.equals(type.getEnclosingClass())
               || type.getSimpleName().contains(contract.getSimpleName()))
-          && ClassUtils.hasMethod(contract, method.getName(), method.getParameterTypes())
+          && ClassUtils.hasAtLeastOneMethodWithName(contract, method.getName())
           && wiring.context().getBeanNamesForType(contract, true, false).length <= 1) {
         return contract;
       }

@@ -90,7 +90,7 @@ final class Routes {
     }
     return pattern == null
         ? guess(verb, path, context)
-        : new Taken(verb + " " + pattern, pattern, method);
+        : new Taken(verb + " " + resolve(pattern, request), resolve(pattern, request), method);
   }
 
   /** Spring Data REST has one mapping for all repositories. */

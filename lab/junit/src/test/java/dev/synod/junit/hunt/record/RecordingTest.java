@@ -160,6 +160,8 @@ class RecordingTest {
             }));
 
     assertThat(calls.getFirst().inTestTransaction()).isTrue();
+    assertThat(calls.getFirst().writes()).containsExactly("basket_items", "entry");
+    assertThat(calls.getFirst().reads()).contains("basket");
     assertRepeats("[tea, gum]");
   }
 

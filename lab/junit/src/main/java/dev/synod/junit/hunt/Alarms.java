@@ -9,9 +9,11 @@ import dev.synod.junit.serial.Deviation;
 import dev.synod.junit.serial.Evidence;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.sharing.DataRaceError;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -132,18 +134,29 @@ final class Alarms {
         });
   }
 
-  /** The anomaly's own lines come first. A flush at the commit has no line, so it comes last. */
-  private static List<Place> places(Account account) {
-    return account.lines().stream()
+  /**
+   * Returns the code of the request at fault, which has the most steps of the anomaly, or else its
+   * last one. The other request may be correct, although its write comes first in the trace.
+   */
+  static List<Place> places(Account account) {
+    List<Account.Line> placed =
+        account.lines().stream().filter(line -> line.place() != null).toList();
+    List<String> marked =
+        placed.stream().filter(Account.Line::marked).map(Account.Line::thread).toList();
+    Optional<String> atFault =
+        marked.stream()
+            .max(
+                Comparator.comparing((String thread) -> Collections.frequency(marked, thread))
+                    .thenComparing(marked::lastIndexOf));
+    return placed.stream()
+        .filter(line -> atFault.map(line.thread()::equals).orElse(true))
         .sorted(
             Comparator.comparing((Account.Line line) -> !line.marked())
                 .thenComparing(line -> !line.marked() && !line.writes()))
-        .map(Account.Line::place)
-        .filter(Objects::nonNull)
+        .map(line -> Objects.requireNonNull(line.place()))
         .map(at -> new Place(at.type(), at.method(), at.file(), Math.max(0, at.line())))
         .distinct()
         .limit(MOST_PLACES)
-        .sorted(Comparator.comparing(place -> place.line() == 0))
         .toList();
   }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param doubt for a question, a sentence about why the difference may be harmless; otherwise empty
  * @param trace the shortest run that was found, as a table with a column for each request
  * @param anomaly null if none of the common ones was recognized
- * @param places the application's code that takes part, beginning with the most likely cause
+ * @param places the code of the request at fault, beginning with the most likely cause; without an
+ *     anomaly, that of all requests
  * @param test null if the trial cannot be written as a test
  */
 @Internal

@@ -1,8 +1,6 @@
 package dev.synod.junit.outcome;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -45,24 +43,7 @@ record Name(List<String> words) {
       Pattern.compile(".*(attempt|retry|retries|lasterror|lockedby|claimedby|resubmission).*");
 
   static Name of(String name) {
-    List<String> words = new ArrayList<>();
-    int start = 0;
-    for (int at = 0; at <= name.length(); at++) {
-      boolean separator = at == name.length() || !Character.isLetterOrDigit(name.charAt(at));
-      if (at > start && (separator || beginsWord(name, at))) {
-        words.add(name.substring(start, at).toLowerCase(Locale.ROOT));
-        start = at;
-      }
-      start = separator ? at + 1 : start;
-    }
-    return new Name(words);
-  }
-
-  private static boolean beginsWord(String name, int at) {
-    char before = name.charAt(at - 1);
-    char now = name.charAt(at);
-    return Character.isDigit(before) != Character.isDigit(now)
-        || (Character.isLowerCase(before) && Character.isUpperCase(now));
+    return new Name(Words.of(name).all());
   }
 
   /** Returns the same text for {@code updatedAt} and {@code UPDATED_AT}. */

@@ -115,7 +115,7 @@ final class Trees {
   Node effect(Effect effect) {
     String path = effect.kind() + " " + VARIABLE.matcher(effect.target()).replaceAll("*");
     // The arguments of a call have no names, but that of the method may announce a secret.
-    boolean secret = effect.kind() == Effect.Kind.CALL && roles.name(effect.target()).isSecret();
+    boolean secret = effect.kind() != Effect.Kind.HTTP && roles.name(effect.target()).isSecret();
     Site site = root(Exclusions.EFFECT, path, secret);
     Map<String, Node> parts = new LinkedHashMap<>();
     parts.put(

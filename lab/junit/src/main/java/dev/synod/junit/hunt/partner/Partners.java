@@ -19,7 +19,7 @@ import org.springframework.context.ApplicationContext;
 @Internal
 public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCalls) {
 
-  /** Those of a call that has used no other system. */
+  /** The partners of a call that has used no other system. */
   public static final Partners NONE = new Partners(List.of(), List.of());
 
   /** Copies the lists. */

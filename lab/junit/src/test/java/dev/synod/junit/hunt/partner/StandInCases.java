@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.partner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.mongodb.client.MongoClient;
@@ -13,8 +14,11 @@ import dev.synod.junit.outcome.Effects;
 import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.Instance;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
+import jakarta.jms.ConnectionFactory;
+import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -23,11 +27,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.rabbit.annotation.EnableRabbit;
+import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
@@ -37,6 +47,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jms.annotation.EnableJms;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
@@ -63,6 +77,8 @@ class StandInCases {
     int getPrice();
 
     void charge(int amount);
+
+    MimeMessage createMimeMessage();
   }
 
   @TestComponent
@@ -114,6 +130,8 @@ class StandInCases {
     }
 
     @KafkaListener(topics = "orders", groupId = "shop")
+    @RabbitListener(queues = "orders")
+    @JmsListener(destination = "orders")
     void receive(String order) {
       received.add(order);
     }
@@ -121,6 +139,8 @@ class StandInCases {
 
   @SpringBootConfiguration(proxyBeanMethods = false)
   @EnableKafka
+  @EnableRabbit
+  @EnableJms
   @Import({Checkout.class, Locks.class, Smtp.class})
   static class App {
     @Bean
@@ -131,6 +151,22 @@ class StandInCases {
     @Bean
     MongoClient mongo() {
       return ProxyFactory.getProxy(MongoClient.class, (MethodInterceptor) call -> null);
+    }
+
+    @Bean
+    SimpleRabbitListenerContainerFactory rabbitListenerContainerFactory() {
+      var factory = new SimpleRabbitListenerContainerFactory();
+      factory.setConnectionFactory(new CachingConnectionFactory("127.0.0.1", 1));
+      factory.setAutoStartup(false);
+      return factory;
+    }
+
+    @Bean
+    DefaultJmsListenerContainerFactory jmsListenerContainerFactory() {
+      var factory = new DefaultJmsListenerContainerFactory();
+      factory.setConnectionFactory(mock(ConnectionFactory.class));
+      factory.setAutoStartup(false);
+      return factory;
     }
 
     @Bean
@@ -148,14 +184,21 @@ class StandInCases {
 
   @MockitoBean Bank bank;
   @MockitoBean KafkaTemplate<String, String> kafka;
+  @MockitoBean RabbitTemplate rabbit;
+  @MockitoBean JmsTemplate jms;
   @Autowired ApplicationContext context;
   @Autowired Checkout checkout;
   @Autowired Locks locks;
   @Autowired MongoClient mongo;
 
   private void trial(Simulation simulation, Stage.Body body) {
+    trial(1, simulation, body);
+  }
+
+  private void trial(int instances, Simulation simulation, Stage.Body body) {
     SimulatedApplication application = SimulatedApplication.of(context);
-    application.with(application.capture(), stage -> stage.simulate("trial", 1, simulation, body));
+    application.with(
+        application.capture(), stage -> stage.simulate("trial", instances, simulation, body));
   }
 
   private static List<Effect> effects() {
@@ -221,8 +264,42 @@ class StandInCases {
         CALM,
         (run, instances) -> {
           run.request("ann", () -> checkout.kafka.send("orders", "o1", "placed").join());
+          run.request("bob", () -> rabbit.convertAndSend("orders", "paid"));
+          run.request("cy", () -> jms.convertAndSend("orders", "shipped"));
           run.join();
-          assertThat(checkout.received).containsExactly("placed");
+          assertThat(checkout.received).containsExactlyInAnyOrder("placed", "paid", "shipped");
+        });
+  }
+
+  @Test
+  void requestsDoNotShareAStubbedMailMessage() {
+    when(bank.createMimeMessage()).thenReturn(new MimeMessage((Session) null));
+    trial(
+        CALM,
+        (run, instances) -> {
+          Callable<MimeMessage> receipt =
+              () -> {
+                checkout.pay();
+                return bank.createMimeMessage();
+              };
+          assertThat(run.request("ann", receipt).result())
+              .isNotNull()
+              .isNotSameAs(run.request("bob", receipt).result());
+        });
+  }
+
+  @Test
+  void theCallsOfAFakeAreStepsInEachInstanceAndAfterARestart() {
+    trial(
+        2,
+        CALM,
+        (run, instances) -> {
+          Instance second = instances.get(2);
+          second.process().crash();
+          second.process().restart();
+          Callable<Integer> steps =
+              () -> second.bean(Checkout.class).enter() ? RunThreads.current().me().steps() : 0;
+          assertThat(second.request("ann", steps).result()).isEqualTo(2);
         });
   }
 

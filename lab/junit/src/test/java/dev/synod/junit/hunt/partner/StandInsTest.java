@@ -30,6 +30,8 @@ class StandInsTest {
         "requestsOverlapBetweenTheCallsOfAFakeLock",
         "mailReachesItsServerOnlyOutsideTrials",
         "aListenerThatTheTestSwitchedOffReceivesWhatAMockSends",
+        "requestsDoNotShareAStubbedMailMessage",
+        "theCallsOfAFakeAreStepsInEachInstanceAndAfterARestart",
         "aRealServerEndsTheTrialButServesTheTest"
       })
   void inAHunt(String test) {

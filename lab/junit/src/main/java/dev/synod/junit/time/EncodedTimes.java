@@ -34,9 +34,6 @@ public final class EncodedTimes {
           "org/jose4j/",
           "org/springframework/security/oauth2/jwt/");
 
-  /** Its cookie is a token whose time is out of reach too. */
-  private static final String SESSION = "org/apache/catalina/session/StandardSession";
-
   private static final List<String> ENCODERS =
       List.of("java/util/Base64$Encoder", "javax/crypto/Mac", "javax/crypto/Cipher");
 
@@ -83,17 +80,9 @@ public final class EncodedTimes {
   public static void noteReadOfOtherThread() {
     SetUp setUp = SET_UP.get();
     if (setUp != null) {
-      setUp.times.ifEncoded(reader -> {
-        if (!expiresSessions()) {
-          setUp.times.reads.add(new Read(reader.getName(), setUp.test));
-        }
-      });
+      setUp.times.ifEncoded(
+          reader -> setUp.times.reads.add(new Read(reader.getName(), setUp.test)));
     }
-  }
-
-  /** Tomcat does so once a minute, whatever a set-up does. */
-  private static boolean expiresSessions() {
-    return STACK.walk(frames -> frames.anyMatch(at -> at.getMethodName().equals("processExpires")));
   }
 
   private void ifEncoded(Consumer<Class<?>> action) {
@@ -132,7 +121,7 @@ public final class EncodedTimes {
   private boolean encodes(Class<?> type) {
     String name = type.getName().replace('.', '/');
     if (!own.test(type)) {
-      return name.equals(SESSION) || JWT.stream().anyMatch(name::startsWith);
+      return JWT.stream().anyMatch(name::startsWith);
     }
     // A class file contains the names of the classes that it uses.
     try (InputStream file = type.getResourceAsStream("/" + name + ".class")) {

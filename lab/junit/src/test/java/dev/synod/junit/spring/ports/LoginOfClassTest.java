@@ -1,14 +1,16 @@
 package dev.synod.junit.spring.ports;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.testing.Integration;
+import java.time.Instant;
+import java.util.Base64;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.RestClient;
 
 /** A thread of the web server handles a login of the class on the real clock. */
@@ -17,18 +19,18 @@ import org.springframework.web.client.RestClient;
 @WithStore
 class LoginOfClassTest {
 
-  private static final String VISITS = "http://127.0.0.1:${local.server.port}/store/visits";
-  private static String session;
+  private static final String LOGIN = "http://127.0.0.1:${local.server.port}/store/login";
+  private static String token;
 
   @BeforeAll
-  static void logIn(@Value(VISITS) String url) {
-    ResponseEntity<Void> reply = RestClient.create().get().uri(url).retrieve().toBodilessEntity();
-    session = reply.getHeaders().getFirst("Set-Cookie").replaceFirst(";.*", "");
+  static void logIn(@Value(LOGIN) String url) {
+    token = RestClient.create().get().uri(url).retrieve().body(String.class);
   }
 
   @Test
-  void itsSessionHasNotExpiredInTheRuns(SimulatedRun run, @Value(VISITS) String url) {
-    var visit = RestClient.create().get().uri(url).header("Cookie", session);
-    assertThat(visit.retrieve().body(Integer.class)).isEqualTo(2);
+  void itsTokenIsFreshInTheRuns(SimulatedRun run, @Value(LOGIN) String url) {
+    assertThat(RestClient.create().get().uri(url).retrieve().body(String.class)).isNotEmpty();
+    Instant issued = Instant.parse(new String(Base64.getDecoder().decode(token), UTF_8));
+    assertThat(Instant.now()).isBetween(issued, issued.plusSeconds(3_600));
   }
 }

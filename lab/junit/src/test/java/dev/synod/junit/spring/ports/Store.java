@@ -9,7 +9,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -199,6 +201,15 @@ class Store {
       SseEmitter events = new SseEmitter();
       events.send("first");
       return events;
+    }
+  }
+
+  /** Nothing in its tokens looks like a time. */
+  @RestController
+  static class Logins {
+    @GetMapping("/login")
+    String logIn() {
+      return Base64.getEncoder().encodeToString(Instant.now().toString().getBytes(UTF_8));
     }
   }
 }

@@ -168,7 +168,9 @@ final class SeedSearch {
     }
     oneTimeWrites.requireNone(null);
     tally.requireSubstance(scope.caveatsOfFailure(), serial.checksFailures());
-    return tally.report(seeds, searchSystematically(orders, seeds), scope);
+    Coverage.Exhaustive exhaustive = searchSystematically(orders, seeds);
+    serial.requireComparison();
+    return tally.report(seeds, exhaustive, scope);
   }
 
   private Coverage.Exhaustive searchSystematically(OrderSearch orders, int seeds) {
@@ -339,7 +341,7 @@ final class SeedSearch {
   }
 
   private void repeat(long seed, Decider decider, Operations operations) {
-    execute(seed, decider, operations, null);
+    Suspects.disregarding(scope, () -> execute(seed, decider, operations, null));
   }
 
   private boolean isLate() {

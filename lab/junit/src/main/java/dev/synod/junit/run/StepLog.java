@@ -22,7 +22,7 @@ public final class StepLog {
   private int caughtDeadlocks;
   private int deadlocks;
   private int writeCount;
-  private boolean backgroundStepped;
+  private int backgroundSteps;
   private long hash;
   private int count;
   private boolean timed;
@@ -45,7 +45,7 @@ public final class StepLog {
       boolean background = runner.role == Runner.Role.BACKGROUND;
       jobWasDue |= background && runner.dueAt > 0;
       requestStepped |= !background;
-      backgroundStepped |= background;
+      backgroundSteps += background ? 1 : 0;
     }
   }
 
@@ -66,9 +66,9 @@ public final class StepLog {
     return writeCount;
   }
 
-  /** Returns whether a job, a worker or a thread of a pool took a step. */
-  public boolean hasBackgroundSteps() {
-    return backgroundStepped;
+  /** Returns the number of steps of jobs, workers and the threads of pools. */
+  public int backgroundSteps() {
+    return backgroundSteps;
   }
 
   /** Returns these statements. */

@@ -31,6 +31,10 @@ record Observation(
     return faults.stream().anyMatch(fault -> fault != Fault.PAUSE);
   }
 
+  boolean racedJobs() {
+    return hadJobs && operations.stream().anyMatch(each -> each.amongJobs);
+  }
+
   List<String> names() {
     return operations.stream().map(each -> each.name).toList();
   }
@@ -49,6 +53,6 @@ record Observation(
 
   /** Returns whether a request may have ended differently for a reason other than the data. */
   boolean wasDisturbed(Operation operation) {
-    return operation.overlapped || operation.amongJobs || !faults.isEmpty();
+    return operation.overlapped || operation.amongThreads || !faults.isEmpty();
   }
 }

@@ -43,8 +43,11 @@ final class Operation {
   /** Whether another operation, or the asynchronous work of one, went on at the same time. */
   boolean overlapped;
 
-  /** Whether a job could run at the same time. */
+  /** Whether the test let time pass meanwhile, so that scheduled jobs could run. */
   boolean amongJobs;
+
+  /** Whether that is so, or a worker executed a statement or a call meanwhile. */
+  boolean amongThreads;
 
   /** Whether it failed because of a deadlock in the database. */
   boolean deadlocked;

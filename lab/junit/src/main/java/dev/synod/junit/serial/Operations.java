@@ -228,6 +228,7 @@ public final class Operations {
     long changes = changes();
     int deadlocks = threads.steps().deadlocks();
     long window = windowEnd;
+    int background = threads.steps().backgroundSteps();
     try {
       T result = work.call();
       end(operation, result, null);
@@ -250,6 +251,8 @@ public final class Operations {
     } finally {
       operation.wrote = changes() > changes;
       operation.amongJobs = windowEnd != window || operation.startNanos < window;
+      operation.amongThreads =
+          operation.amongJobs || threads.steps().backgroundSteps() > background;
     }
   }
 
@@ -260,7 +263,7 @@ public final class Operations {
     Reply reply = threads.outside(() -> thrown == null ? Reply.of(result) : Reply.thrown(thrown));
     operation.ending = new Ending(reply, result, thrown, threads.me().hasMetFault());
     operation.endNanos = threads.now();
-    hadAsyncWork |= turns != null && hasAsyncWork();
+    hadAsyncWork |= turns != null && threads.now() >= windowEnd && hasAsyncWork();
   }
 
   private long changes() {
@@ -300,7 +303,7 @@ public final class Operations {
               List.copyOf(consumed),
               joined,
               hadAsyncWork,
-              threads.steps().hasBackgroundSteps());
+              threads.steps().backgroundSteps() > 0);
     }
   }
 

@@ -48,7 +48,7 @@ final class ResponseRules {
   }
 
   private Symptom ofRead(Candidate order, Operation read) {
-    if (!read.overlapped && !read.amongJobs) {
+    if (!read.overlapped && !(read.amongJobs && run.hadJobs())) {
       return Symptom.READ;
     }
     List<Difference.Column> fields =

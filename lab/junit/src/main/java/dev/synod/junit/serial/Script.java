@@ -1,5 +1,6 @@
 package dev.synod.junit.serial;
 
+import dev.synod.junit.run.Polling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,9 +21,9 @@ record Script(Observation model, List<String> order, Timing timing) {
     PROMPT,
     /** Not before it started in the model, whose pauses may have let something expire. */
     AS_STARTED,
-    /** Not before it ended in the model. */
+    /** Not before it ended in the model, and so after the jobs that it raced there. */
     AS_ENDED,
-    /** Before the asynchronous work of the previous one, if it overlapped other work. */
+    /** Before the jobs and the asynchronous work that are ready, if it overlapped such work. */
     OVERTAKING
   }
 
@@ -50,7 +51,10 @@ record Script(Observation model, List<String> order, Timing timing) {
     return switch (timing) {
       case PROMPT, OVERTAKING -> 0;
       case AS_STARTED -> rounded(operation.startNanos);
-      case AS_ENDED -> rounded(operation.endNanos);
+      case AS_ENDED ->
+          operation.amongJobs
+              ? Polling.roundUp(operation.endNanos) + Polling.TICK_NANOS
+              : rounded(operation.endNanos);
     };
   }
 
@@ -65,10 +69,10 @@ record Script(Observation model, List<String> order, Timing timing) {
 
   boolean overtakes(Operation operation) {
     int at = order.indexOf(operation.name);
+    boolean followsMessage = at > 0 && model.named(order.get(at - 1)).isMessage();
     return timing == Timing.OVERTAKING
-        && operation.overlapped
-        && at > 0
-        && !model.named(order.get(at - 1)).isMessage();
+        && !followsMessage
+        && (operation.amongJobs || (operation.overlapped && at > 0));
   }
 
   Key key() {

@@ -112,7 +112,7 @@ public final class SerialCheck {
     List<Observation> serial =
         references.of(new Script(run, found.order(), Timing.PROMPT), seed, true).samples();
     boolean late = run.joinedNanos() - serial.getFirst().joinedNanos() >= Script.GRAIN_NANOS;
-    if (late && (run.hadJobs() || run.faults().contains(Fault.PAUSE))) {
+    if (run.racedJobs() || (late && (run.hadJobs() || run.faults().contains(Fault.PAUSE)))) {
       for (Timing timing : List.of(Timing.AS_STARTED, Timing.AS_ENDED)) {
         Verdict timed = verdict(run, seed, timing, true);
         if (timed instanceof Verdict.Serial || (found.isViolation() && isDoubt(timed))) {
@@ -120,8 +120,12 @@ public final class SerialCheck {
         }
       }
     }
-    if (found.isViolation() && mayHaveOvertaken(run, seed)) {
+    boolean async = found.isViolation() && mayHaveOvertaken(run, seed);
+    if (async || (found.isViolation() && run.racedJobs())) {
       Verdict overtaking = verdict(run, seed, Timing.OVERTAKING, true);
+      if (overtaking instanceof Verdict.Serial && !async) {
+        return overtaking;
+      }
       if (overtaking instanceof Verdict.Serial || isDoubt(overtaking)) {
         return new Verdict.Deviates(
             new Deviation(
@@ -157,12 +161,18 @@ public final class SerialCheck {
     return substance.checksFailures();
   }
 
+  /** Throws if the test asks for a comparison, and not a single run has had one. */
+  public void requireComparison() {
+    if (recording) {
+      substance.requireComparison();
+    }
+  }
+
   /**
    * Returns what a passing test has covered, and adds a caveat for each omission.
    *
    * @param complete whether the search ended before its deadline
    * @return null if the test compares nothing
-   * @throws IllegalStateException if a complete search could not compare a single run
    */
   public @Nullable Compared summary(List<Evidence> doubts, boolean complete, List<String> caveats) {
     return recording ? substance.summary(references, doubts, complete, caveats) : null;

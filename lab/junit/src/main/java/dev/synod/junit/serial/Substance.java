@@ -79,11 +79,14 @@ final class Substance {
         .toList();
   }
 
-  Compared summary(
-      References references, List<Evidence> doubts, boolean complete, List<String> caveats) {
-    if (compared == 0 && complete) {
+  void requireComparison() {
+    if (compared == 0) {
       throw new IllegalStateException("assertSerializable compared no run, because " + reason());
     }
+  }
+
+  Compared summary(
+      References references, List<Evidence> doubts, boolean complete, List<String> caveats) {
     Map<Omission, String> omissions = new EnumMap<>(Omission.class);
     if (compared > 0) {
       addVacuities(omissions);

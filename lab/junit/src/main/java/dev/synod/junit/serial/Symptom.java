@@ -42,7 +42,7 @@ public enum Symptom {
       "This is harmless if the result tells the caller to try again."),
   BACKGROUND_WORK(
       Severity.QUESTION,
-      "the result requires that a request overtakes the asynchronous work of an earlier one",
+      "the result requires that a request overtakes asynchronous work or a job",
       "This is harmless if the application is meant to be eventually consistent."),
   PENDING(
       Severity.QUESTION,

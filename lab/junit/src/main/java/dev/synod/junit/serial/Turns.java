@@ -20,6 +20,8 @@ final class Turns implements Decider {
   /** The threads that an operation overtakes. */
   private final Set<Long> deferred = new HashSet<>();
 
+  private long lastToStep;
+
   Turns(Script script, boolean varied) {
     this.script = script;
     this.varied = varied;
@@ -31,6 +33,7 @@ final class Turns implements Decider {
     List<String> earlier = script.order().subList(0, script.order().indexOf(name));
     List<Runner> waiters = threads.roster().waiters();
     boolean overtakes = script.overtakes(model);
+    waitUntil(threads, script.earliestNanos(model));
     threads.awaitUninterruptibly(
         waiters,
         () -> operations.haveRun(earlier) && (overtakes || operations.isQuiet()),
@@ -47,7 +50,6 @@ final class Turns implements Decider {
           threads.deadline(script.model().terms().after().toNanos()),
           () -> "waits for its turn");
     }
-    waitUntil(threads, script.earliestNanos(model));
   }
 
   /** Lets time pass as in a pause, during which no repeating job starts. */
@@ -61,11 +63,17 @@ final class Turns implements Decider {
   @Override
   public int select(Decision.Kind kind, long key, long[] options) {
     for (int at = 0; kind == Decision.Kind.ORDER && at < options.length; at++) {
-      if (!deferred.contains(options[at])) {
+      // A thread that has begun is not interrupted, or the run would no longer be serial.
+      if (options[at] == lastToStep || !deferred.contains(options[at])) {
         return at;
       }
     }
     return 0;
+  }
+
+  @Override
+  public void stepped(long thread) {
+    lastToStep = thread;
   }
 
   @Override

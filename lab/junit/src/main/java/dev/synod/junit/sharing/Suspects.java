@@ -63,6 +63,20 @@ public final class Suspects implements AutoCloseable {
     latest.clear();
   }
 
+  /** Performs a run that does not count as the latest one, because it is never repeated. */
+  public static void disregarding(TestScope scope, Runnable run) {
+    if (!scope.settings().instrumented()) {
+      run.run();
+      return;
+    }
+    Suspects suspects = of(scope);
+    Map<Pair, List<Decision>> kept = new LinkedHashMap<>(suspects.latest);
+    suspects.latest.clear();
+    run.run();
+    suspects.latest.clear();
+    suspects.latest.putAll(kept);
+  }
+
   void add(Pair pair, Decision hold) {
     List<Decision> holds = latest.computeIfAbsent(pair, unused -> new ArrayList<>());
     if (holds.size() < TRIES && !holds.contains(hold)) {

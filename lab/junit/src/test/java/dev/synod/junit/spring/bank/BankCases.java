@@ -418,6 +418,25 @@ class BankCases {
     run.assertSerializable(BRIEFLY);
   }
 
+  private void raceJob(SimulatedRun run, Runnable request) throws Exception {
+    scheduler.scheduleAtFixedRate(() -> bank.setBalance("ann", 5), Duration.ofHours(1));
+    run.request("deposit", request::run);
+    run.sleep(Duration.ofMillis(10));
+    run.assertSerializable(BRIEFLY);
+  }
+
+  @Test
+  @Simulated(seeds = 8, faults = Fault.PAUSE)
+  void serialBeforeOrAfterAJob(SimulatedRun run) throws Exception {
+    raceJob(run, () -> bank.depositLocked("ann", 1));
+  }
+
+  @Test
+  @Simulated(faultLimit = 0)
+  void serialAgainstAJob(SimulatedRun run) throws Exception {
+    raceJob(run, () -> bank.deposit("ann", 1));
+  }
+
   @Test
   @Transactional
   void inTestTransaction(SimulatedRun run) {}

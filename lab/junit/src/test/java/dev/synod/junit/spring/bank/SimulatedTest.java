@@ -29,6 +29,7 @@ class SimulatedTest {
         "singleTasks",
         "cacheEntriesExpire",
         "serialOnTwoInstances",
+        "serialBeforeOrAfterAJob",
         "synchronousCache"
       })
   void correctCodePasses(String method) {
@@ -55,6 +56,7 @@ class SimulatedTest {
     "serialOverHttp, no serial order of the requests leaves these rows",
     "serialWithLocalCaches, 'response of after: body is 0, but 5'",
     "serialWithJobs, 'PAID is 2, but 1'",
+    "serialAgainstAJob, BALANCE is 1",
     "staleCache, cache balances.put",
     "synchronizedOnTwoInstances, Bank.java"
   })

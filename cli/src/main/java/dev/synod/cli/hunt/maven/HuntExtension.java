@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.maven.AbstractMavenLifecycleParticipant;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Model;
@@ -22,16 +25,21 @@ public final class HuntExtension extends AbstractMavenLifecycleParticipant {
 
   @Override
   public void afterProjectsRead(MavenSession session) {
-    List<Model> models = session.getProjects().stream().map(MavenProject::getModel).toList();
+    List<MavenProject> dependentsFirst = new ArrayList<>(session.getProjects());
+    Collections.reverse(dependentsFirst);
+    Set<String> testJars = new HashSet<>();
     boolean afterPackaging = false;
-    for (MavenProject project : session.getProjects()) {
+    for (MavenProject project : dependentsFirst) {
       Model model = project.getModel();
       SideTasks.removeFrom(model);
-      if (isHunted(project)) {
+      boolean hunted = isHunted(project);
+      boolean compilesTests = hunted || testJars.contains(model.getArtifactId());
+      testJars.addAll(TestPlugins.testJarsOf(model, compilesTests));
+      if (hunted) {
         new TestPlugins(instructions, session.getUserProperties()).adapt(model);
         afterPackaging |= TestPlugins.runAfterPackaging(model);
       } else {
-        TestPlugins.removeFrom(model, models);
+        TestPlugins.removeFrom(model, compilesTests);
       }
     }
     if (afterPackaging) {

@@ -3,6 +3,7 @@ package dev.synod.cli.hunt.maven;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.maven.model.Dependency;
 import org.apache.maven.model.Model;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.model.PluginExecution;
@@ -64,7 +65,7 @@ record TestPlugins(Instructions instructions, Properties given) {
           .set("trimStackTrace", "false");
       // The trials take longer than the tests, and the command keeps the time.
       parameters.set("forkedProcessTimeoutInSeconds", "0");
-      parameters.set("forkedProcessExitTimeoutInSeconds", "86400");
+      parameters.set("forkedProcessExitTimeoutInSeconds", "120");
       parameters.applyTo(execution);
     }
   }
@@ -116,18 +117,20 @@ record TestPlugins(Instructions instructions, Properties given) {
     }
   }
 
-  /** Leaves out the tests of a module, and compiles them only if another module uses them. */
-  static void removeFrom(Model model, List<Model> reactor) {
-    boolean used =
-        reactor.stream()
-            .flatMap(other -> other.getDependencies().stream())
-            .anyMatch(dependency ->
-                dependency.getArtifactId().equals(model.getArtifactId())
-                    && ("test-jar".equals(dependency.getType())
-                        || dependency.getClassifier() != null));
+  /** Leaves out the tests of a module, which other modules may still need to be compiled. */
+  static void removeFrom(Model model, boolean compiled) {
     for (Plugin plugin : model.getBuild().getPlugins()) {
       boolean runs = List.of(SUREFIRE, FAILSAFE).contains(plugin.getArtifactId());
-      SideTasks.removeGoals(plugin, goal -> runs || (!used && goal.equals("testCompile")));
+      SideTasks.removeGoals(plugin, goal -> runs || (!compiled && goal.equals("testCompile")));
     }
+  }
+
+  /** The names of the modules whose test classes a module may need. */
+  static List<String> testJarsOf(Model model, boolean compilesTests) {
+    return model.getDependencies().stream()
+        .filter(each -> "test-jar".equals(each.getType()) || each.getClassifier() != null)
+        .filter(each -> compilesTests || !"test".equals(each.getScope()))
+        .map(Dependency::getArtifactId)
+        .toList();
   }
 }

@@ -126,7 +126,7 @@ public final class Build {
     exchange.prepare(run, tool);
     List<String> command = new ArrayList<>(launcher);
     command.addAll(tool.arguments(exchange.directory(), run.arguments()));
-    note("Running " + String.join(" ", launcher) + " with the JDK in " + jdk);
+    note("\nRunning " + String.join(" ", launcher) + " with the JDK in " + jdk);
     long position = Files.size(log);
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -40,6 +40,7 @@ final class ProcessTree {
     watch();
     terminate(known, SHORT);
     known.forEach(ProcessHandle::destroyForcibly);
+    haveEnded(known, SHORT);
     return orderly;
   }
 
@@ -49,6 +50,10 @@ final class ProcessTree {
 
   private static boolean terminate(Collection<ProcessHandle> processes, Duration patience) {
     processes.forEach(ProcessHandle::destroy);
+    return haveEnded(processes, patience);
+  }
+
+  private static boolean haveEnded(Collection<ProcessHandle> processes, Duration patience) {
     long end = System.nanoTime() + patience.toNanos();
     while (processes.stream().anyMatch(ProcessTree::isRunning)) {
       if (System.nanoTime() - end > 0) {

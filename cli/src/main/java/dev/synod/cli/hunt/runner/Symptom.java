@@ -28,8 +28,8 @@ enum Symptom {
       "the project does not compile",
       "Correct the error, and run the hunt again."),
   DEPENDENCIES(
-      "Could not (resolve|find|transfer) (dependencies|artifact|all |[\\w.-]+:[\\w.-]+)"
-          + "|Non-resolvable|could not be resolved|Plugin \\[id: .* was not found",
+      "Could not (resolve|find|transfer) (artifact )?[\\w.-]+:[\\w.-]+|^\\[ERROR] dependency: "
+          + "|Non-resolvable|could not be resolved|in offline mode|Plugin \\[id: .* was not found",
       "%s cannot resolve a dependency",
       "Check the network, and the repositories and credentials in the settings of %s."),
   TEST_JVM(

@@ -1,0 +1,122 @@
+package dev.synod.cli.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.Synod.Outcome;
+import dev.synod.cli.hunt.runner.TestRun;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class HuntCommandTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --budget 5            | --budget: found "5", expected a time from 10s to 24h, such as 5m
+          --budget 1s           | --budget: found "1s"
+          --budget 25h          | --budget: found "25h"
+          --instances 3         | --instances: found 3, expected 1 to 2
+          --tests Shop#buys     | --tests: found "Shop#buys", expected the name of a class
+          --tests ShopTest.java | --tests: found "ShopTest.java"
+          --key a=b             | --key: found "a=b", expected a name
+          --ignore a..b         | --ignore:
+          other                 | hunt: found a second argument, expected one PROJECT
+          """)
+  void aBadOptionIsReportedBeforeTheBuild(String options, String message, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("pom.xml"), "");
+    String[] arguments = ("hunt PROJECT " + options).split(" ", -1);
+    arguments[1] = folder.toString();
+
+    Outcome outcome = Synod.run(arguments);
+
+    assertThat(outcome.err()).startsWith("synod: ").contains(message).hasLineCount(1);
+    assertThat(outcome.status()).isEqualTo(2);
+    assertThat(folder.resolve("target")).doesNotExist();
+  }
+
+  @Test
+  void aDirectoryWithoutABuildNamesAProjectInIt(@TempDir Path folder) throws IOException {
+    Path backend = Files.createDirectory(folder.resolve("backend"));
+    Files.writeString(backend.resolve("build.gradle.kts"), "");
+
+    Outcome outcome = Synod.run("hunt", folder.toString());
+
+    assertThat(outcome.err()).contains("has no pom.xml", "such as " + backend).hasLineCount(1);
+    assertThat(outcome.status()).isEqualTo(2);
+    assertThat(Synod.run("hunt", folder.resolve("none").toString()).err())
+        .endsWith("none: no such directory\n");
+  }
+
+  @Test
+  void theArgumentsAfterTwoHyphensBelongToTheBuild() {
+    assertThat(target("shop", "--budget", "5m", "--", "-Pci", "--tests", "A"))
+        .isEqualTo(new HuntOptions.Target(Path.of("shop"), List.of("-Pci", "--tests", "A")));
+    assertThat(target("--", "clean", "-Da=b c"))
+        .isEqualTo(new HuntOptions.Target(Path.of(""), List.of("clean", "-Da=b c")));
+    assertThat(target()).isEqualTo(new HuntOptions.Target(Path.of(""), List.of()));
+  }
+
+  private static HuntOptions.Target target(String... typed) {
+    return CommandLine.populateCommand(new HuntOptions(), typed).target(List.of(typed));
+  }
+
+  @Test
+  void theTestsGetTheOptionsAndADeadlineBeforeTheEndOfTheBudget() {
+    HuntOptions options =
+        CommandLine.populateCommand(
+            new HuntOptions(),
+            "--budget 5m --instances 1 --ignore audit,*.version --ignore a.b --key X-Id"
+                .split(" ", -1));
+    Budget budget = new Budget(Instant.EPOCH, options.budget());
+
+    TestRun run = options.run(List.of(), Path.of("results"), budget.lastTrial());
+
+    assertThat(run.properties())
+        .isEqualTo(
+            Map.of(
+                "synod.hunt", "results",
+                "synod.hunt.deadline", "270000",
+                "synod.hunt.instances", "1",
+                "synod.hunt.ignore", "audit,*.version,a.b",
+                "synod.hunt.keys", "X-Id"));
+    assertThat(budget.stop()).isEqualTo(Instant.EPOCH.plus(Duration.ofSeconds(285)));
+  }
+
+  @Test
+  void theProgressCountsFindingsButNotQuestions() {
+    Trial trial = new Trial(Trial.Kind.RACE, List.of("a", "a"), 1, List.of());
+
+    assertThat(
+            Watch.summary(
+                List.of(
+                    new Entry.TestEnded("ShopTest#buys", null),
+                    new Entry.Planned(List.of(trial, trial, trial, trial)),
+                    new Entry.NotTried(trial, "refused"),
+                    tried(trial, Alarm.Certainty.QUESTION),
+                    tried(trial, Alarm.Certainty.FINDING))))
+        .isEqualTo("tests 1, trials 3/4, with findings 1");
+  }
+
+  private static Entry tried(Trial trial, Alarm.Certainty certainty) {
+    Alarm alarm =
+        new Alarm(certainty, Alarm.Symptom.ROWS, "", "", List.of(), "", null, List.of(), null);
+    return new Entry.Tried(trial, 1, List.of(), List.of(alarm));
+  }
+}

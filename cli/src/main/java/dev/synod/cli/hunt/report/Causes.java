@@ -30,14 +30,14 @@ final class Causes {
           .thenComparing(each -> each.method().isEmpty())
           .thenComparing(each -> String.join("+", each.operations()))
           .thenComparing(Sighting::method)
-          .thenComparing(each -> each.trial().instances())
+          .thenComparingInt(each -> each.trial().instances())
           .thenComparing(each -> each.trial().title());
 
   private static final Comparator<Finding> MOST_SERIOUS_FIRST =
       Comparator.comparing(Finding::certainty)
           .thenComparing(Finding::symptom)
           .thenComparing(Finding::rule)
-          .thenComparing(each -> -each.trials().size())
+          .thenComparingInt(each -> -each.trials().size())
           .thenComparing(Finding::id);
 
   private Causes() {}

@@ -27,8 +27,8 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
       Comparator.comparing((Sighting each) -> each.alarm().symptom())
           .thenComparing(each -> each.alarm().anomaly() == null)
           .thenComparing(Sighting::isPair)
-          .thenComparing(each -> each.trial().instances())
-          .thenComparing(each -> each.alarm().trace().lines().count());
+          .thenComparingInt(each -> each.trial().instances())
+          .thenComparingLong(each -> each.alarm().trace().lines().count());
 
   /** Returns the sightings of a group without the questions and notes that it has absorbed. */
   static List<Sighting> leading(List<Sighting> group) {

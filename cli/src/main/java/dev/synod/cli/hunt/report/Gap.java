@@ -77,7 +77,7 @@ record Gap(Kind kind, String reason, List<String> subjects) {
                     Collectors.mapping(subject, Collectors.toList())));
     return byReason.entrySet().stream()
         .map(each -> new Gap(kind, each.getKey(), each.getValue()))
-        .sorted(Comparator.comparing(each -> -each.subjects().size()))
+        .sorted(Comparator.comparingInt(each -> -each.subjects().size()))
         .toList();
   }
 
@@ -87,7 +87,7 @@ record Gap(Kind kind, String reason, List<String> subjects) {
     return switch (kind) {
           case TRIALS_NOT_MADE -> Formatting.count(count, "trial") + " not made";
           case TESTS_FAILED -> Formatting.count(count, "test") + " failed";
-          case NOT_RECORDED -> count + " not recorded";
+          case NOT_RECORDED -> kind.heading();
         }
         + ": "
         + reason

@@ -142,11 +142,13 @@ record Reach(List<Item> items) {
     private final Map<String, List<Entry.Called>> calls;
     private final Set<String> tried;
     private final Set<String> pending;
+    private final String whyNotCalled;
     private final Map<String, String> obstacles = new HashMap<>();
     private final Map<String, String> omissions = new HashMap<>();
 
     Facts(HuntResult result) {
       this.result = result;
+      whyNotCalled = whyNotCalled(result);
       calls =
           result.all(Entry.Called.class).stream()
               .collect(Collectors.groupingBy(Entry.Called::operation));
@@ -154,7 +156,7 @@ record Reach(List<Item> items) {
       pending = operations(result.pending().stream());
       // A pair may have failed because of the other operation.
       result.all(Entry.NotTried.class).stream()
-          .sorted(Comparator.comparing(each -> Set.copyOf(each.trial().operations()).size()))
+          .sorted(Comparator.comparingInt(each -> Set.copyOf(each.trial().operations()).size()))
           .forEach(each ->
               each.trial()
                   .operations()
@@ -162,6 +164,15 @@ record Reach(List<Item> items) {
       result
           .all(Entry.Omitted.class)
           .forEach(each -> omissions.putIfAbsent(each.subject(), each.reason()));
+    }
+
+    private static String whyNotCalled(HuntResult result) {
+      if (result.end() != HuntResult.End.COMPLETE || result.isAborted()) {
+        return "no test called it before " + result.whyCutShort();
+      }
+      return result.all(Entry.TestEnded.class).stream().allMatch(each -> each.failure() == null)
+          ? "no test calls it"
+          : "no test calls it, unless one of the failed tests does";
     }
 
     /** A trial of a call that fails says nothing about the calls that succeed. */
@@ -183,11 +194,7 @@ record Reach(List<Item> items) {
         return new Item(kind, name, State.TRIED, "");
       }
       if (own.isEmpty() && !omissions.containsKey(name) && !pending.contains(name)) {
-        boolean allRan = result.end() == HuntResult.End.COMPLETE && !result.isAborted();
-        return allRan
-            ? new Item(kind, name, State.NOT_CALLED, "no test calls it")
-            : new Item(
-                kind, name, State.CUT_SHORT, "no test called it before " + result.whyCutShort());
+        return new Item(kind, name, State.NOT_CALLED, whyNotCalled);
       }
       if (uses.contains(Use.WROTE) || uses.isEmpty()) {
         return untried(kind, name, own);

@@ -18,8 +18,8 @@ record Sighting(Trial trial, Alarm alarm) {
 
   private static final Pattern LOOKUP =
       Pattern.compile(
-          "(find|get|load|read|fetch|lookup|select|query|require|exists|count|check|validate|is|has)"
-              + "(\\p{Lu}.*)?");
+          "(find|get|load|read|fetch|lookup|select|query|require|exists|count|check|validate"
+              + "|is|has)(\\p{Lu}.*)?");
 
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$\\d+");
 

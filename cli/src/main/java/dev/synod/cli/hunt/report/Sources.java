@@ -106,15 +106,15 @@ final class Sources {
     return named.stream()
         .filter(file -> ("/" + stem(file)).endsWith("/" + path))
         .min(
-            Comparator.comparing((String file) -> -commonDirectories(file, near))
+            Comparator.comparingInt((String file) -> -commonDirectories(file, near))
                 .thenComparing(file -> file.startsWith("../"))
-                .thenComparing(String::length)
+                .thenComparingInt(String::length)
                 .thenComparing(Comparator.naturalOrder()))
         .or(() ->
             named.stream().filter(file -> named.size() == 1 && file.endsWith(".kt")).findAny());
   }
 
-  private static long commonDirectories(String one, String other) {
+  private static int commonDirectories(String one, String other) {
     int count = 0;
     for (int at = 0;
         at < Math.min(one.length(), other.length()) && one.charAt(at) == other.charAt(at);

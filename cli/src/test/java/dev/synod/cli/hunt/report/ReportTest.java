@@ -182,6 +182,9 @@ class ReportTest {
     assertThat(report().out()).contains("because no trial reached a write endpoint");
     assertThat(json("sarif").at("/runs/0/invocations/0/executionSuccessful").asBoolean()).isFalse();
 
+    add(new Entry.TestEnded(TEST, "no bean"));
+    assertThat(report().out()).contains("no test calls it, unless one of the failed tests does");
+
     add(tried(race("B.b", "B.b"), lostUpdate()));
     assertThat(report().status()).isEqualTo(1);
   }
@@ -299,9 +302,11 @@ class ReportTest {
   void reviewsAndHuntsShareTheFileOfAcceptedFindings() throws Exception {
     addWithdrawal(lostUpdate(at("withdraw", 18)));
     String others =
-        "  - {finding: '*', reason: review}\n"
-            + "  - {finding: 'db:zone', reason: review}\n"
-            + "  - {finding: 'hunt:gone:race', reason: old}\n";
+        """
+          - {finding: '*', reason: review}
+          - {finding: 'db:zone', reason: review}
+          - {finding: 'hunt:gone:race', reason: old}
+        """;
     write(Settings.FILE, "accept:\n" + others);
     assertThat(report().status()).isEqualTo(1);
     assertThat(report().out())

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -222,10 +223,10 @@ class SequentialShopTest {
 
   @Test
   @Timeout(60)
-  void storesAReceipt(@Autowired Receipts receipts) throws InterruptedException {
+  void storesAReceipt(@Autowired Receipts receipts) {
     receipts.paid("o1");
-    while (column("id from receipt").isEmpty()) {
-      Thread.sleep(10);
+    while (column("id from receipt").isEmpty() && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(10_000_000);
     }
     assertThat(column("id from receipt")).containsExactly("o1");
   }

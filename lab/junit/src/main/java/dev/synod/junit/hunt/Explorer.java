@@ -43,6 +43,9 @@ final class Explorer {
 
   private record Impossible(String reason) implements Attempt {}
 
+  /** The budget ended before the first run, so the trial remains among the planned ones. */
+  private record Late() implements Attempt {}
+
   private final Campaign campaign;
   private final SimulatedApplication application;
   private final ApplicationContext context;
@@ -66,16 +69,23 @@ final class Explorer {
       } catch (Uncopyable immovable) {
         continue;
       }
-      Attempt attempt = attempt(script);
-      if (attempt instanceof Made made) {
-        return report(candidate, script, made);
+      switch (attempt(script)) {
+        case Made made -> {
+          return report(candidate, script, made);
+        }
+        case Late late -> {
+          return Optional.empty();
+        }
+        case Impossible impossible -> {
+          return giveUp(candidate, impossible.reason());
+        }
+        case Unfit unfit -> reason = reason.isEmpty() ? unfit.reason() : reason;
       }
-      if (attempt instanceof Impossible impossible) {
-        reason = impossible.reason();
-        break;
-      }
-      reason = reason.isEmpty() ? ((Unfit) attempt).reason() : reason;
     }
+    return giveUp(candidate, reason);
+  }
+
+  private Optional<Candidate> giveUp(Candidate candidate, String reason) {
     if (!candidate.isSpeculative()) {
       campaign.add(new Entry.NotTried(candidate.trial(), campaign.redaction().line(reason)));
     }
@@ -134,6 +144,9 @@ final class Explorer {
       PassReport passed =
           stage.simulate("hunt", script.trial().instances(), simulation, performance::run);
       Compared compared = Objects.requireNonNull(passed.compared());
+      if (compared.runs() == 0) {
+        return new Late();
+      }
       List<Alarm> doubts = compared.doubts().stream().map(alarms::of).toList();
       return new Made(performance.runs(), passed.coverage().caveats(), doubts);
     } catch (AssertionError failure) {
@@ -155,7 +168,8 @@ final class Explorer {
     stage.simulate(
         "hunt",
         1,
-        Simulation.seeds(1).withFaults().unattended(() -> false),
+        // One run is enough.
+        Simulation.seeds(1).withFaults().unattended(() -> !replies.isEmpty()),
         (run, instances) -> replies.add(performance.inSequence(calls, run, instances)));
     Reply reply = replies.getLast();
     return reply.succeeded()

@@ -49,6 +49,7 @@ public final class Hunt {
   private final Planner planner = new Planner();
   private final List<Candidate> pending = new ArrayList<>();
   private int classesLeft = -1;
+  private boolean described;
 
   private Hunt(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
     this.campaign = campaign;
@@ -182,10 +183,11 @@ public final class Hunt {
       planner.add(next);
     }
     List<Candidate> fresh = planner.take();
-    if (!fresh.isEmpty()) {
+    if (application.obstacle().isEmpty() && !described) {
+      described = true;
       describeSchema();
-      announce(fresh);
     }
+    announce(fresh);
   }
 
   private void announce(List<Candidate> candidates) {

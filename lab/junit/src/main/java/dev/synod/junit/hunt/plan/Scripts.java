@@ -163,6 +163,9 @@ public final class Scripts {
               + ofPartner.get().reason()
               + ". Replace its client with an in-memory fake to find out.");
     }
+    if (kind == Trial.Kind.REFUSAL && !Traits.throwsCheckedException(recorded)) {
+      return Optional.of("This is harmless if the rows only record the attempt.");
+    }
     if (kind == Trial.Kind.RETRY && recorded.call().kind() != Operation.Kind.LISTENER) {
       return recorded
           .call()

@@ -6,6 +6,7 @@ import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import java.util.Collections;
 import java.util.Locale;
+import org.springframework.util.ClassUtils;
 
 /** What a recording says about its call. */
 @Internal
@@ -42,6 +43,14 @@ public final class Traits {
     return writes(recorded)
         && (kind == Operation.Kind.JOB
             || (kind == Operation.Kind.SERVICE && recorded.call().fields().isEmpty()));
+  }
+
+  /** Spring commits a transaction after such an exception, which is rarely intended. */
+  static boolean throwsCheckedException(Recorded recorded) {
+    String name = recorded.reply().exception();
+    return name != null
+        && ClassUtils.isPresent(name, null)
+        && !RuntimeException.class.isAssignableFrom(ClassUtils.resolveClassName(name, null));
   }
 
   static boolean inserts(Recorded recorded) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit status: 0 no finding, 1 a finding, 2 invalid input or a project that cannot be run,",
-      "3 the tests reach no write endpoint or other operation, or the build ended abnormally.",
+      "3 the trials reach too little for a result, or the build ended abnormally.",
     })
 public final class HuntCommand implements Callable<Integer>, Completable {
 

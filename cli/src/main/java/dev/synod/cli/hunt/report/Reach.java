@@ -71,15 +71,21 @@ record Reach(List<Item> items) {
             .toList());
   }
 
+  /** Services are not declared, so only the methods that have written in a test count. */
   List<Item> of(Kind kind) {
-    return items.stream().filter(each -> each.kind() == kind).toList();
+    return items.stream()
+        .filter(each -> each.kind() == kind)
+        .filter(
+            each -> kind != Kind.SERVICE || (each.state() != State.READ_ONLY && !each.needsTest()))
+        .toList();
   }
 
-  /** Services are not declared, so only those with a trial count. */
   long reached(Kind kind) {
-    return of(kind).stream()
-        .filter(each -> kind == Kind.SERVICE ? each.state() == State.TRIED : each.isReached())
-        .count();
+    return of(kind).stream().filter(Item::isReached).count();
+  }
+
+  long count(State state) {
+    return items.stream().filter(each -> each.state() == state).count();
   }
 
   List<Item> unreached() {
@@ -109,11 +115,11 @@ record Reach(List<Item> items) {
     List<String> parts = new ArrayList<>();
     for (Kind kind : Kind.values()) {
       long reached = reached(kind);
-      if (kind == Kind.SERVICE ? reached > 0 : !of(kind).isEmpty()) {
-        parts.add(
-            kind == Kind.SERVICE
-                ? Formatting.count(reached, noun(kind))
-                : reached + " of " + Formatting.count(of(kind).size(), noun(kind)));
+      int total = of(kind).size();
+      // "4 of 4" would suggest that the application has no further service methods.
+      boolean plain = kind == Kind.SERVICE && reached == total;
+      if (total > 0) {
+        parts.add((plain ? "" : reached + " of ") + Formatting.count(total, noun(kind)));
       }
     }
     long reading =

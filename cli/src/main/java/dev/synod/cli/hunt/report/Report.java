@@ -172,6 +172,13 @@ record Report(
     if (reach.missesAllEndpoints()) {
       return Optional.of("no trial reached a write endpoint");
     }
+    long reached = reach.count(Reach.State.TRIED);
+    if (reached == 0) {
+      return Optional.of("no trial reached a call that writes and succeeds");
+    }
+    if (reach.count(Reach.State.NOT_REPLAYED) > reached) {
+      return Optional.of("most operations that write could not be replayed");
+    }
     return result.isAborted() ? Optional.of(result.whyCutShort()) : Optional.empty();
   }
 

@@ -68,11 +68,9 @@ final class ReportJson {
     Reach reach = report.reach();
     node.put("summary", reach.summary());
     for (Operation.Kind kind : Operation.Kind.values()) {
-      ObjectNode counts =
-          node.putObject(Wording.key(kind) + "s").put("reached", reach.reached(kind));
-      if (kind != Operation.Kind.SERVICE) {
-        counts.put("total", reach.of(kind).size());
-      }
+      node.putObject(Wording.key(kind) + "s")
+          .put("reached", reach.reached(kind))
+          .put("total", reach.of(kind).size());
     }
     node.set(
         "operations",

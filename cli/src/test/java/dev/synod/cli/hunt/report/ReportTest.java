@@ -189,6 +189,23 @@ class ReportTest {
     assertThat(report().status()).isEqualTo(1);
   }
 
+  @Test
+  void aHuntThatCanReplayLittleDoesNotPass() throws Exception {
+    add(tried(trial(Trial.Kind.REFUSAL, 1, "A.a")));
+    assertThat(report().out()).contains("unknown, because no trial reached a call that writes");
+
+    addWithdrawal();
+    for (String name : List.of("B.b", "C.c")) {
+      assertThat(report().status()).isZero();
+      add(
+          new Entry.Called(Operation.Kind.SERVICE, name, Use.WROTE, TEST),
+          new Entry.NotTried(race(name, name), "it calls Redis"));
+    }
+    assertThat(report().status()).isEqualTo(3);
+    assertThat(report().out())
+        .contains("0 of 2 service methods", "most operations that write could not be replayed");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "COMPLETE, 0, 0, 0, with 25 runs. No findings.",

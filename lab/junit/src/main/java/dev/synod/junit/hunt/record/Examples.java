@@ -95,7 +95,7 @@ final class Examples {
   private static boolean isEnvelope(Class<?> type) {
     return type.getName()
         .matches(
-            ".*\\.(ConsumerRecord|messaging\\.Message|http\\.(Http|Request)Entity|publisher\\.Mono)");
+            ".*\\.(ConsumerRecord|messaging\\.Message|(Http|Request)Entity|Mono)");
   }
 
   private static Optional<String> scalar(Class<?> type, String name) {

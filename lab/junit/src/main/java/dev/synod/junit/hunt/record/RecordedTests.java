@@ -53,6 +53,9 @@ final class RecordedTests implements TestExecutionListener, Ordered {
       hunt = ofContext;
       Session.JVM.declare(context, ofContext);
       context.application().obstacle().ifPresent(found -> Hunt.omitted(name, found.reason()));
+      if (test.getApplicationContext().getClass().getName().contains("ReactiveWeb")) {
+        Hunt.omitted(name, "requests to WebFlux are not recorded; call the services directly");
+      }
     }
     TestRecording next = new TestRecording(context, nameOf(test));
     if (Recorder.begin(next)) {

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.messaging.handler.invocation.InvocableHandlerMethod;
 import org.springframework.mock.web.MockHttpSession;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
@@ -187,7 +189,12 @@ class RecordingTest {
       till.returned(new ConsumerRecord<>("any", 0, 7, "ann", "hat"), acknowledgment);
       var traced = new ConsumerRecord<>("any", 0, 8, "bob", "tie");
       traced.headers().add("tenant", new byte[] {1});
-      till.returned(traced, () -> {});
+      // A container calls it like this.
+      var listener =
+          new InvocableHandlerMethod(till, "returned", ConsumerRecord.class, Acknowledgment.class);
+      var delivery = new FutureTask<>(() -> listener.invoke(null, traced, acknowledgment));
+      new Thread(delivery).start();
+      delivery.get();
       till.close();
       // A scheduler or a pool calls it like this.
       CompletableFuture.runAsync(new ScheduledMethodRunnable(till, "close")).join();
@@ -203,7 +210,7 @@ class RecordingTest {
         .isEqualTo(new Message.Sendable("returns", "cy", "hat"));
     assertThat(((ListenerCall) calls.get(1).call()).obstacle().orElseThrow()).contains("tenant");
     assertRepeats("ann returns hat", "bob returns tie", "closed");
-    assertThat(acknowledged).hasSize(1);
+    assertThat(acknowledged).hasSize(2);
   }
 
   @Test

@@ -42,7 +42,7 @@ public record HttpContent(
 
     /** Returns a copy of the body. */
     public byte[] bytes() {
-      return body.array().clone();
+      return copyOf(body);
     }
   }
 
@@ -55,7 +55,13 @@ public record HttpContent(
 
   /** Returns a copy of the body. */
   public byte[] bytes() {
-    return body.array().clone();
+    return copyOf(body);
+  }
+
+  private static byte[] copyOf(ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer.remaining()];
+    buffer.duplicate().get(bytes);
+    return bytes;
   }
 
   /** Returns the value of the header Content-Type, or an empty text. */

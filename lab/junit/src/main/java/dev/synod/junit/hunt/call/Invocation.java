@@ -51,12 +51,10 @@ public final class Invocation {
    * @throws Uncopyable if that is not possible
    */
   public static Invocation of(Wiring wiring, BeanMethod target, @Nullable Object[] arguments) {
-    List<@Nullable Object> given = new ArrayList<>(Arrays.asList(arguments));
+    List<@Nullable Object> given = new ArrayList<>();
     Class<?>[] types = target.method().getParameterTypes();
     for (int at = 0; at < types.length; at++) {
-      if (Payloads.isOfContainer(types[at])) {
-        given.set(at, inert(types[at]));
-      }
+      given.add(Payloads.isOfContainer(types[at]) ? inert(types[at]) : arguments[at]);
     }
     return new Invocation(wiring, target, given, Caller.current(), Set.of())
         .with(Substitution.NONE);

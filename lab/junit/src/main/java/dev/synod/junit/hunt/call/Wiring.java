@@ -2,11 +2,7 @@ package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.escape.OwnCode;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -21,7 +17,7 @@ public final class Wiring {
 
   private final ConfigurableApplicationContext context;
   private final OwnCode own;
-  private volatile Map<Object, String> names = Map.of();
+  private volatile IdentityHashMap<Object, String> names = new IdentityHashMap<>();
 
   /** Creates the wiring of a context that has started. */
   public Wiring(ConfigurableApplicationContext context, OwnCode own) {
@@ -32,7 +28,7 @@ public final class Wiring {
 
   /** Takes note of the singletons that have been created since. */
   public void refresh() {
-    Map<Object, String> found = new IdentityHashMap<>();
+    IdentityHashMap<Object, String> found = new IdentityHashMap<>();
     var factory = context.getBeanFactory();
     for (String name : factory.getSingletonNames()) {
       Object bean = factory.getSingleton(name);
@@ -45,7 +41,7 @@ public final class Wiring {
         found.putIfAbsent(bean, name);
       }
     }
-    names = Collections.unmodifiableMap(found);
+    names = found;
   }
 
   /** Returns the context. */
@@ -82,17 +78,5 @@ public final class Wiring {
     }
     Object details = Methods.get(Methods.type("org.mockito.Mockito"), "mockingDetails", object);
     return (Boolean) Methods.get(details, "isMock") && !(Boolean) Methods.get(details, "isSpy");
-  }
-
-  /** Returns the names of the beans that are mocks. */
-  public List<String> mocks() {
-    List<String> mocks = new ArrayList<>();
-    names.forEach((bean, name) -> {
-      if (isMock(bean) && !mocks.contains(name)) {
-        mocks.add(name);
-      }
-    });
-    Collections.sort(mocks);
-    return mocks;
   }
 }

@@ -55,7 +55,7 @@ final class BackgroundWork {
 
   private Load load() {
     ForkJoinPool common = ForkJoinPool.commonPool();
-    long unfinished = common.getActiveThreadCount() + common.getQueuedSubmissionCount();
+    long unfinished = (long) common.getActiveThreadCount() + common.getQueuedSubmissionCount();
     long threads = 0;
     long completed = 0;
     for (ThreadPoolExecutor pool : pools()) {

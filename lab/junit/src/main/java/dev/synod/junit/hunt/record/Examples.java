@@ -94,8 +94,7 @@ final class Examples {
 
   private static boolean isEnvelope(Class<?> type) {
     return type.getName()
-        .matches(
-            ".*\\.(ConsumerRecord|messaging\\.Message|(Http|Request)Entity|Mono)");
+        .matches(".*\\.(ConsumerRecord|messaging\\.Message|(Http|Request)Entity|Mono)");
   }
 
   private static Optional<String> scalar(Class<?> type, String name) {

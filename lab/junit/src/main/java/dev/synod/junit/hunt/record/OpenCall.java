@@ -147,7 +147,7 @@ final class OpenCall {
    */
   void end(Supplier<Supplier<Summary>> result) {
     if (ended.compareAndSet(false, true)) {
-      summary = recording.guarded(result::get);
+      summary = recording.guarded(result);
       recording.guarded(() -> {
         background.await();
         partners = partnerRecording.end();

@@ -85,7 +85,7 @@ final class TestRecording {
   }
 
   /** A fault of the recorder must not fail the test, but the report has to name it. */
-  <T> @Nullable T guarded(Supplier<@Nullable T> work) {
+  <T> @Nullable T guarded(Supplier<? extends @Nullable T> work) {
     try {
       return work.get();
     } catch (RuntimeException | LinkageError failure) {

@@ -7,7 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
   }
 
   private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
+
+  private static final Pattern INSERT =
+      Pattern.compile("(?is)\\s*+(/\\*.*?\\*/\\s*+)?(insert|merge|replace)\\b");
 
   private final DataSource target;
   private final Supplier<@Nullable Sandbox> sandbox;
@@ -103,6 +108,18 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
             target,
             Pools.class,
             () -> DatabaseRun.control(threads, () -> Databases.of(threads).join(threads, this)));
+  }
+
+  /** Returns a connection that runs an action whenever it is given a statement that inserts. */
+  public static Connection watchInserts(Connection connection, Runnable action) {
+    UnaryOperator<String> statements =
+        text -> {
+          if (INSERT.matcher(text).lookingAt()) {
+            action.run();
+          }
+          return text;
+        };
+    return new ConnectionFilter(statements, (method, text) -> text).apply(connection);
   }
 
   /** Gets a real connection for the simulation, also through further wrappers of this class. */

@@ -60,6 +60,10 @@ final class WatchedConnection {
     if (name.equals("equals")) {
       return DriverObject.isSame(proxy, values[0]);
     }
+    if (name.equals("unwrap") && !Connection.class.equals(values[0])) {
+      // The driver's own interface can write unseen, as with PostgreSQL's COPY.
+      written.add(WatchedDatabase.ALL);
+    }
     boolean ends =
         switch (name) {
           case "commit", "close", "abort" -> true;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchedDatabase {
 
   /** Among the names of written tables, these stand for all rows and for the schema. */
-  private static final String ALL = "*";
+  static final String ALL = "*";
 
   private static final String SCHEMA = "**";
 

@@ -2,9 +2,11 @@ package dev.synod.junit.spring;
 
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,6 +53,8 @@ final class DataSources {
 
   private final IdentityHashMap<Object, DataSource> replacements = new IdentityHashMap<>();
   private final Set<Object> controlled = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private volatile @Nullable Runnable onInsert;
 
   /**
    * No data source yet.
@@ -132,6 +136,11 @@ final class DataSources {
                     && leadsToControlled(inner, visited));
   }
 
+  /** Sets what runs when a real thread inserts on a connection that it gets from now on. */
+  void onInsert(@Nullable Runnable action) {
+    onInsert = action;
+  }
+
   List<SimulatedDataSource> wrappers() {
     return List.copyOf(wrappers.values());
   }
@@ -195,7 +204,13 @@ final class DataSources {
       return false;
     }
     try {
-      return standard.invoke(wrapper, call.getArguments());
+      Object result = standard.invoke(wrapper, call.getArguments());
+      Runnable action = onInsert;
+      return action != null
+              && result instanceof Connection connection
+              && RunThreads.current() == null
+          ? SimulatedDataSource.watchInserts(connection, action)
+          : result;
     } catch (InvocationTargetException thrown) {
       throw thrown.getTargetException();
     }

@@ -36,6 +36,7 @@ final class HuntedContext {
 
   final SimulatedApplication facade = new SimulatedApplication(this);
   final List<Consumer<ObservedStatement>> listeners = new CopyOnWriteArrayList<>();
+  final SampleData sampleData = new SampleData();
   final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
 
   private final Application application;
@@ -68,7 +69,9 @@ final class HuntedContext {
   /** Decides whether the context is prepared. Without a database, it stays exactly as it is. */
   boolean admits(ConfigurableListableBeanFactory definitions) {
     prepared = definitions.getBeanNamesForType(DataSource.class, true, false).length > 0;
-    if (!prepared) {
+    if (prepared) {
+      first().dataSources().onInsert(() -> sampleData.inserts(first()));
+    } else {
       obstacle = noDatabase();
     }
     return prepared;
@@ -126,7 +129,8 @@ final class HuntedContext {
 
   private void begin() {
     first().beginTest();
-    tolerate(() -> first().requireSimulable(Settings.NONE));
+    first().dataSources().onInsert(null);
+    tolerate(() -> first().requireSimulable(Settings.ofHunt(List.of())));
     if (obstacle == null && sources().isEmpty()) {
       obstacle = noDatabase();
     }

@@ -17,15 +17,22 @@ import org.springframework.util.ReflectionUtils;
  * The {@link Simulated} annotations that apply to a test method.
  *
  * @param annotations those of the method, its class and the enclosing classes, in this order
+ * @param sampleData the beans that a restart skips although no annotation names them
  */
-record Settings(List<Simulated> annotations) {
-
-  /** The settings of a hunt, whose tests have no annotations. */
-  static final Settings NONE = new Settings(List.of());
+record Settings(List<Simulated> annotations, List<String> sampleData) {
 
   private static final int DEFAULT_SEEDS = 1000;
   private static final int MOST_INSTANCES = 5;
   private static final String NOW = "now";
+
+  private Settings(List<Simulated> annotations) {
+    this(annotations, List.of());
+  }
+
+  /** Returns the settings of a hunt, whose tests have no annotations. */
+  static Settings ofHunt(List<String> sampleData) {
+    return new Settings(List.of(), sampleData);
+  }
 
   static Settings of(Class<?> testClass, Method method) {
     List<Simulated> all = ofClass(testClass);
@@ -108,7 +115,7 @@ record Settings(List<Simulated> annotations) {
   }
 
   List<String> skipOnRestart() {
-    return list(Simulated::skipOnRestart);
+    return annotations.isEmpty() ? sampleData : list(Simulated::skipOnRestart);
   }
 
   List<String> ignoring() {

@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.spring.Obstacle.Kind;
@@ -124,7 +125,7 @@ public final class Stage {
     Exploration exploration =
         new Exploration(
             application.instances().subList(0, instances),
-            Settings.NONE,
+            Settings.ofHunt(hunt.sampleData.beans()),
             new Exploration.Subject(test, name, List.of(), List.of(), state.context(), body));
     Instant start = state.time().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     PassReport passed;
@@ -142,6 +143,9 @@ public final class Stage {
     }
     List<String> caveats = new ArrayList<>(passed.coverage().caveats());
     hunt.first().jobs().caveat().ifPresent(caveats::add);
+    if (passed.coverage().faults().containsKey(Fault.CRASH)) {
+      hunt.sampleData.caveat().ifPresent(caveats::add);
+    }
     return passed.withCaveats(caveats);
   }
 

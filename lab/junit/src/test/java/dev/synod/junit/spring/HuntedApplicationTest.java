@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.simulation.database.Servers;
 import jakarta.persistence.Column;
@@ -302,6 +303,23 @@ class HuntedApplicationTest {
   }
 
   @Test
+  void aRestartDoesNotInsertTheSampleRowsAgainAndSaysSo() {
+    Simulation crashes = Simulation.seeds(1).withFaults(Fault.CRASH).withFaultLimit(1);
+    Stage.Body read =
+        (run, instances) -> {
+          run.request("read", () -> seats());
+          run.settle(Duration.ZERO);
+          assertThat(seats()).containsExactly("sample");
+        };
+
+    PassReport passed =
+        application.with(application.capture(), stage -> stage.simulate("trial", 1, crashes, read));
+
+    assertThat(passed.coverage().caveats())
+        .anyMatch(caveat -> caveat.startsWith("the startup code of sample after a crash"));
+  }
+
+  @Test
   void aStaticFieldThatChangesRulesOutTwoInstancesButNotOne() {
     State state = application.capture();
     Stage.Body count =
@@ -355,6 +373,18 @@ class HuntedApplicationTest {
     assertThat(seen)
         .extracting(statement -> statement.reads() + " " + statement.writes())
         .containsExactly("[seat] []", "[seat] [seat]");
+  }
+
+  @Test
+  void theSystemPropertyDecidesWhetherOrdinaryTestsArePrepared() {
+    SimulatedContexts contexts = new SimulatedContexts();
+    assertThat(contexts.createContextCustomizer(getClass(), List.of())).isNull();
+    System.setProperty(SimulatedApplication.PROPERTY, "results");
+    try {
+      assertThat(contexts.createContextCustomizer(getClass(), List.of())).isNotNull();
+    } finally {
+      System.clearProperty(SimulatedApplication.PROPERTY);
+    }
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The recorders of a run. */
 final class RunHistories {
@@ -41,6 +42,15 @@ final class RunHistories {
 
   List<HistoryRecorder> recorders() {
     return recorders;
+  }
+
+  /** A method reference would load the recorder, which needs JUnit 5 even in a hunt on JUnit 4. */
+  List<Optional<String>> vacuities() {
+    List<Optional<String>> all = new ArrayList<>();
+    for (HistoryRecorder recorder : recorders) {
+      all.add(recorder.vacuity());
+    }
+    return all;
   }
 
   /** Adds the beginning and the end of each recorded call. */

@@ -109,9 +109,7 @@ record SeedRun(
         threads.summary(),
         decisions.plan(),
         run.requests(),
-        failure == null
-            ? histories.recorders().stream().map(HistoryRecorder::vacuity).toList()
-            : List.of(),
+        failure == null ? histories.vacuities() : List.of(),
         failure,
         operations.idleFromNanos(),
         null);

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * The life of an application whose ordinary tests a hunt records.
@@ -174,6 +175,15 @@ final class HuntedContext {
           throw found.met(null);
         });
     return Objects.requireNonNull(tests);
+  }
+
+  /** Spring 7 pauses a context while another is in use, and its executors then run no tasks. */
+  void restartIfPaused() {
+    ConfigurableApplicationContext context = first().context();
+    if (!context.isRunning() && Reflection.find(context, "restart").isPresent()) {
+      Reflection.call(context, "restart");
+      resume();
+    }
   }
 
   /** Stops the real threads of the application. They rest until the next test begins. */

@@ -40,6 +40,12 @@ final class Mocks {
     }
   }
 
+  /** Whether an object is a spy that does not always run the code of the application. */
+  static boolean isStubbedSpy(Object object) {
+    return !isMock(object)
+        && stubsAndInvocations(object).filter(each -> !stubsIn(each).isEmpty()).isPresent();
+  }
+
   @SuppressWarnings("unchecked") // Only elements of such a list are added.
   private static List<Object> stubsIn(Object container) {
     return Fields.require(container, "stubbed", List.class);

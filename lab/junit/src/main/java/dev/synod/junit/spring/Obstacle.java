@@ -26,7 +26,7 @@ public record Obstacle(Kind kind, String reason) {
     BEANS,
     /** The context has not started, has been closed, or is busy with a trial. */
     CLOSED,
-    /** The second instance does not start. */
+    /** A second instance does not start, or would lack the stubs of a state. */
     SECOND_INSTANCE,
     /** The instances would share a static field or lock, which real ones do not. */
     STATIC_STATE

@@ -142,6 +142,7 @@ public final class SimulatedApplication {
       throw new IllegalStateException("the application is in another state already");
     }
     hunt.tests();
+    hunt.restartIfPaused();
     staged = true;
     try {
       return Stage.with(state, work);

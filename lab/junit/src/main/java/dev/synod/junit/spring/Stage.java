@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.util.ReflectionUtils;
 
 /** An application that has been put into a {@link State}, from which each run starts. */
 @Internal
@@ -150,6 +151,7 @@ public final class Stage {
   }
 
   private void requireSecondInstance() {
+    requireSharedMocks();
     if (application.instances().size() == 1 && hunt.obstacleOfSecondInstance().isEmpty()) {
       try {
         startSecondInstance();
@@ -163,6 +165,30 @@ public final class Stage {
     hunt.obstacleOfSecondInstance()
         .ifPresent(found -> {
           throw found.met(null);
+        });
+  }
+
+  /** A second instance gets the mocks that are beans. Without the others, it would act unlike. */
+  private void requireSharedMocks() {
+    Beans beans = hunt.first().beans();
+    beans
+        .singletons()
+        .forEach((name, bean) -> {
+          boolean hasOwnMock =
+              application.owns(bean.getClass())
+                  && !beans.isExternal(name, bean)
+                  && Reflection.fields(bean).stream()
+                      .map(field -> ReflectionUtils.getField(field, bean))
+                      .anyMatch(value ->
+                          value != null
+                              && !beans.has(value)
+                              && Mocks.stubsAndInvocations(value).isPresent());
+          if (hasOwnMock || Mocks.isStubbedSpy(bean)) {
+            String reason =
+                "The test has %s the bean '%s', which a second instance would have unchanged."
+                    .formatted(hasOwnMock ? "put a mock into" : "stubbed the spy of", name);
+            throw new Obstacle(Kind.SECOND_INSTANCE, reason).met(null);
+          }
         });
   }
 

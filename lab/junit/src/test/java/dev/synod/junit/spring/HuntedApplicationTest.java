@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.reset;
 import static org.mockito.Mockito.when;
 
@@ -338,18 +339,33 @@ class HuntedApplicationTest {
   }
 
   @Test
-  void jobsRunReallyForTheTestsAndInVirtualTimeForTheTrials() throws Exception {
+  void aMockThatOnlyTheFirstInstanceHasRulesOutTwo() {
+    Office target = (Office) Reflection.target(office);
+    EntityManager real = target.entities;
+    target.entities = mock(EntityManager.class);
+    State state = application.capture();
+    target.entities = real;
+
+    assertThatThrownBy(() -> simulate(state, 2, (run, instances) -> seats()))
+        .isInstanceOf(Obstacle.Met.class)
+        .hasMessageContaining("put a mock into the bean");
+  }
+
+  @Test
+  void jobsRunReallyForTheTestsAndInVirtualTimeForTheTrialsOfAPausedContext() throws Exception {
     office.ticks().drainPermits();
     assertThat(office.ticks().tryAcquire(1, TimeUnit.MINUTES)).isTrue();
     CountDownLatch once = new CountDownLatch(1);
     context.getBean(TaskScheduler.class).schedule(once::countDown, Instant.now()).get();
     assertThat(once.getCount()).isZero();
+    ((ConfigurableApplicationContext) context).pause();
 
     simulate(
         application.capture(),
         1,
         (run, instances) -> {
           seats();
+          assertThat(context.getBean(ThreadPoolTaskScheduler.class).isRunning()).isTrue();
           office.ticks().drainPermits();
           run.settle(Duration.ofMillis(500));
           assertThat(office.ticks().availablePermits()).isEqualTo(3);

@@ -90,6 +90,7 @@ final class RowText {
     };
   }
 
+  @SuppressWarnings("UnnecessaryStringBuilder") // The method of H2 appends to one.
   private static @Nullable String readH2(ResultSet result, int index, Layout.Column column)
       throws SQLException {
     if (column.described().kind() == Kind.BINARY) {

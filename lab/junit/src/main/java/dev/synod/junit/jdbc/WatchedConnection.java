@@ -7,6 +7,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +97,8 @@ final class WatchedConnection {
             return connection;
           } else if (name.equals("clearBatch")) {
             batch.clear();
-          } else if (name.equals("addBatch") && text(method, values) instanceof String added) {
-            batch.add(added);
+          } else if (name.equals("addBatch")) {
+            Optional.ofNullable(text(method, values)).ifPresent(batch::add);
           } else if (name.startsWith("execute")) {
             String given = text(method, values);
             String text = given == null ? prepared : given;

@@ -43,8 +43,10 @@ public record Obstacle(Kind kind, String reason) {
     if (failure.getSQLState() == null) {
       return of(failure instanceof TooManyRows ? Kind.TOO_MANY_ROWS : Kind.DATABASE, failure);
     }
-    String reason = "The rows of the test could not be read or loaded (SQL state %s).";
-    return new Obstacle(Kind.DATABASE, reason.formatted(failure.getSQLState()));
+    return new Obstacle(
+        Kind.DATABASE,
+        "The rows of the test could not be read or loaded (SQL state %s)."
+            .formatted(failure.getSQLState()));
   }
 
   Met met(@Nullable Throwable cause) {

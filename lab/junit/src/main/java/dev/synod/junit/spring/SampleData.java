@@ -66,10 +66,7 @@ final class SampleData {
     if (ofRunner
         && origin.beans().stream().map(factory::getSingleton).noneMatch(SampleData::isRunner)) {
       return Stream.of(factory.getSingletonNames())
-          .filter(name ->
-              factory.getSingleton(name) instanceof Object bean
-                  && isRunner(bean)
-                  && bean.getClass().isHidden())
+          .filter(name -> isLambdaRunner(factory.getSingleton(name)))
           .toList();
     }
     return origin.beans();
@@ -84,6 +81,10 @@ final class SampleData {
 
   private static boolean isRunner(@Nullable Object bean) {
     return bean instanceof ApplicationRunner || bean instanceof CommandLineRunner;
+  }
+
+  private static boolean isLambdaRunner(@Nullable Object bean) {
+    return bean != null && isRunner(bean) && bean.getClass().isHidden();
   }
 
   /** Returns the names of the beans. */

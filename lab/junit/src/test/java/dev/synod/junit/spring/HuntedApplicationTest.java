@@ -60,6 +60,7 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.support.AnnotationConfigContextLoader;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -342,7 +343,7 @@ class HuntedApplicationTest {
   void aMockThatOnlyTheFirstInstanceHasRulesOutTwo() {
     Office target = (Office) Reflection.target(office);
     EntityManager real = target.entities;
-    target.entities = mock(EntityManager.class);
+    ReflectionTestUtils.setField(target, "entities", mock(EntityManager.class));
     State state = application.capture();
     target.entities = real;
 

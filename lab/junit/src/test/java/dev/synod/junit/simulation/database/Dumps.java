@@ -24,7 +24,11 @@ final class Dumps {
    *
    * @param query shows its values without the help of a dump
    */
-  private record Odd(String identity, String query, String... statements) {}
+  private record Odd(String identity, String query, List<String> statements) {
+    Odd(String identity, String query, String... statements) {
+      this(identity, query, List.of(statements));
+    }
+  }
 
   private static Odd odd(DataSource database) throws SQLException {
     try (Connection connection = database.getConnection()) {
@@ -107,7 +111,7 @@ final class Dumps {
     try (Journal journal = Journal.open(statement -> {})) {
       SimulatedDataSource source = SimulatedDataSource.of(original, journal::sandbox);
       List<SimulatedDataSource> sources = List.of(source);
-      script(source, odd.statements());
+      script(source, odd.statements().toArray(String[]::new));
       script(
           source,
           "insert into parent (favorite) values (null), (null)",

@@ -225,7 +225,7 @@ public final class Operations {
   private <T extends @Nullable Object> T perform(Operation operation, Callable<T> work)
       throws Exception {
     RunThreads threads = threads();
-    long changes = changes();
+    int changes = changes();
     int deadlocks = threads.steps().deadlocks();
     long window = windowEnd;
     int background = threads.steps().backgroundSteps();
@@ -266,7 +266,7 @@ public final class Operations {
     hadAsyncWork |= turns != null && threads.now() >= windowEnd && hasAsyncWork();
   }
 
-  private long changes() {
+  private int changes() {
     return threads().steps().writeCount() + Effects.of(threads()).count();
   }
 
@@ -288,7 +288,7 @@ public final class Operations {
       Turns.waitUntil(threads, turns.script.settleNanos());
     }
     long joined = threads.now();
-    long changes = records ? changes() : 0;
+    int changes = records ? changes() : 0;
     settling.settle(terms.after());
     threads.note(() -> "compares the outcome with the serial orders");
     if (records) {

@@ -21,6 +21,8 @@ import dev.synod.junit.serial.Evidence;
 import dev.synod.junit.serial.Operations;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
+import dev.synod.testing.Integration;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -135,6 +137,7 @@ class SerializableTest {
         .containsOnlyOnce("use Comparison.includingFaults()");
   }
 
+  @Integration
   @Test
   void anExcludedColumnIsListedAndAMisspelledOneIsNotChecked() {
     Comparison lax = STANDARD.ignoring("account.balance", "acount");
@@ -145,6 +148,7 @@ class SerializableTest {
         .contains("not checked: the exclusion of acount, which matches no table or column");
   }
 
+  @Integration
   @Test
   void aRequestThatFailsCleanlyIsANoteAndOneThatSaysNoIsNothing() {
     Work failing = it -> done(() -> it.depositOrFail(10));
@@ -163,6 +167,7 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, half, half))).isEqualTo(Symptom.ROWS);
   }
 
+  @Integration
   @Test
   void theOtherAssertionsOfATestDoNotSpoilAnOrderWithoutARequest() {
     Body body =
@@ -180,6 +185,7 @@ class SerializableTest {
     assertThat(passes(CALM, body).compared().omissions()).isEmpty();
   }
 
+  @Integration
   @Test
   void aDeadlockThatReachesTheCallerIsAViolation() {
     Body body =
@@ -188,6 +194,7 @@ class SerializableTest {
     assertThat(symptom(CALM, body)).isEqualTo(Symptom.DEADLOCK);
   }
 
+  @Integration
   @Test
   void aWrongTotalIsAViolationAndAMixOfTrueValuesIsAQuestion() {
     Work transfer = it -> done(() -> it.transfer(1, 2));
@@ -212,6 +219,7 @@ class SerializableTest {
     };
   }
 
+  @Integration
   @Test
   void aReadAfterAWriteMustSeeIt() {
     Evidence stale = violation(Simulation.seeds(10).withFaults(), cachedRead(true));
@@ -220,6 +228,7 @@ class SerializableTest {
     assertThat(doubts(CALM, cachedRead(false))).isEmpty();
   }
 
+  @Integration
   @Test
   void twoSuccessesAreAQuestionUnlessOneOverwritesTheOther() {
     Work pay = it -> done(() -> it.close("PAID"));
@@ -239,6 +248,7 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, pay, cancel))).isEqualTo(Symptom.OVERWRITTEN);
   }
 
+  @Integration
   @Test
   void aRepeatedEffectIsAViolation() {
     Work pay = it -> done(() -> it.close("PAID"), () -> it.send(Effect.Kind.HTTP));
@@ -246,6 +256,7 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, pay, pay))).isEqualTo(Symptom.EFFECTS);
   }
 
+  @Integration
   @Test
   void aSetUpThatDependsOnTheSeedGetsItsOwnSerialOrders() {
     Body body =
@@ -264,6 +275,7 @@ class SerializableTest {
     assertThat(symptom(CALM, faulty)).isEqualTo(Symptom.ROWS);
   }
 
+  @Integration
   @Test
   void overtakingTheAsynchronousWorkOfAnEarlierRequestIsAQuestion() {
     Body body =
@@ -277,6 +289,7 @@ class SerializableTest {
     assertThat(doubts(CALM, body)).containsExactly(Symptom.BACKGROUND_WORK);
   }
 
+  @Integration
   @Test
   void whatExpiresDuringAPauseIsNoViolation() {
     Body body =
@@ -299,6 +312,7 @@ class SerializableTest {
     assertThat(doubts(FAULTY, alone(WITH_FAULTS, it -> done(() -> it.transfer(1, 2))))).isEmpty();
   }
 
+  @Integration
   @Test
   void aPendingRowAndALostMailAreQuestionsButALostMessageIsNot() {
     Work marked = it -> done(() -> it.mark("PENDING"), () -> it.add(1, 5), () -> it.mark("PAID"));
@@ -310,13 +324,23 @@ class SerializableTest {
     assertThat(symptom(FAULTY, alone(WITH_FAULTS, message))).isEqualTo(Symptom.PARTIAL_RESULT);
   }
 
+  @Integration
   @Test
   void aFaultThatIsSwallowedIsAQuestion() {
-    Work silent = it -> done(() -> catchThrowable(() -> it.add(1, 5)));
+    Work silent =
+        it -> {
+          try {
+            it.add(1, 5);
+          } catch (SQLException swallowed) {
+            it.run().note("logs " + swallowed.getSQLState());
+          }
+          return "done";
+        };
 
     assertThat(doubts(FAULTY, alone(WITH_FAULTS, silent))).containsExactly(Symptom.NO_EFFECT);
   }
 
+  @Integration
   @Test
   void aMessageThatIsDeadLetteredAfterAFaultIsAQuestion() {
     Body body =
@@ -336,6 +360,7 @@ class SerializableTest {
     assertThat(doubts(FAULTY, body)).containsExactly(Symptom.DEAD_LETTER);
   }
 
+  @Integration
   @Test
   void shrinkingRemovesAFaultThatPlaysNoPartInARace() {
     Work deposit = it -> done(() -> it.deposit(10));
@@ -354,6 +379,7 @@ class SerializableTest {
     };
   }
 
+  @Integration
   @Test
   void aRetryMayRepeatTheWorkUnlessItIsDeclaredToRunOnce() {
     Comparison once = WITH_FAULTS.once("first", "retry");
@@ -365,6 +391,7 @@ class SerializableTest {
     assertThat(passes(FAULTY, retried(once, keyed)).compared().omissions()).isEmpty();
   }
 
+  @Integration
   @Test
   void aFailureThatLeavesRowsIsFoundWithoutARace() {
     Work debit =
@@ -397,6 +424,7 @@ class SerializableTest {
         .contains(Omission.NO_SUCCESS);
   }
 
+  @Integration
   @Test
   void requestsThatWaitForEachOtherHaveNoSerialOrder() {
     Body body =

@@ -28,8 +28,6 @@ class SimulatedTest {
         "busyJob",
         "singleTasks",
         "cacheEntriesExpire",
-        "serialOnTwoInstances",
-        "serialBeforeOrAfterAJob",
         "synchronousCache"
       })
   void correctCodePasses(String method) {
@@ -54,9 +52,6 @@ class SimulatedTest {
     "jobOnEachInstance, paid 2",
     "endlessJob, skipped although they may have had work",
     "serialOverHttp, no serial order of the requests leaves these rows",
-    "serialWithLocalCaches, 'response of after: body is 0, but 5'",
-    "serialWithJobs, 'PAID is 2, but 1'",
-    "serialAgainstAJob, BALANCE is 1",
     "staleCache, cache balances.put",
     "synchronizedOnTwoInstances, Bank.java"
   })
@@ -82,6 +77,16 @@ class SimulatedTest {
     assertThat(Launch.failure(BankCases.class, method))
         .isInstanceOf(RuntimeException.class)
         .hasMessageContaining(text);
+  }
+
+  @Integration
+  @Test
+  void instancesAndJobsAreComparedWithSerialOrdersOnOneInstance() {
+    Launch.passes(BankCases.class, "serialOnTwoInstances");
+    Launch.passes(BankCases.class, "serialBeforeOrAfterAJob");
+    faultsAreFound("serialWithLocalCaches", "response of after: body is 0, but 5");
+    faultsAreFound("serialWithJobs", "PAID is 2, but 1");
+    faultsAreFound("serialAgainstAJob", "BALANCE is 1");
   }
 
   @Test

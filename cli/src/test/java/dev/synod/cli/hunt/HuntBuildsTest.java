@@ -1,0 +1,197 @@
+package dev.synod.cli.hunt;
+
+import static dev.synod.cli.hunt.WalletProject.SPRING_BOOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod.Outcome;
+import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.testing.Integration;
+import dev.synod.testing.RequiresTool;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Hunts with the real build tools, in projects that know nothing of Synod. */
+@Integration
+class HuntBuildsTest {
+
+  private static final Path REPOSITORY =
+      Path.of(
+          System.getProperty(
+              "localRepository", System.getProperty("user.home") + "/.m2/repository"));
+
+  @TempDir private Path folder;
+
+  private WalletProject project;
+
+  @BeforeEach
+  void createTheProject() {
+    project = new WalletProject(folder.resolve("the user's bank"));
+  }
+
+  @Test
+  void mavenRunsTheIntegrationTestsOfAModuleWithItsOwnSettings() throws IOException {
+    project.writeSources("service/", "test");
+    project.write("library/src/test/java/bank/FailingTest.java", "does not compile");
+    project.write("pom.xml", parentPom());
+    project.write("library/pom.xml", modulePom("library", ""));
+    project.write("service/pom.xml", modulePom("service", service()));
+
+    hunt("service", "target");
+  }
+
+  @Test
+  @RequiresTool("gradle")
+  void gradleRunsAFurtherTestTaskWithItsOwnSettings() throws IOException {
+    project.writeSources("", "integrationTest");
+    project.write("settings.gradle", "");
+    project.write("gradle.properties", "org.gradle.configuration-cache=true");
+    project.write(
+        "build.gradle",
+        """
+        plugins { id 'java'; id 'jacoco' }
+        repositories { mavenLocal(); mavenCentral() }
+        sourceSets { integrationTest { compileClasspath += main.output; runtimeClasspath += main.output } }
+        configurations {
+          integrationTestImplementation.extendsFrom testImplementation
+        }
+        dependencies {
+          implementation platform('org.springframework.boot:spring-boot-dependencies:%s')
+          implementation 'org.springframework.boot:spring-boot-starter-jdbc'
+          implementation 'com.h2database:h2:%s'
+          testImplementation 'org.springframework.boot:spring-boot-test'
+          testImplementation 'org.junit.jupiter:junit-jupiter'
+          testImplementation 'org.junit.platform:junit-platform-launcher'
+        }
+        tasks.register('integrationTest', Test) {
+          testClassesDirs = sourceSets.integrationTest.output.classesDirs
+          classpath = sourceSets.integrationTest.runtimeClasspath
+          systemProperty 'own', 'kept'
+          maxParallelForks = 2
+        }
+        tasks.withType(Test).configureEach { useJUnitPlatform() }
+        """
+            .formatted(SPRING_BOOT, version("h2")));
+
+    hunt("", "build", "--gradle-user-home=" + folder.resolve("gradle"));
+  }
+
+  private void hunt(String module, String buildDirectory, String... more) throws IOException {
+    Map<Path, String> before = project.files();
+    Path directory = project.directory().resolve(module);
+    List<String> arguments = new ArrayList<>(List.of(directory.toString(), "--instances", "1"));
+    arguments.addAll(List.of("--tests", "bank.Wallets*,FailingTest", "--budget", "20m"));
+    arguments.addAll(List.of("--", "-Dgiven=it's \"given\""));
+    arguments.add("-Dmaven.repo.local=" + REPOSITORY);
+    arguments.addAll(List.of(more));
+
+    Outcome outcome = run(arguments);
+
+    String log = Files.readString(directory.resolve(buildDirectory + "/synod/hunt.log"));
+    assertThat(log).containsOnlyOnce("Starting WalletsIT").contains("FailingTest has run");
+    assertThat(log).doesNotContain("OtherTest").contains("BUILD SUCCESS");
+    assertThat(outcome.out()).as(log).contains("Wallets.deposit", "Wallets.java:1", "balance");
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(project.files()).isEqualTo(before);
+  }
+
+  private static Outcome run(List<String> arguments) {
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    // The options of the enclosing build are not those of a user's.
+    environment.keySet().removeIf(name -> name.matches("(MAVEN|GRADLE)_.*|SYNOD_USER_JAVA_HOME"));
+    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Terminal terminal = new Terminal(new PrintStream(out), System.err, Map.of(), false);
+    int status =
+        new CommandLine(new HuntCommand(terminal, Interrupt.none(), environment))
+            .execute(arguments.toArray(String[]::new));
+    terminal.flush();
+    return new Outcome(status, out.toString(StandardCharsets.UTF_8), "");
+  }
+
+  /** The settings that a hunt must overrule, and a formatter that cannot even be downloaded. */
+  private static String service() throws IOException {
+    return """
+    <dependencies>
+      <dependency><groupId>bank</groupId><artifactId>library</artifactId><version>1</version></dependency>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId></dependency>
+      <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>%s</version></dependency>
+    </dependencies>
+    <build><plugins>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>0</version>
+        <executions><execution><phase>process-sources</phase><goals><goal>apply</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration><forkCount>0</forkCount><argLine>-Down=kept</argLine></configuration>
+        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+      </plugin>
+    </plugins></build>
+    """
+        .formatted(version("h2"));
+  }
+
+  private static String modulePom(String name, String contents) {
+    return """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <parent><groupId>bank</groupId><artifactId>bank</artifactId><version>1</version></parent>
+      <artifactId>%s</artifactId>
+      %s
+    </project>
+    """
+        .formatted(name, contents);
+  }
+
+  /** The plugins have the versions that the running build has downloaded. */
+  private static String parentPom() throws IOException {
+    StringBuilder plugins = new StringBuilder();
+    for (String name : List.of("resources", "compiler", "jar", "surefire", "failsafe")) {
+      String artifact = "<artifactId>maven-" + name + "-plugin</artifactId>";
+      String version = inBuild(artifact + "\\s*<version>(.*)<");
+      plugins.append(
+          "<plugin>%s<version>%s</version></plugin>"
+              .formatted(artifact, version.startsWith("$") ? version("surefire") : version));
+    }
+    return """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <groupId>bank</groupId><artifactId>bank</artifactId><version>1</version>
+      <packaging>pom</packaging>
+      <modules><module>library</module><module>service</module></modules>
+      <properties><maven.compiler.release>17</maven.compiler.release></properties>
+      <dependencyManagement><dependencies><dependency>
+        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId>
+        <version>%s</version><type>pom</type><scope>import</scope>
+      </dependency></dependencies></dependencyManagement>
+      <build><pluginManagement><plugins>%s</plugins></pluginManagement></build>
+    </project>
+    """
+        .formatted(SPRING_BOOT, plugins);
+  }
+
+  private static String version(String name) throws IOException {
+    return inBuild("<" + name + ".version>(.*)<");
+  }
+
+  private static String inBuild(String pattern) throws IOException {
+    String pom = Files.readString(Path.of("../pom.xml"));
+    return Pattern.compile(pattern).matcher(pom).results().findFirst().orElseThrow().group(1);
+  }
+}

@@ -43,7 +43,9 @@ class SequentialShopTest {
   private static HttpServer partners;
 
   @Autowired JdbcTemplate jdbc;
-  @MockitoBean KafkaTemplate<String, String> kafka;
+
+  @MockitoBean(name = "kafkaTemplate")
+  KafkaTemplate<String, String> kafka;
 
   /** A stub that always grants a lock would let two requests in, so the locks have a fake. */
   @TestConfiguration

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the hunts of all contexts in one JVM share: the settings, the budget and the results. */
 final class Campaign {
@@ -29,6 +30,8 @@ final class Campaign {
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Set<Entry> stated = ConcurrentHashMap.newKeySet();
 
+  private final AtomicBoolean hooked = new AtomicBoolean();
+
   void add(Entry entry) {
     results.add(entry);
   }
@@ -44,6 +47,13 @@ final class Campaign {
   long endOfShare(int parts) {
     long now = System.currentTimeMillis();
     return now + (deadlineMillis - now) / parts;
+  }
+
+  /** Without the JUnit Platform, nothing announces the end of the tests but that of the JVM. */
+  void finishAtExit() {
+    if (hooked.compareAndSet(false, true)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> addOnce(new Entry.Finished())));
+    }
   }
 
   boolean isOver() {

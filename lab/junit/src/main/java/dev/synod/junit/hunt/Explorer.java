@@ -11,18 +11,21 @@ import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.serial.Compared;
+import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
 import dev.synod.junit.spring.State;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -99,9 +102,13 @@ final class Explorer {
     List<String> caveats = made.caveats().stream().map(campaign.redaction()::text).toList();
     campaign.add(new Entry.Tried(candidate.trial(), made.runs(), caveats, made.alarms()));
     campaign.tried().add(candidate.key());
-    return made.alarms().stream().anyMatch(each -> each.certainty() == Alarm.Certainty.FINDING)
-        ? Optional.empty()
-        : candidate.onTwoInstances(script);
+    // A stale read may have a second cause on two instances, each of which has its own cache.
+    boolean settled =
+        made.alarms().stream()
+            .anyMatch(each ->
+                each.certainty() == Alarm.Certainty.FINDING
+                    && each.symptom() != Alarm.Symptom.RESPONSES);
+    return settled ? Optional.empty() : candidate.onTwoInstances(script);
   }
 
   private Attempt attempt(Script script) {
@@ -118,8 +125,7 @@ final class Explorer {
       return new Impossible(obstacle.reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
       // One trial that cannot be simulated must end neither the hunt nor the project's tests.
-      return new Impossible(
-          String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
+      return new Unfit(String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
     }
   }
 
@@ -147,7 +153,13 @@ final class Explorer {
       if (compared.runs() == 0) {
         return new Late();
       }
-      List<Alarm> doubts = compared.doubts().stream().map(alarms::of).toList();
+      // Two requests that swap their roles show the same doubt.
+      Set<Symptom> seen = EnumSet.noneOf(Symptom.class);
+      List<Alarm> doubts =
+          compared.doubts().stream()
+              .filter(each -> seen.add(each.deviation().symptom()))
+              .map(alarms::of)
+              .toList();
       return new Made(performance.runs(), passed.coverage().caveats(), doubts);
     } catch (AssertionError failure) {
       Alarm alarm =

@@ -122,6 +122,9 @@ public final class Hunt {
    */
   public void classEnded(Class<?> testClass, int left) {
     classesLeft = left;
+    if (left < 0) {
+      campaign.finishAtExit();
+    }
     boolean lasts = left >= 0 && !Containers.areDeclaredBy(testClass);
     explore(lasts ? (left + 1) * 2 : partsAtTheEnd());
   }
@@ -159,7 +162,7 @@ public final class Hunt {
     for (Candidate.Priority priority : Candidate.Priority.values()) {
       hunts.forEach(hunt -> hunt.explore(campaign().endOfShare(1), priority));
     }
-    campaign().add(new Entry.Finished());
+    campaign().addOnce(new Entry.Finished());
   }
 
   private void explore(int parts) {

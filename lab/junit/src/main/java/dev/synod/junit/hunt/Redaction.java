@@ -38,7 +38,7 @@ final class Redaction {
   private static final String QUOTED = "'[^']*+(?:''[^']*+)*+'?";
   private static final Pattern NAMED =
       Pattern.compile(
-          "(?<![\\w-])([\\w-]++)([\"`]?+(?:\\s?+=\\s?+|\":\\s?+))("
+          "(?<![\\w-])([\\w-]++)([\"`]?(?:\\s?+=\\s?+|\":\\s?+))("
               + QUOTED
               + "|\"[^\"]*+\"?|[^\\s,&;)}\\]]++)");
   private static final Pattern INSERT =

@@ -70,11 +70,15 @@ public final class Planner {
     String path = Traits.path(recorded);
     Call call = recorded.call();
     if (call instanceof ListenerCall message) {
-      Script again =
-          message.obstacle().isEmpty()
-              ? Scripts.redelivery(recorded, message)
-              : Scripts.retry(recorded);
-      offer("redelivery " + path, Priority.REPETITION, again, false);
+      if (message.obstacle().isEmpty()) {
+        offer(
+            "redelivery " + path,
+            Priority.REPETITION,
+            Scripts.redelivery(recorded, message),
+            false);
+      }
+      // The listener is called directly if its converter rejects the body that the broker has.
+      offer("redelivery " + path, Priority.REPETITION, Scripts.repeatedCall(recorded), false);
       return;
     }
     if (call.idempotencyKey().isPresent()) {

@@ -87,6 +87,15 @@ public final class Scripts {
         List.of(new Step.Start(Script.FIRST, call, 1), new Step.Start(Script.RETRY, call, 1)));
   }
 
+  /** Returns two direct calls of a listener, one after the other, as a consumer makes them. */
+  static Script repeatedCall(Recorded recorded) {
+    Call call = recorded.call();
+    return alone(
+        Trial.Kind.RETRY,
+        recorded,
+        List.of(new Step.Await(Script.FIRST, call, 1), new Step.Await(Script.RETRY, call, 1)));
+  }
+
   static Script refusal(Recorded recorded) {
     return of(
         Trial.Kind.REFUSAL,

@@ -333,6 +333,35 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <excludes>
+                <exclude>dev/synod/junit/hunt/record/TestPlanEnd.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <!-- JUnit loads this service in every test run, also on JDK 17. No other class may refer
+               to it, or the first execution would compile it too. -->
+          <execution>
+            <id>java-17</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>17</release>
+              <implicit>none</implicit>
+              <includes>
+                <include>dev/synod/junit/hunt/record/TestPlanEnd.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -75,4 +75,10 @@ public record Reply(
     }
     return status == 0 ? "returned" : "status " + status;
   }
+
+  /** Traces show this text, so it leaves out the headers and the body, which may hold secrets. */
+  @Override
+  public String toString() {
+    return status == 0 && exception == null ? "normally" : summary();
+  }
 }

@@ -117,9 +117,11 @@ final class WatchedDatabase {
       boolean block = product() == Product.POSTGRESQL && tokens.is(0, "do");
       Sql sql = Sql.of(text, block ? new Tokens(text, Tokens.Syntax.ROUTINE) : tokens, null, null);
       if (!sql.accessesData() && !sql.isScript()) {
-        String touched = sql.defines() ? SCHEMA : ALL;
+        // A SET may contain a query that writes, and MariaDB's may precede any statement.
+        boolean idle =
+            WITHOUT_DATA.contains(sql.verb()) && !sql.mentions("select") && !sql.mentions("for");
         return new Meaning(
-            Optional.empty(), WITHOUT_DATA.contains(sql.verb()) ? Set.of() : Set.of(touched));
+            Optional.empty(), idle ? Set.of() : Set.of(sql.defines() ? SCHEMA : ALL));
       }
       Catalog known = catalog;
       if (known == null) {

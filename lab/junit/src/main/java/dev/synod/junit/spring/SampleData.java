@@ -36,18 +36,14 @@ final class SampleData {
     Optional<String> outermost =
         STACK.walk(frames ->
             frames
+                .takeWhile(frame -> !frame.getClassName().startsWith("org.springframework.test."))
                 .filter(frame -> instance.application().owns(frame.getDeclaringClass()))
-                .takeWhile(frame -> !isTest(instance, frame.getDeclaringClass()))
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
                 .reduce((inner, outer) -> outer));
     Origin origin = outermost.filter(seen::add).isEmpty() ? null : instance.workers().origin();
     if (origin != null && origin.phase() != Origin.Phase.LIFECYCLE) {
       beans.addAll(startedBy(origin, instance.context().getBeanFactory()));
     }
-  }
-
-  private static boolean isTest(InstanceContext instance, Class<?> type) {
-    return type.isAssignableFrom(instance.application().configuration().getTestClass());
   }
 
   /** The frame of a lambda belongs to the configuration, and a method reference has none. */

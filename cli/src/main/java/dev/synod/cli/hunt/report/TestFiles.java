@@ -2,12 +2,17 @@ package dev.synod.cli.hunt.report;
 
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.writer.Skeleton;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +54,9 @@ final class TestFiles {
   static Report write(Report report, List<String> wanted, @Nullable Path directory) {
     TestFiles files = new TestFiles(report, directory);
     files.writeTests(wanted);
+    if (wanted.contains(SKELETON) || report.remedy().isPresent()) {
+      files.writeSkeleton(wanted.contains(SKELETON));
+    }
     return report.with(files.written, files.notes);
   }
 
@@ -65,6 +75,30 @@ final class TestFiles {
       }
     }
     unknown.forEach(id -> notes.add("--write-test: no finding has the ID " + id + "."));
+  }
+
+  /** A skeleton that nobody has asked for stays out of the project's sources. */
+  private void writeSkeleton(boolean asked) {
+    List<Operation> declared = report.result().declared();
+    // A test that has written rows is in a package from which Spring finds the application.
+    Optional<String> beside =
+        report.result().all(Entry.Called.class).stream()
+            .min(Comparator.comparing(Entry.Called::use))
+            .map(call -> HuntResult.classOf(call.test()))
+            .or(() ->
+                declared.stream()
+                    .flatMap(each -> Stream.ofNullable(each.place()))
+                    .map(Place::type)
+                    .findFirst());
+    if (declared.isEmpty() || beside.isEmpty()) {
+      if (asked) {
+        notes.add("There is no skeleton, because no write endpoint, listener or job was seen.");
+      }
+      return;
+    }
+    Set<String> unreached =
+        report.reach().unreached().stream().map(Reach.Item::name).collect(Collectors.toSet());
+    write(SKELETON, Skeleton.of(declared, unreached, beside.get()), asked ? chosen : null);
   }
 
   /** Only the files below the build directory are Synod's own, and are replaced. */

@@ -378,6 +378,19 @@ class ReportTest {
   }
 
   @Test
+  void aSkeletonIsWrittenIfATestCouldReachMore() throws Exception {
+    addWithdrawal();
+    assertThat(report().out()).doesNotContain("skeleton");
+
+    add(endpoints("POST /wallets"));
+
+    assertThat(report().out()).contains("The skeleton of a sequential test is in");
+    assertThat(project.resolve("target/synod/tests/bank/AllOperationsTest.java"))
+        .content()
+        .containsSubsequence("which no other test reaches", "post(\"/wallets\")", "/withdraw");
+  }
+
+  @Test
   void mistakesInTheOptionsAreReportedBeforeTheBuild() throws IOException {
     assertThatThrownBy(() -> report("--write-test", "Wallets"))
         .isInstanceOf(BadInputException.class);

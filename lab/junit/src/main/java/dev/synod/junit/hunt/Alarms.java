@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +26,11 @@ final class Alarms {
 
   private final Script script;
   private final Redaction redaction;
+  private final Supplier<Optional<Alarm.Source>> test;
 
-  Alarms(Script script, Campaign campaign) {
+  Alarms(Script script, Campaign campaign, Supplier<Optional<Alarm.Source>> test) {
     this.script = script;
+    this.test = test;
     this.redaction = campaign.redaction();
   }
 
@@ -53,7 +56,8 @@ final class Alarms {
             ? null
             : new Alarm.Anomaly(cause.title(), redaction.text(cause.story()), cause.fix()),
         places(account),
-        null);
+        // A test passes in spite of a doubt.
+        deviation.isViolation() ? test.get().orElse(null) : null);
   }
 
   /**
@@ -74,7 +78,7 @@ final class Alarms {
         redaction.text(String.valueOf(race.getMessage())) + "\n",
         null,
         List.of(),
-        null);
+        test.get().orElse(null));
   }
 
   private Alarm.Certainty certainty() {

@@ -9,6 +9,7 @@ import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.writer.Reproduction;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.serial.Compared;
 import dev.synod.junit.serial.Symptom;
@@ -145,7 +146,7 @@ final class Explorer {
             .withFaultLimit(1)
             .withFaults(script.faults().toArray(Fault[]::new))
             .unattended(campaign::isOver);
-    Alarms alarms = new Alarms(script, campaign);
+    Alarms alarms = new Alarms(script, campaign, () -> test(script, stage));
     try {
       PassReport passed =
           stage.simulate("hunt", script.trial().instances(), simulation, performance::run);
@@ -168,6 +169,14 @@ final class Explorer {
               : alarms.of(failure);
       return new Made(performance.runs(), List.of(), List.of(alarm));
     }
+  }
+
+  private Optional<Alarm.Source> test(Script script, Stage stage) {
+    return Reproduction.of(
+        script,
+        context,
+        new Reproduction.Terms(
+            campaign.ignored(), stage.skippedOnRestart(), campaign.redaction().secrets()));
   }
 
   private int number(Call call) {

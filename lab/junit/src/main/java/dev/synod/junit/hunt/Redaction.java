@@ -78,6 +78,10 @@ final class Redaction {
     }
   }
 
+  Set<String> secrets() {
+    return Collections.unmodifiableSet(secrets);
+  }
+
   /** Returns a text without secrets. */
   String text(String text) {
     String clean = text;

@@ -2,8 +2,12 @@ package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +121,61 @@ public final class Dump {
       all.add(kept ? table : new Table(table.name(), table.columns(), List.of()));
     }
     return new Dump(layout, all, counters);
+  }
+
+  /**
+   * Returns the part whose {@link #statements} restore some tables: these, those that they refer
+   * to, and their counters. The other tables that refer to any of them are included without rows.
+   */
+  public Dump only(Set<String> names) {
+    Set<String> needed = new HashSet<>();
+    for (int at = 0; at < tables.size(); at++) {
+      if (names.contains(tables.get(at).name()) || counterColumn(tables.get(at)) >= 0) {
+        needed.add(layout.tables().get(at).sql());
+      }
+    }
+    for (boolean grown = true; grown; ) {
+      grown = false;
+      for (Layout.Table table : layout.tables()) {
+        grown |= needed.contains(table.sql()) && needed.addAll(table.parents());
+      }
+    }
+    Set<String> replaced = layout.withChildren(needed);
+    List<Layout.Table> shapes = new ArrayList<>();
+    List<Table> kept = new ArrayList<>();
+    for (int at = 0; at < tables.size(); at++) {
+      Layout.Table shape = layout.tables().get(at);
+      Table table = tables.get(at);
+      if (replaced.contains(shape.sql())) {
+        shapes.add(shape);
+        kept.add(
+            needed.contains(shape.sql())
+                ? table
+                : new Table(table.name(), table.columns(), List.of()));
+      }
+    }
+    // A counter that is named after no table may serve all of them.
+    List<Counter> used =
+        counters.stream()
+            .filter(each -> isNamedAfter(each, kept) || !isNamedAfter(each, tables))
+            .toList();
+    return new Dump(new Layout(layout.product(), shapes), kept, used);
+  }
+
+  private static boolean isNamedAfter(Counter counter, List<Table> tables) {
+    String name = counter.restart().toLowerCase(Locale.ROOT);
+    return tables.stream()
+        .anyMatch(table -> name.matches(".*[.`\"]" + Pattern.quote(table.name()) + "[_`\"].*"));
+  }
+
+  /** Returns the same tables with other rows. */
+  public Dump withRows(Function<Table, List<List<@Nullable String>>> rows) {
+    return new Dump(
+        layout,
+        tables.stream()
+            .map(each -> new Table(each.name(), each.columns(), rows.apply(each)))
+            .toList(),
+        counters);
   }
 
   private static int counterColumn(Table table) {

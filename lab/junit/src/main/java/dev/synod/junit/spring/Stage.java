@@ -150,6 +150,11 @@ public final class Stage {
     return passed.withCaveats(caveats);
   }
 
+  /** Returns the beans that restarts leave out, as {@link Simulated#skipOnRestart} names them. */
+  public List<String> skippedOnRestart() {
+    return hunt.sampleData.beans();
+  }
+
   private void requireSecondInstance() {
     requireSharedMocks();
     if (application.instances().size() == 1 && hunt.obstacleOfSecondInstance().isEmpty()) {

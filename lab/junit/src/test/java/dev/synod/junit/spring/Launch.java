@@ -26,7 +26,7 @@ public final class Launch {
     return run(test, method).orElseGet(() -> fail(method + " passed"));
   }
 
-  static void allPass(Class<?> tests) {
+  public static void allPass(Class<?> tests) {
     TestExecutionSummary summary = run(DiscoverySelectors.selectClass(tests));
     summary
         .getFailures()

@@ -101,6 +101,11 @@ public final class Dispatcher {
         BeanUtils.instantiateClass(constructor, servlet.getDispatcherServlet(), filters);
   }
 
+  /** Whether the requests pass any filters, such as those of Spring Security. */
+  public boolean hasFilters() {
+    return ((Filter[]) filters(in(wiring.context()))).length > 0;
+  }
+
   Wiring wiring() {
     return wiring;
   }

@@ -1,0 +1,91 @@
+package dev.synod.junit.hunt.writer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Lines of Java source at one depth. */
+final class Block {
+
+  private final List<String> lines = new ArrayList<>();
+  private String indent;
+
+  /** Creates a block for members of a class, or with the depth 0 for the class itself. */
+  Block(int depth) {
+    indent = "  ".repeat(depth);
+  }
+
+  Block line(String source) {
+    source.lines().forEach(line -> lines.add(line.isEmpty() ? line : indent + line));
+    return this;
+  }
+
+  Block line(Code code) {
+    lines.addAll(code.lines(indent, ""));
+    return this;
+  }
+
+  Block statement(Code code) {
+    lines.addAll(code.lines(indent, ";"));
+    return this;
+  }
+
+  /** Adds the lines of a block, which keep their depth. */
+  Block add(Block other) {
+    lines.addAll(other.lines);
+    return this;
+  }
+
+  /** Separates paragraphs, unless a paragraph begins here anyway. */
+  Block gap() {
+    if (!lines.isEmpty() && !lines.getLast().isEmpty() && !lines.getLast().endsWith("{")) {
+      lines.add("");
+    }
+    return this;
+  }
+
+  Block comment(String text) {
+    wrapped(text, "// ").forEach(this::line);
+    return this;
+  }
+
+  Block javadoc(String text) {
+    String safe = text.replace("*/", "* /").replace("&", "&amp;").replace("<", "&lt;");
+    List<String> wrapped = wrapped(safe, " * ");
+    if (wrapped.size() == 1 && (indent + wrapped.getFirst()).length() + 4 <= Code.WIDTH) {
+      return line("/**" + wrapped.getFirst().substring(2) + " */");
+    }
+    line("/**");
+    wrapped.forEach(this::line);
+    return line(" */");
+  }
+
+  /** The compiler reads escapes of Unicode even in a comment, so backslashes are replaced. */
+  private List<String> wrapped(String text, String prefix) {
+    List<String> wrapped = new ArrayList<>();
+    for (String word : text.replaceAll("[^!-~]+", " ").replace('\\', '/').split(" ", -1)) {
+      if (!wrapped.isEmpty() && (indent + wrapped.getLast() + word).length() < Code.WIDTH) {
+        wrapped.add(wrapped.removeLast() + " " + word);
+      } else {
+        wrapped.add(prefix + word);
+      }
+    }
+    return wrapped;
+  }
+
+  /** Adds a method or a statement with braces. */
+  Block braces(String head, Consumer<Block> body) {
+    line(head + " {");
+    indent += "  ";
+    body.accept(this);
+    indent = indent.substring(2);
+    if (lines.getLast().isEmpty()) {
+      lines.removeLast();
+    }
+    return line("}");
+  }
+
+  List<String> lines() {
+    return lines;
+  }
+}

@@ -1,0 +1,161 @@
+package dev.synod.junit.hunt.writer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * An expression of Java, which is broken into lines only if it does not fit into one.
+ *
+ * @param separator follows each part but the last
+ */
+record Code(String head, List<Code> parts, String separator, String tail) {
+
+  static final int WIDTH = 100;
+
+  /** A longer text is written in pieces of this length. */
+  private static final int PIECE = 76;
+
+  private static final String CONTINUATION = "    ";
+  private static final String BLOCK = "\"\"\"";
+
+  static Code of(String source) {
+    return new Code(source, List.of(), "", "");
+  }
+
+  static Code call(String name, Code... arguments) {
+    return call(name, List.of(arguments));
+  }
+
+  static Code call(String name, List<Code> arguments) {
+    return new Code(name + "(", arguments, ", ", ")");
+  }
+
+  /** Returns the elements in braces, after something such as {@code new int[] }. */
+  static Code array(String head, List<Code> elements) {
+    return new Code(head + "{", elements, ", ", "}");
+  }
+
+  /** Returns a chain of calls, whose names begin with a dot. */
+  static Code chain(List<Code> links) {
+    return links.size() == 1 ? links.getFirst() : new Code("", links, "", "");
+  }
+
+  static Code sum(List<Code> terms) {
+    return terms.size() == 1 ? terms.getFirst() : new Code("", terms, " + ", "");
+  }
+
+  /** Returns the literal of a text, which is a text block if that is easier to read. */
+  static Code text(String text) {
+    boolean plain = text.chars().allMatch(each -> each == '\n' || each >= ' ');
+    boolean crowded = text.contains("\n") || text.split("\"", -1).length > 5;
+    if (plain && crowded && !text.startsWith(" ") && !text.isBlank()) {
+      return block(text);
+    }
+    List<Code> pieces = new ArrayList<>();
+    for (String piece : pieces(text)) {
+      pieces.add(of(quoted(piece)));
+    }
+    return sum(pieces);
+  }
+
+  private static Code block(String text) {
+    List<String> lines = new ArrayList<>();
+    for (String line : text.split("\n", -1)) {
+      List<String> pieces = new ArrayList<>();
+      pieces(line).forEach(piece -> pieces.add(ascii(piece.replace("\\", "\\\\"))));
+      lines.add(String.join("\\\n", pieces).replaceFirst(" $", "\\\\s"));
+    }
+    String content = String.join("\n", lines).replace(BLOCK, "\\\"\\\"\\\"");
+    return of(BLOCK + "\n" + content + (text.endsWith("\n") ? "" : "\\\n") + BLOCK);
+  }
+
+  private static List<String> pieces(String text) {
+    List<String> pieces = new ArrayList<>();
+    int start = 0;
+    while (text.length() - start > PIECE) {
+      int end = start + PIECE;
+      int gap = Math.max(text.lastIndexOf(' ', end - 1), text.lastIndexOf(',', end - 1)) + 1;
+      end = gap > start + PIECE / 2 ? gap : end;
+      pieces.add(text.substring(start, end));
+      start = end;
+    }
+    pieces.add(text.substring(start));
+    return pieces;
+  }
+
+  private static String quoted(String text) {
+    String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+    return '"' + ascii(escaped.replace("\n", "\\n").replace("\r", "\\r")) + '"';
+  }
+
+  /** The encoding of the project's sources is unknown. */
+  private static String ascii(String text) {
+    return text.chars()
+        .mapToObj(each ->
+            each < ' ' || each > '~'
+                ? String.format(Locale.ROOT, "\\u%04x", each)
+                : Character.toString(each))
+        .collect(Collectors.joining());
+  }
+
+  /** Returns this expression after something such as {@code return} or {@code () ->}. */
+  Code after(String words) {
+    return words.endsWith("=") || words.endsWith("->")
+        ? new Code(words + " ", List.of(this), "", "")
+        : new Code(words + " " + head, parts, separator, tail);
+  }
+
+  /** Returns this expression with a further call, whose name begins with a dot. */
+  Code then(String name, Code... arguments) {
+    return then(call(name, arguments));
+  }
+
+  Code then(Code link) {
+    boolean chained = head.isEmpty() && separator.isEmpty() && tail.isEmpty();
+    if (parts.isEmpty() && !head.endsWith(BLOCK)) {
+      return new Code(head + tail + link.head, link.parts, link.separator, link.tail);
+    }
+    List<Code> links = new ArrayList<>(chained && !parts.isEmpty() ? parts : List.of(this));
+    links.add(link);
+    return chain(links);
+  }
+
+  /** Returns the expression without optional line breaks. */
+  String flat() {
+    return head + parts.stream().map(Code::flat).collect(Collectors.joining(separator)) + tail;
+  }
+
+  /** Returns its lines, of which the last ends in the suffix. */
+  List<String> lines(String indent, String suffix) {
+    String flat = flat() + suffix;
+    if (parts.isEmpty() || fits(indent + flat)) {
+      return flat.lines().map(line -> line.isEmpty() ? line : indent + line).toList();
+    }
+    List<String> lines = new ArrayList<>();
+    String deeper = indent + CONTINUATION;
+    boolean listed = separator.equals(", ") || parts.size() == 1;
+    if (listed) {
+      lines.add(indent + head.stripTrailing());
+      String rest = deeper + flat.substring(head.length());
+      if (fits(rest)) {
+        lines.add(rest);
+        return lines;
+      }
+    }
+    for (int at = 0; at < parts.size(); at++) {
+      String end = at == parts.size() - 1 ? tail + suffix : listed ? "," : "";
+      String start = listed ? "" : at == 0 ? head : separator.stripLeading();
+      Code part = parts.get(at);
+      lines.addAll(
+          new Code(start + part.head, part.parts, part.separator, part.tail)
+              .lines(listed || at > 0 ? deeper : indent, end));
+    }
+    return lines;
+  }
+
+  private static boolean fits(String line) {
+    return line.length() <= WIDTH && !line.contains("\n");
+  }
+}

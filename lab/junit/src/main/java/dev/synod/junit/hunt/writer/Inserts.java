@@ -1,0 +1,133 @@
+package dev.synod.junit.hunt.writer;
+
+import dev.synod.junit.hunt.call.Methods;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Secrets;
+import dev.synod.junit.jdbc.Dump;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** Writes the rows from which a trial starts. */
+record Inserts(Types types, Credentials credentials, Fixture fixture, ApplicationContext context) {
+
+  private static final String ENCODER =
+      "org.springframework.security.crypto.password.PasswordEncoder";
+
+  /** A hash is slow by design. */
+  private static final int MOST_HASHES = 10;
+
+  /** Writes the statements for the tables that some recorded calls have used. */
+  void write(List<Recorded> sources, Block body) {
+    List<Dump> databases = sources.getFirst().before().databases();
+    if (databases.size() != 1) {
+      throw new Unwritable("the application has several databases");
+    }
+    Set<String> used = new HashSet<>();
+    for (Recorded each : sources) {
+      used.addAll(each.reads());
+      used.addAll(each.writes());
+    }
+    Dump dump = databases.getFirst().only(used);
+    encodePasswords(dump, body);
+    List<String> statements = dump.withRows(this::withoutSecrets).statements();
+    if (statements.isEmpty()) {
+      return;
+    }
+    body.line(
+        "try (%s connection = %s.getConnection();"
+            .formatted(types.name(Connection.class), fixture.bean(DataSource.class)));
+    body.braces(
+        "    %s sql = connection.createStatement())".formatted(types.name(Statement.class)),
+        block -> {
+          block.line("connection.setAutoCommit(true);");
+          for (String statement : statements) {
+            String text = statement.contains("\n") ? statement + "\n" : statement;
+            block.statement(Code.call("sql.execute", Credentials.expression(text)));
+          }
+        });
+  }
+
+  private List<List<@Nullable String>> withoutSecrets(Dump.Table table) {
+    List<List<@Nullable String>> rows = new ArrayList<>();
+    for (List<@Nullable String> row : table.rows()) {
+      List<@Nullable String> clean = new ArrayList<>();
+      for (Dump.Column column : table.columns()) {
+        String value = row.get(clean.size());
+        clean.add(value == null ? null : withoutSecrets(column, value));
+      }
+      rows.add(clean);
+    }
+    return rows;
+  }
+
+  private String withoutSecrets(Dump.Column column, String value) {
+    return switch (column.kind()) {
+      case TEXT, OTHER -> credentials.hide(column.name(), value);
+      case BINARY -> Secrets.isSecret(column.name()) ? "0".repeat(value.length()) : value;
+      case NUMBER, TIME, BOOLEAN -> value;
+    };
+  }
+
+  /** A stored hash must match the password that the user supplies for a request. */
+  private void encodePasswords(Dump dump, Block body) {
+    if (credentials.constants().isEmpty()
+        || !ClassUtils.isPresent(ENCODER, null)
+        || context.getBeanNamesForType(Methods.type(ENCODER)).length != 1) {
+      return;
+    }
+    Object encoder = context.getBean(Methods.type(ENCODER));
+    Map<String, String> variables = new HashMap<>();
+    for (String hash : hashes(dump).stream().distinct().limit(MOST_HASHES).toList()) {
+      credentials
+          .constants()
+          .forEach((secret, constant) -> {
+            if (!secret.equals(hash) && matches(encoder, secret, hash)) {
+              credentials.use(
+                  variables.computeIfAbsent(constant, key -> declareHash(key, body)), hash);
+            }
+          });
+    }
+  }
+
+  private String declareHash(String constant, Block body) {
+    String name = types.file().name("hash");
+    String encoder = fixture.bean(Methods.type(ENCODER));
+    body.line("String %s = %s.encode(%s);".formatted(name, encoder, constant));
+    return name;
+  }
+
+  private static boolean matches(Object encoder, String secret, String hash) {
+    try {
+      return Boolean.TRUE.equals(Methods.call(encoder, "matches", secret, hash));
+    } catch (IllegalArgumentException noHash) {
+      return false;
+    }
+  }
+
+  private static List<String> hashes(Dump dump) {
+    List<String> hashes = new ArrayList<>();
+    for (Dump.Table table : dump.tables()) {
+      for (int at = 0; at < table.columns().size(); at++) {
+        if (table.columns().get(at).name().matches(".*(pass|pwd).*")) {
+          for (List<@Nullable String> row : table.rows().reversed()) {
+            String value = row.get(at);
+            if (value != null && table.columns().get(at).kind() == Dump.Kind.TEXT) {
+              hashes.add(value);
+            }
+          }
+        }
+      }
+    }
+    return hashes;
+  }
+}

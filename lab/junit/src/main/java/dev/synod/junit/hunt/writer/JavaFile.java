@@ -1,0 +1,140 @@
+package dev.synod.junit.hunt.writer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A source file with one class. It keeps the imports, and gives out names that do not collide. */
+final class JavaFile {
+
+  static final String REQUESTS =
+      "org.springframework.test.web.servlet.request.MockMvcRequestBuilders";
+  static final String REFLECTION = "org.springframework.test.util.ReflectionTestUtils";
+  static final String ASSERTIONS = "org.junit.jupiter.api.Assertions";
+  static final String AUTOWIRED = "org.springframework.beans.factory.annotation.Autowired";
+
+  private static final String KEYWORDS =
+      "abstract assert boolean break byte case catch char class const continue default do double"
+          + " else enum extends false final finally float for goto if implements import instanceof"
+          + " int interface long native new null package private protected public return short"
+          + " static strictfp super switch synchronized this throw throws transient true try void"
+          + " volatile while yield clone equals finalize getClass hashCode notify notifyAll"
+          + " toString wait";
+
+  final Block annotations = new Block(0);
+  final Block fields = new Block(1);
+  final Block setUp = new Block(1);
+  final Block tests = new Block(1);
+
+  private final String inPackage;
+  private final List<Block> methods = new ArrayList<>();
+  private final Map<String, String> types = new HashMap<>();
+  private final Map<String, String> members = new HashMap<>();
+  private final Set<String> imports = new TreeSet<>();
+  private final Set<String> staticImports = new TreeSet<>();
+  private final Set<String> taken = new HashSet<>(List.of(KEYWORDS.split(" ", -1)));
+
+  JavaFile(String inPackage) {
+    this.inPackage = inPackage;
+  }
+
+  static String packageOf(String type) {
+    return type.substring(0, Math.max(0, type.lastIndexOf('.')));
+  }
+
+  /** Joins the words of any text, each with a capital letter. */
+  static String capitalized(String text) {
+    return Stream.of(text.split("[^A-Za-z0-9]+", -1))
+        .filter(word -> !word.isEmpty())
+        .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+        .collect(Collectors.joining());
+  }
+
+  String inPackage() {
+    return inPackage;
+  }
+
+  String qualified(String name) {
+    return inPackage.isEmpty() ? name : inPackage + "." + name;
+  }
+
+  /** Returns how the file refers to a top-level type. */
+  String type(String qualified) {
+    String simple = qualified.substring(qualified.lastIndexOf('.') + 1);
+    if (!types.computeIfAbsent(simple, unused -> qualified).equals(qualified)) {
+      return qualified;
+    }
+    if (!List.of(inPackage, "java.lang").contains(packageOf(qualified))) {
+      imports.add(qualified);
+    }
+    return simple;
+  }
+
+  /** Returns how it refers to a static method, which a method of the class itself would hide. */
+  String method(String owner, String name) {
+    if (taken.add(name)) {
+      members.put(name, owner);
+      staticImports.add(owner + "." + name);
+    }
+    return owner.equals(members.get(name)) ? name : type(owner) + "." + name;
+  }
+
+  /** Notes the name of an inherited member, or of a variable with a fixed name. */
+  void reserve(String name) {
+    taken.add(name);
+  }
+
+  /** Returns a new name for a variable or a method, from any words. */
+  String name(String words) {
+    String joined = capitalized(words).replaceFirst("^(?=\\d|$)", "Value");
+    return unique(joined.substring(0, 1).toLowerCase(Locale.ROOT) + joined.substring(1));
+  }
+
+  String unique(String wanted) {
+    String name = wanted;
+    for (int number = 2; !taken.add(name); number++) {
+      name = wanted + number;
+    }
+    return name;
+  }
+
+  /** Returns the place for a further private method. */
+  Block newMethod() {
+    methods.add(new Block(1));
+    return methods.getLast();
+  }
+
+  /** Returns the members of the class. */
+  String body() {
+    return Stream.concat(Stream.of(fields, setUp, tests), methods.stream())
+        .map(block -> String.join("\n", block.lines()).stripTrailing())
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("\n\n"));
+  }
+
+  /** Returns the file, given the line that declares its class. */
+  String text(String description, String declaration) {
+    List<String> head = new ArrayList<>(new Block(0).javadoc(description).lines());
+    head.addAll(annotations.lines());
+    head.add(declaration + " {");
+    return Stream.of(
+            inPackage.isEmpty() ? "" : "package " + inPackage + ";",
+            each("import static ", staticImports),
+            each("import ", imports),
+            String.join("\n", head),
+            body())
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("\n\n", "", "\n}\n"));
+  }
+
+  private static String each(String keyword, Set<String> names) {
+    return names.stream().map(name -> keyword + name + ";").collect(Collectors.joining("\n"));
+  }
+}

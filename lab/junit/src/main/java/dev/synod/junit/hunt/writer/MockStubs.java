@@ -1,0 +1,108 @@
+package dev.synod.junit.hunt.writer;
+
+import dev.synod.junit.spring.remote.Fields;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.mockito.ArgumentMatcher;
+import org.mockito.Mockito;
+import org.mockito.invocation.MatchableInvocation;
+import org.mockito.stubbing.Stubbing;
+import org.springframework.util.StringUtils;
+
+/** Writes the stubs of a mock. This class is loaded only if there is one, and so Mockito. */
+record MockStubs(Types types, Values values, Fixture fixture, Object mock) {
+
+  private static final String MATCHERS = "org.mockito.ArgumentMatchers";
+
+  Class<?> type() {
+    return Mockito.mockingDetails(mock).getMockCreationSettings().getTypeToMock();
+  }
+
+  /**
+   * Writes the stubs whose answers are values, and returns a task for each other one that is used.
+   *
+   * @param used names such as {@code Payments.charge}
+   */
+  List<String> write(List<String> used, Block body) {
+    List<String> todo = new ArrayList<>();
+    for (Stubbing stubbing : Mockito.mockingDetails(mock).getStubbings()) {
+      String name = type().getSimpleName() + "." + stubbing.getInvocation().getMethod().getName();
+      try {
+        if (used.contains(name)) {
+          body.statement(stub(stubbing));
+        }
+      } catch (Unwritable unwritable) {
+        todo.add("stub " + name + " as the recorded test does");
+      }
+    }
+    return todo;
+  }
+
+  private Code stub(Stubbing stubbing) {
+    Method method = stubbing.getInvocation().getMethod();
+    if (!(stubbing instanceof MatchableInvocation invocation)
+        || !types.sees(method)
+        || method.isVarArgs()) {
+      throw new Unwritable("the method cannot be stubbed from here");
+    }
+    List<Code> matchers = new ArrayList<>();
+    for (ArgumentMatcher<?> matcher : invocation.getMatchers()) {
+      matchers.add(matcher(matcher, method, matchers.size()));
+    }
+    Code answer = answer(stubbing);
+    return Code.chain(
+        List.of(
+            answer,
+            Code.call(".when", Code.of(fixture.bean(type()))),
+            Code.call("." + method.getName(), matchers)));
+  }
+
+  private Code answer(Stubbing stubbing) {
+    Collection<?> answers = Fields.require(stubbing, "answers", Collection.class);
+    Object answer = answers.size() == 1 ? answers.iterator().next() : answers;
+    String name = stubbing.getInvocation().getMethod().getName();
+    return switch (answer
+        .getClass()
+        .getName()
+        .replace("org.mockito.internal.stubbing.answers.", "")) {
+      case "DoesNothing" -> mockito("doNothing");
+      case "Returns" -> {
+        Object value = Fields.get(answer, "value");
+        Code code = values.of(name, value);
+        yield mockito("doReturn", value == null ? code.after("(Object)") : code);
+      }
+      default -> throw new Unwritable("the answer is not one value");
+    };
+  }
+
+  private Code mockito(String method, Code... arguments) {
+    return Code.call(types.file().method(Stubs.MOCKITO, method), arguments);
+  }
+
+  private Code matcher(ArgumentMatcher<?> matcher, Method method, int position) {
+    Class<?> type = method.getParameterTypes()[position];
+    String kind = matcher.getClass().getName().replace("org.mockito.internal.matchers.", "");
+    if (kind.equals("Equals")) {
+      Object wanted = Fields.get(matcher, "wanted");
+      if (wanted != null) {
+        return matcher("eq", values.of(method.getParameters()[position].getName(), wanted));
+      }
+    } else if (!kind.matches("Any|InstanceOf.*|NotNull|Null")) {
+      throw new Unwritable("the stub has a matcher of its own");
+    }
+    if (type.isPrimitive()) {
+      return matcher("any" + StringUtils.capitalize(type.getName()));
+    }
+    boolean plain = method.getGenericParameterTypes()[position] instanceof Class;
+    if (plain && Values.isOverloaded(method)) {
+      return matcher("nullable", types.literal(type));
+    }
+    return matcher(kind.matches("Equals|Null") ? "isNull" : "any");
+  }
+
+  private Code matcher(String method, Code... arguments) {
+    return Code.call(types.file().method(MATCHERS, method), arguments);
+  }
+}

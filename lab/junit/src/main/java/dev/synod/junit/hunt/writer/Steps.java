@@ -1,0 +1,219 @@
+package dev.synod.junit.hunt.writer;
+
+import dev.synod.junit.Comparison;
+import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.EndpointCall;
+import dev.synod.junit.hunt.call.Invocation;
+import dev.synod.junit.hunt.call.JobCall;
+import dev.synod.junit.hunt.call.ListenerCall;
+import dev.synod.junit.hunt.call.Message;
+import dev.synod.junit.hunt.call.Methods;
+import dev.synod.junit.hunt.call.ServiceCall;
+import dev.synod.junit.hunt.plan.Script;
+import dev.synod.junit.hunt.plan.Step;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.spring.messaging.SimulatedMessages;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the steps of a script as the statements that the hunt has performed. */
+final class Steps {
+
+  private final Script script;
+  private final Types types;
+  private final JavaFile file;
+  private final Values values;
+  private final Users users;
+  private final Requests requests;
+  private final IdentityHashMap<Call, Code> built = new IdentityHashMap<>();
+  private final IdentityHashMap<Call, List<Code>> arguments = new IdentityHashMap<>();
+  private final List<EndpointCall> endpoints = new ArrayList<>();
+  private final String send;
+
+  Steps(Script script, Users users, Credentials credentials) {
+    this.script = script;
+    this.types = users.types();
+    this.file = types.file();
+    this.values = users.values();
+    this.users = users;
+    this.requests = new Requests(types, values, users, credentials);
+    this.send = file.name("send");
+  }
+
+  /** Returns the statements, and writes the methods that they call. */
+  Block write(List<String> ignored) {
+    Block body = new Block(2);
+    for (int number = 1; isSpread() && number <= script.trial().instances(); number++) {
+      body.line("var %s = instances.get(%d);".formatted(instance(number), number));
+    }
+    for (Step step : script.steps()) {
+      switch (step) {
+        case Step.Start start -> {
+          Code request = request(start.name(), start.call(), start.instance());
+          body.statement(isRetried(start) ? request.after("var earlier =") : request);
+        }
+        case Step.Send message -> body.statement(message(message.call()));
+        case Step.Settle settle ->
+            body.statement(Code.call("run.settle", duration(Step.Settle.DURATION)));
+        case Step.Await await ->
+            body.statement(request(await.name(), await.call(), await.instance()))
+                .line("run.join();");
+        case Step.Retry retry ->
+            body.braces(
+                "if (!earlier.succeeded())",
+                inner -> inner.statement(request(retry.name(), retry.call(), 1)));
+      }
+    }
+    if (!endpoints.isEmpty()) {
+      requests.writeSend(send, endpoints, script.trial().kind() == Trial.Kind.REFUSAL);
+    }
+    return body.statement(Code.call("run.assertSerializable", comparison(ignored)));
+  }
+
+  private boolean isSpread() {
+    return script.trial().instances() > 1;
+  }
+
+  private static String instance(int number) {
+    return number == 1 ? "one" : "two";
+  }
+
+  private boolean isRetried(Step.Start start) {
+    return script.steps().stream()
+        .anyMatch(step -> step instanceof Step.Retry retry && retry.earlier().equals(start.name()));
+  }
+
+  private Code duration(Duration duration) {
+    return Code.of(
+        types.name(Duration.class)
+            + (duration.toSecondsPart() == 0
+                ? ".ofMinutes(" + duration.toMinutes() + ")"
+                : ".ofSeconds(" + duration.toSeconds() + ")"));
+  }
+
+  /** This is {@link Script#comparison} as source. */
+  private List<Code> comparison(List<String> ignored) {
+    List<Code> links = new ArrayList<>();
+    if (!ignored.isEmpty()) {
+      links.add(Code.call(".ignoring", ignored.stream().map(Code::text).toList()));
+    }
+    links.addAll(
+        switch (script.trial().kind()) {
+          case RACE -> List.<Code>of();
+          case CRASH, REDELIVERY ->
+              List.of(
+                  Code.call(".includingFaults"), Code.call(".after", duration(Script.RECOVERY)));
+          case RETRY ->
+              List.of(Code.call(".once", Code.text(Script.FIRST), Code.text(Script.RETRY)));
+          case REFUSAL -> List.of(Code.call(".failuresLeaveNothing"));
+        });
+    if (links.isEmpty()) {
+      return List.of();
+    }
+    links.addFirst(Code.call(types.name(Comparison.class) + ".standard"));
+    return List.of(Code.chain(links));
+  }
+
+  private Code message(ListenerCall call) {
+    if (!(call.message() instanceof Message.Sendable message)) {
+      throw new Unwritable("the message cannot pass the simulated broker");
+    }
+    List<Code> parts = new ArrayList<>(List.of(Code.text(message.destination())));
+    if (message.key() != null) {
+      parts.add(values.of("key", message.key()));
+    }
+    parts.add(values.of("body", message.body()));
+    return Code.call(users.fixture().bean(SimulatedMessages.class) + ".send", parts);
+  }
+
+  private Code request(String name, Call call, int number) {
+    Code work =
+        switch (call) {
+          case EndpointCall endpoint -> {
+            endpoints.add(endpoint);
+            Code request = built.computeIfAbsent(call, unused -> requests.write(endpoint));
+            yield Code.call(send, bean(Methods.type(Requests.MOCK_MVC), null, number), request);
+          }
+          case ServiceCall service -> invocation(call, service.invocation(), number);
+          case ListenerCall listener -> invocation(call, listener.invocation(), number);
+          case JobCall job -> invocation(call, job.invocation(), number);
+        };
+    return Code.call(
+        (isSpread() ? instance(number) : "run") + ".request", Code.text(name), work.after("() ->"));
+  }
+
+  /** The name of a bean is given only if its type does not identify it. */
+  private Code bean(Class<?> type, @Nullable String name, int number) {
+    if (name != null) {
+      String instance = isSpread() ? instance(number) : "instances.get(1)";
+      return Code.call(instance + ".bean", Code.text(name), types.literal(type));
+    }
+    return isSpread()
+        ? Code.of("%s.bean(%s.class)".formatted(instance(number), types.name(type)))
+        : Code.of(users.fixture().bean(type));
+  }
+
+  private Code invocation(Call call, Invocation invocation, int number) {
+    BeanMethod target = invocation.target();
+    Class<?> type = exposedType(target);
+    boolean unique = users.context().getBeanNamesForType(type).length == 1;
+    Code bean = bean(type, unique ? null : target.bean(), number);
+    Object user = invocation.caller().user();
+    if (user == null) {
+      return on(bean, call, invocation);
+    }
+    Code method =
+        built.computeIfAbsent(
+            call,
+            unused -> {
+              String name = file.name(target.method().getName() + " as user");
+              boolean returns = target.method().getReturnType() != void.class;
+              Code made = on(Code.of("bean"), call, invocation);
+              Code binding = users.binding(user);
+              file.newMethod()
+                  .braces(
+                      "private %s %s(%s bean) throws Exception"
+                          .formatted(returns ? "Object" : "void", name, types.name(type)),
+                      body ->
+                          body.statement(binding).statement(returns ? made.after("return") : made));
+              return Code.of(name);
+            });
+    return Code.call(method.flat(), bean);
+  }
+
+  /** A proxy of the JDK has only the interfaces of its target. */
+  private Class<?> exposedType(BeanMethod target) {
+    Object bean = users.context().getBean(target.bean());
+    if (target.type().isInstance(bean)) {
+      return target.type();
+    }
+    return Arrays.stream(bean.getClass().getInterfaces())
+        .filter(type -> type.isAssignableFrom(target.type()))
+        .filter(type ->
+            Arrays.stream(type.getMethods())
+                .anyMatch(each -> each.getName().equals(target.method().getName())))
+        .findFirst()
+        .orElseThrow(() -> new Unwritable("no interface of the bean has " + target.name()));
+  }
+
+  private Code on(Code bean, Call call, Invocation invocation) {
+    Method method = invocation.target().method();
+    if (!types.sees(method) || !method.getName().matches("\\w+")) {
+      throw new Unwritable(call.name() + " is not visible");
+    }
+    List<String> names = Arrays.stream(method.getParameters()).map(Parameter::getName).toList();
+    List<Code> given =
+        arguments.computeIfAbsent(
+            call, unused -> values.arguments(method, names, invocation.arguments()));
+    Code made = bean.then(Code.call("." + method.getName(), given));
+    return Future.class.isAssignableFrom(method.getReturnType()) ? made.then(".get") : made;
+  }
+}

@@ -1,0 +1,88 @@
+package dev.synod.junit.hunt.writer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Operation.Input;
+import dev.synod.junit.hunt.result.Operation.Kind;
+import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.hunt.result.Place;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SkeletonTest {
+
+  private static final Place PLACE = new Place("shop.Jobs$Night", "run", "Jobs.java", 7);
+
+  private static final List<Operation> OPERATIONS =
+      List.of(
+          endpoint("DELETE /api/shelves/{id}"),
+          endpoint("DELETE /api/articles/{id}"),
+          endpoint("POST /api/articles/{id}/publish", new Input(Source.QUERY, "shelveId", "1")),
+          endpoint("PUT /api/articles/{id:\\d{1,3}}", json("{\"id\": 1, \"title\": \"100%\"}")),
+          endpoint("POST /api/articles", json("{\"id\": 1, \"shelveId\": 1, \"title\": \"text\"}")),
+          endpoint("POST /api/shelves", new Input(Source.HEADER, "X-Key", "text")),
+          endpoint("POST /api/classes/{class}/photo", new Input(Source.PART, "file", "")),
+          endpoint("ANY /\\u000a\"é/**"),
+          endpoint("POST /logout"),
+          endpoint("POST /login"),
+          endpoint("POST /register"),
+          new Operation(Kind.JOB, "Night.run", PLACE, List.of()),
+          new Operation(
+              Kind.LISTENER, "Night.paid", PLACE, List.of(new Input(Source.ARGUMENT, "it", "{}"))));
+
+  private final String text =
+      Skeleton.of(OPERATIONS, Set.of("POST /login"), SkeletonTest.class.getName()).text();
+
+  private static Operation endpoint(String name, Input... inputs) {
+    return new Operation(Kind.ENDPOINT, name, null, List.of(inputs));
+  }
+
+  private static Input json(String example) {
+    return new Input(Source.BODY, "application/json", example);
+  }
+
+  @Test
+  void aResourceIsCreatedBeforeItsUsersAndDeletedAfterThem() {
+    assertThat(text)
+        .containsSubsequence(
+            "post(\"/register\")",
+            "// POST /login, which no other test reaches",
+            "post(\"/api/shelves\")",
+            "String shelveId = idOf(createdShelve, \"id\");",
+            "{\"shelveId\": %s, \"title\": \"text\"}",
+            "put(\"/api/articles/{id}\", articleId)",
+            "{\"id\": %s, \"title\": \"100%%\"}",
+            "post(\"/api/articles/{id}/publish\", articleId).param(\"shelveId\", shelveId)",
+            "call(\"shop.Jobs$Night\", \"run\");",
+            "delete(\"/api/articles/{id}\", articleId)",
+            "delete(\"/api/shelves/{id}\", shelveId)",
+            "post(\"/logout\")");
+  }
+
+  @Test
+  void itCompilesAndTextsKeepTheirCharacters(@TempDir Path directory) throws Exception {
+    List<String> texts =
+        List.of(
+            "",
+            "\\u0022 \\\\u000a é \ud83d\ude00 \0\r\n",
+            "a \n  \"\"\"\"\" \\\n\n b\\",
+            "{\"a\": \"b\", \"c\": \"" + "\\\" ".repeat(70) + " ".repeat(90) + "\"",
+            "\n x\n");
+    List<Code> literals = new ArrayList<>(texts.stream().map(Code::text).toList());
+    JavaFile file = new JavaFile(SkeletonTest.class.getPackageName());
+    file.fields.statement(Code.array("", literals).after("static String[] all ="));
+    Map<String, String> sources =
+        Map.of("AllOperationsTest", text, "Literals", file.text("\\u002a/ */", "class Literals"));
+
+    Class<?> compiled = Compilation.of(sources, directory).get("Literals");
+
+    assertThat((String[]) compiled.getDeclaredField("all").get(null))
+        .containsExactlyElementsOf(texts);
+  }
+}

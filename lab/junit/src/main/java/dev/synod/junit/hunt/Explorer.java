@@ -28,14 +28,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /** Makes the trials of one application context, and reports their results. */
 final class Explorer {
 
   /** Calls are compared by identity, because their arguments may have no equality of their own. */
-  private record Premise(State state, List<Integer> calls) {}
+  private record Premise(State state, List<Integer> calls, int instance) {}
 
   /** What has become of one arrangement. */
   private sealed interface Attempt {}
@@ -55,7 +54,6 @@ final class Explorer {
   private final ApplicationContext context;
   private final IdentityHashMap<Call, Integer> numbers = new IdentityHashMap<>();
   private final Map<Premise, Optional<String>> premises = new HashMap<>();
-  private @Nullable String withoutSecondInstance;
 
   Explorer(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
     this.campaign = campaign;
@@ -113,17 +111,11 @@ final class Explorer {
   }
 
   private Attempt attempt(Script script) {
-    if (script.trial().instances() > 1 && withoutSecondInstance != null) {
-      return new Impossible(withoutSecondInstance);
-    }
+
     try {
       return application.with(script.host().before(), stage -> attempt(script, stage));
     } catch (Obstacle.Met met) {
-      Obstacle obstacle = met.obstacle();
-      if (obstacle.kind() == Obstacle.Kind.SECOND_INSTANCE) {
-        withoutSecondInstance = obstacle.reason();
-      }
-      return new Impossible(obstacle.reason());
+      return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
       // One trial that cannot be simulated must end neither the hunt nor the project's tests.
       return new Unfit(String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
@@ -132,14 +124,9 @@ final class Explorer {
 
   private Attempt attempt(Script script, Stage stage) {
     Performance performance = new Performance(script, context, campaign.ignored());
-    for (List<Call> calls : script.premises()) {
-      Premise premise =
-          new Premise(script.host().before(), calls.stream().map(this::number).toList());
-      Optional<String> refusal =
-          premises.computeIfAbsent(premise, unused -> probe(calls, performance, stage));
-      if (refusal.isPresent()) {
-        return new Unfit(refusal.get());
-      }
+    Optional<String> refusal = refusal(script, performance, stage);
+    if (refusal.isPresent()) {
+      return new Unfit(refusal.get());
     }
     Simulation simulation =
         Simulation.seeds(script.seeds())
@@ -179,24 +166,47 @@ final class Explorer {
             campaign.ignored(), stage.skippedOnRestart(), campaign.redaction().secrets()));
   }
 
+  /**
+   * Says which premise of a script does not hold. A second instance may reject a call by itself, as
+   * when it has generated its own signing key, which would look like a race.
+   */
+  private Optional<String> refusal(Script script, Performance performance, Stage stage) {
+    int instance = script.trial().instances();
+    for (List<Call> calls : script.premises()) {
+      Premise premise =
+          new Premise(script.host().before(), calls.stream().map(this::number).toList(), instance);
+      Optional<String> refusal =
+          premises.computeIfAbsent(premise, unused -> probe(calls, instance, performance, stage));
+      if (refusal.isPresent()) {
+        return refusal;
+      }
+    }
+    return Optional.empty();
+  }
+
   private int number(Call call) {
     return numbers.computeIfAbsent(call, unused -> numbers.size());
   }
 
   /** Says why the last of some calls does not succeed, if they are made one after the other. */
-  private Optional<String> probe(List<Call> calls, Performance performance, Stage stage) {
+  private Optional<String> probe(
+      List<Call> calls, int instance, Performance performance, Stage stage) {
     List<Reply> replies = new ArrayList<>();
     stage.simulate(
         "hunt",
-        1,
+        instance,
         // One run is enough.
         Simulation.seeds(1).withFaults().unattended(() -> !replies.isEmpty()),
-        (run, instances) -> replies.add(performance.inSequence(calls, run, instances)));
+        (run, instances) ->
+            replies.add(performance.inSequence(calls, run, instances.get(instance))));
     Reply reply = replies.getLast();
     return reply.succeeded()
         ? Optional.empty()
         : Optional.of(
-            "%s does not succeed in the recorded state (%s)"
-                .formatted(calls.getLast().name(), reply.summary()));
+            "%s does not succeed %s (%s)"
+                .formatted(
+                    calls.getLast().name(),
+                    instance == 1 ? "in the recorded state" : "on a second instance",
+                    reply.summary()));
   }
 }

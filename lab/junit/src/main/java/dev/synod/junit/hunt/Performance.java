@@ -59,11 +59,11 @@ final class Performance {
   }
 
   /** Makes calls one after the other, and returns the reply to the last. */
-  Reply inSequence(List<Call> calls, SimulatedRun run, Instances instances) throws Exception {
+  Reply inSequence(List<Call> calls, SimulatedRun run, Instance instance) throws Exception {
     stubPartners();
     List<Request<Reply>> requests = new ArrayList<>();
     for (Call call : calls) {
-      requests.add(start(instances.get(1), "call " + (requests.size() + 1), call));
+      requests.add(start(instance, "call " + (requests.size() + 1), call));
       run.join();
     }
     return requests.getLast().result();

@@ -106,7 +106,9 @@ final class Causes {
     }
     String qualified = first.method();
     String method =
-        qualified.substring(qualified.lastIndexOf('.', qualified.lastIndexOf('.') - 1) + 1);
+        qualified
+            .substring(qualified.lastIndexOf('.', qualified.lastIndexOf('.') - 1) + 1)
+            .replace('$', '.');
     // A method that is at fault with several others is the only thing that its trials share.
     return first.isPair() && trials.size() > 1
         ? Stream.concat(Stream.of(method), trials.stream()).toList()

@@ -79,7 +79,7 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
     Alarm.Anomaly anomaly = alarm().anomaly();
     return anomaly == null
         ? alarm().summary()
-        : Words.capital(anomaly.title()) + ": " + anomaly.story() + " " + alarm().summary();
+        : Words.capital(anomaly.title()) + ": " + anomaly.story();
   }
 
   /** Each kind of question or note once, with its doubt. */

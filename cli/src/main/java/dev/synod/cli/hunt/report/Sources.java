@@ -85,14 +85,15 @@ final class Sources {
     return new Location(file, place.line(), "");
   }
 
-  /** Returns where a new Java class belongs, if the source of a test next to it is known. */
-  Optional<String> beside(String test, String type) {
-    String path = pathOf(test);
+  /** Returns where a new Java test belongs, if the source of a class next to it is known. */
+  Optional<String> beside(String neighbor, String type) {
+    String path = pathOf(neighbor);
     return find(path, "")
         .map(Sources::stem)
         .filter(file -> file.endsWith(path))
         .map(file -> file.substring(0, file.length() - path.length()))
         .map(directory -> directory.replaceFirst("/(kotlin|groovy)/$", "/java/"))
+        .map(directory -> directory.replaceFirst("\\bmain/java/$", "test/java/"))
         .map(directory -> directory + pathOf(type) + ".java");
   }
 

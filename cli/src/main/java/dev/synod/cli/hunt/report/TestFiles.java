@@ -118,15 +118,28 @@ final class TestFiles {
         Files.deleteIfExists(file);
       }
       Files.writeString(file, source.text(), StandardOpenOption.CREATE_NEW);
-      String destination =
-          report.sources().beside(source.beside(), source.type()).orElse("src/test/java/" + path);
-      boolean there = file.toRealPath().equals(report.result().project().resolve(destination));
-      written.add(new WrittenTest(subject, file, there ? "" : destination, source.todo()));
+      written.add(describe(subject, source, file, path));
     } catch (FileAlreadyExistsException exists) {
       notes.add(exists.getFile() + ": file already exists and was not overwritten.");
     } catch (IOException broken) {
       notes.add(file + ": cannot write file: " + ErrorMessage.reason(broken) + ".");
     }
+  }
+
+  private WrittenTest describe(String subject, Alarm.Source source, Path file, String path)
+      throws IOException {
+    String destination =
+        report.sources().beside(source.beside(), source.type()).orElse("src/test/java/" + path);
+    Path target = report.result().project().resolve(destination);
+    if (!Files.exists(target)) {
+      return new WrittenTest(subject, file, destination, source.todo());
+    }
+    if (Files.isSameFile(file, target)) {
+      return new WrittenTest(subject, file, "", source.todo());
+    }
+    List<String> todo = new ArrayList<>(source.todo());
+    todo.addFirst("merge it with the file of that name");
+    return new WrittenTest(subject, file, destination, todo);
   }
 
   /** Each JVM names its tests without knowing the findings of the others. */

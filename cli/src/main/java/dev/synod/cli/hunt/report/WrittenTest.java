@@ -23,6 +23,6 @@ record WrittenTest(String subject, Path file, String destination, List<String> t
         + file
         + "."
         + (destination.isEmpty() ? "" : " It belongs in " + destination + ".")
-        + (todo.isEmpty() ? "" : " To do: " + String.join("; ", todo));
+        + (todo.isEmpty() ? "" : " To do: " + String.join("; ", todo).replaceFirst("\\.?$", "."));
   }
 }

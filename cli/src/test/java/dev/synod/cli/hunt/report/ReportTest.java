@@ -28,6 +28,7 @@ import dev.synod.junit.hunt.result.Alarm.Symptom;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Entry.Use;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.findings.Settings;
 import java.io.ByteArrayOutputStream;
@@ -240,7 +241,7 @@ class ReportTest {
             """
             Findings
               hunt:POST/wallets/{id}/withdraw:race (service/src/main/java/bank/Wallets.java:18)
-                Lost update: a overwrote the update by b. No serial order of the requests leaves these rows.
+                Lost update: a overwrote the update by b.
                 Differs: wallet id=1: balance is 70, but 40 in the serial order
                 Trials: POST /wallets/{id}/withdraw twice; POST /wallets/{id}/withdraw with PUT /wallets/{id}
             """
@@ -388,6 +389,23 @@ class ReportTest {
     assertThat(project.resolve("target/synod/tests/bank/AllOperationsTest.java"))
         .content()
         .containsSubsequence("which no other test reaches", "post(\"/wallets\")", "/withdraw");
+
+    String destination = "service/src/it/java/bank/AllOperationsTest.java";
+    write(destination, "completed");
+    assertThat(report().out()).contains(destination + ". To do: merge it with the file");
+  }
+
+  @Test
+  void withoutATestTheSkeletonBelongsInTheModuleOfTheCode() throws Exception {
+    assertThat(report("--write-test", "skeleton").out()).contains("There is no skeleton");
+    write("web/src/main/java/bank/Api.java", "");
+    Place place = new Place("bank.Api", "rename", "Api.java", 9);
+    add(
+        new Entry.Declared(
+            List.of(new Operation(Operation.Kind.ENDPOINT, RENAME, place, List.of()))));
+
+    assertThat(json("json").at("/written/0/destination").asString())
+        .isEqualTo("web/src/test/java/bank/AllOperationsTest.java");
   }
 
   @Test

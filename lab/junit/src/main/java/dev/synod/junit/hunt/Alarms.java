@@ -150,8 +150,8 @@ final class Alarms {
     Optional<String> atFault =
         marked.stream()
             .max(
-                Comparator.comparing((String thread) -> Collections.frequency(marked, thread))
-                    .thenComparing(marked::lastIndexOf));
+                Comparator.comparingInt((String thread) -> Collections.frequency(marked, thread))
+                    .thenComparingInt(marked::lastIndexOf));
     return placed.stream()
         .filter(line -> atFault.map(line.thread()::equals).orElse(true))
         .sorted(

@@ -44,7 +44,7 @@ record Construction(Types types, Values values) {
         Arrays.stream(type.getDeclaredConstructors())
             .sorted(
                 Comparator.comparing((Constructor<?> each) -> !types.sees(each))
-                    .thenComparing(each -> -each.getParameterCount())
+                    .thenComparingInt(each -> -each.getParameterCount())
                     .thenComparing(Constructor::toString))
             .flatMap(each -> start(each, fields, value).stream())
             .findFirst()

@@ -52,7 +52,7 @@ final class Credentials {
     this.known =
         known.stream()
             .filter(each -> each.length() >= DISTINCTIVE && !each.equalsIgnoreCase("password"))
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
   }
 
@@ -182,7 +182,7 @@ final class Credentials {
       todo.add(task);
       file.fields
           .gap()
-          .comment("TODO The recorded value is a secret, and was left out.")
+          .comment("Todo: The recorded value is a secret, and was left out.")
           .statement(
               Code.call("System.getProperty", Code.text(property))
                   .after("private static final String " + name + " ="));
@@ -190,7 +190,7 @@ final class Credentials {
           Code.call(
               file.method(JavaFile.ASSERTIONS, "assertNotNull"),
               Code.of(name),
-              Code.text("To do: " + task)));
+              Code.text("Todo: " + task)));
     }
     return todo;
   }

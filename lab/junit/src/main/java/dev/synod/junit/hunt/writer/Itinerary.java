@@ -111,7 +111,8 @@ final class Itinerary {
         .forEach(stop -> addAfterCreators(stop, visited, ordered));
     List<Stop> created = List.copyOf(ordered);
     Comparator<Stop> latestFirst =
-        Comparator.comparing(stop -> -creator(stop.resource()).map(created::indexOf).orElse(9999));
+        Comparator.comparingInt(
+            stop -> -creator(stop.resource()).map(created::indexOf).orElse(created.size()));
     List<Stop> result = new ArrayList<>(ordered);
     result.removeIf(stop -> phase(stop).compareTo(Phase.DELETE) >= 0);
     ordered.stream()

@@ -28,6 +28,10 @@ public final class Reproduction {
   /** Nobody reads a longer test, and the constants of a class file have a limit above this. */
   private static final int LONGEST = 60_000;
 
+  /** The names of local variables, which no field may have. */
+  private static final String VARIABLES =
+      "run instances one two earlier call token result bean sql connection";
+
   private static final int FEWEST_SEEDS = 20;
 
   /** A date, or a number of seconds or milliseconds since 1970. */
@@ -77,19 +81,7 @@ public final class Reproduction {
   }
 
   private Alarm.Source write() {
-    List.of(
-            "run",
-            "instances",
-            "one",
-            "two",
-            "earlier",
-            "call",
-            "token",
-            "result",
-            "bean",
-            "sql",
-            "connection")
-        .forEach(file::reserve);
+    List.of(VARIABLES.split(" ", -1)).forEach(file::reserve);
     file.type(file.qualified(name));
     Fixture fixture = new Fixture(types, recorded);
     fixture.writeMembers();
@@ -113,7 +105,7 @@ public final class Reproduction {
     for (String task : open) {
       todo.add(task);
       checks.statement(
-          Code.call(file.method(JavaFile.ASSERTIONS, "fail"), Code.text("TODO " + task)));
+          Code.call(file.method(JavaFile.ASSERTIONS, "fail"), Code.text("Todo: " + task)));
     }
     writeMethods(checks.add(given), http.gap().add(steps));
     fixture.writeAnnotations(name);
@@ -122,7 +114,7 @@ public final class Reproduction {
         "Reproduces a finding of synod hunt: %s. The rows and the calls come from %s."
             .formatted(
                 script.trial().title(),
-                script.host().test().replaceFirst(".*\\.", "").replace('#', '.'));
+                script.host().test().replaceFirst(".*\\.", "").replaceAll("[#$]", "."));
     String text = file.text(description, "class " + name + fixture.extension());
     if (text.length() > LONGEST || credentials.occurIn(String.join("", file.annotations.lines()))) {
       throw new Unwritable("the test is too long, or its annotations contain a secret");

@@ -61,14 +61,15 @@ public final class Skeleton {
         file.qualified(NAME),
         beside,
         text,
-        List.of("complete its TODO comments until it passes, and hunt again"));
+        List.of("complete what its comments mark as Todo until it passes, and hunt again"));
   }
 
   private void write() {
     List<Stop> stops = itinerary.stops();
     boolean web = stops.stream().anyMatch(stop -> !stop.method().isEmpty());
     file.annotations
-        .comment("TODO Add the base class, profiles and mocks of your other tests with a database.")
+        .comment(
+            "Todo: Add the base class, profiles and mocks of your other tests with a database.")
         .line("@" + file.type("org.springframework.boot.test.context.SpringBootTest"));
     String context =
         web
@@ -82,7 +83,7 @@ public final class Skeleton {
             "void takesTheSameRowsThroughAllOperations() throws Exception",
             body -> {
               body.comment(
-                  "TODO Replace the example values with ones that the application accepts.");
+                  "Todo: Replace the example values with ones that the application accepts.");
               stops.forEach(stop -> visit(stop, body.gap()));
             });
     if (web) {
@@ -110,7 +111,7 @@ public final class Skeleton {
     Code sent = Code.call("send", request(stop, body));
     Phase phase = itinerary.phase(stop);
     if (phase == Phase.LOG_IN) {
-      body.comment("TODO Keep the token or the session of this response for the later requests.");
+      body.comment("Todo: Keep the token or the session of this response for the later requests.");
     }
     if (itinerary.creator(stop.resource()).equals(Optional.of(stop))) {
       responses.put(stop, file.name("created " + stop.resource()));
@@ -160,22 +161,21 @@ public final class Skeleton {
         .orElseGet(() ->
             Code.of(
                 ids.computeIfAbsent(
-                    resource + " " + name,
-                    unused -> {
-                      String example =
-                          stop.operation().inputs().stream()
-                              .filter(input ->
-                                  input.source() == Source.PATH && input.name().equals(name))
-                              .map(Input::example)
-                              .findFirst()
-                              .orElse("1");
-                      String declared = file.name(name.equals("id") ? resource + " id" : name);
-                      body.comment(
-                              "TODO No request above creates this. Insert its row, or use one that"
-                                  + " exists.")
-                          .statement(Code.text(example).after("String " + declared + " ="));
-                      return declared;
-                    })));
+                    resource + " " + name, unused -> example(stop, resource, name, body))));
+  }
+
+  /** Declares a variable for a row that the user has to supply, and returns its name. */
+  private String example(Stop stop, String resource, String name, Block body) {
+    String example =
+        stop.operation().inputs().stream()
+            .filter(input -> input.source() == Source.PATH && input.name().equals(name))
+            .map(Input::example)
+            .findFirst()
+            .orElse("1");
+    String declared = file.name(name.equals("id") ? resource + " id" : name);
+    body.comment("Todo: No request above creates this. Insert its row, or use one that exists.")
+        .statement(Code.text(example).after("String " + declared + " ="));
+    return declared;
   }
 
   /** Returns the variable with a field of a resource that an earlier request has created. */
@@ -235,14 +235,14 @@ public final class Skeleton {
   private void call(Operation operation, Block body) {
     Place place = operation.place();
     if (place == null) {
-      body.comment("TODO Call it.");
+      body.comment("Todo: Call it.");
       return;
     }
     List<Code> arguments = new ArrayList<>();
     arguments.add(Code.text(place.type()));
     arguments.add(Code.text(place.method()));
     for (Input input : operation.inputs()) {
-      body.comment("TODO Supply %s, such as %s.".formatted(input.name(), input.example()));
+      body.comment("Todo: Supply %s, such as %s.".formatted(input.name(), input.example()));
       boolean text = input.example().matches("\"[\\w@.]*\"");
       arguments.add(Code.of(text ? input.example() : "(Object) null"));
     }
@@ -269,7 +269,7 @@ public final class Skeleton {
     file.newMethod()
         .line(
             """
-            // TODO If the application has users, authenticate each request: add the token of the
+            // Todo: If the application has users, authenticate each request: add the token of the
             // login with .header("Authorization", ...), or .with(user("ann")).with(csrf()) from
             // spring-security-test.
             private %s send(%s request) throws Exception {
@@ -294,7 +294,8 @@ public final class Skeleton {
             /** Returns a field of a response, or else the end of its Location header. */
             private static String idOf(%s response, String field) throws Exception {
               String body = response.getContentAsString();
-              var value = %s.compile('"' + field + "\\"\\\\s*:\\\\s*\\"?([^\\",}\\\\s]+)").matcher(body);
+              String pattern = '"' + field + "\\"\\\\s*:\\\\s*\\"?([^\\",}\\\\s]+)";
+              var value = %s.compile(pattern).matcher(body);
               if (value.find()) {
                 return value.group(1);
               }

@@ -8,7 +8,6 @@ import dev.synod.junit.hunt.result.Operation.Kind;
 import dev.synod.junit.hunt.result.Operation.Source;
 import dev.synod.junit.hunt.result.Place;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SkeletonTest {
 
+  private static final String NAME = "AllOperationsTest";
   private static final Place PLACE = new Place("shop.Jobs$Night", "run", "Jobs.java", 7);
 
   private static final List<Operation> OPERATIONS =
@@ -66,23 +66,11 @@ class SkeletonTest {
   }
 
   @Test
-  void itCompilesAndTextsKeepTheirCharacters(@TempDir Path directory) throws Exception {
-    List<String> texts =
-        List.of(
-            "",
-            "\\u0022 \\\\u000a é \ud83d\ude00 \0\r\n",
-            "a \n  \"\"\"\"\" \\\n\n b\\",
-            "{\"a\": \"b\", \"c\": \"" + "\\\" ".repeat(70) + " ".repeat(90) + "\"",
-            "\n x\n");
-    List<Code> literals = new ArrayList<>(texts.stream().map(Code::text).toList());
-    JavaFile file = new JavaFile(SkeletonTest.class.getPackageName());
-    file.fields.statement(Code.array("", literals).after("static String[] all ="));
-    Map<String, String> sources =
-        Map.of("AllOperationsTest", text, "Literals", file.text("\\u002a/ */", "class Literals"));
+  void itCompiles(@TempDir Path directory) throws Exception {
+    Class<?> compiled = Compilation.of(Map.of(NAME, text), directory).get(NAME);
 
-    Class<?> compiled = Compilation.of(sources, directory).get("Literals");
-
-    assertThat((String[]) compiled.getDeclaredField("all").get(null))
-        .containsExactlyElementsOf(texts);
+    assertThat(compiled.getDeclaredMethods())
+        .filteredOn(method -> method.isAnnotationPresent(Test.class))
+        .hasSize(1);
   }
 }

@@ -18,7 +18,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.util.ClassUtils;
 
 /** Writes the script of a finding as a simulated test, in the package of the recorded test. */
@@ -109,6 +111,7 @@ public final class Reproduction {
     }
     writeMethods(checks.add(given), http.gap().add(steps));
     fixture.writeAnnotations(name);
+    startListeners();
     file.annotations.line(Code.call("@" + types.name(Simulated.class), settings(remote)));
     String description =
         "Reproduces a finding of synod hunt: %s. The rows and the calls come from %s."
@@ -145,6 +148,26 @@ public final class Reproduction {
         .line("@" + file.type("org.junit.jupiter.api.Test"))
         .braces(
             "void %s(%s) throws Exception".formatted(method, parameters), body -> body.add(test));
+  }
+
+  /** A hunt delivers to the listeners that ordinary tests switch off, but a simulated test not. */
+  private void startListeners() {
+    List<Code> properties =
+        Stream.of(
+                "kafka.listener",
+                "rabbitmq.listener.simple",
+                "rabbitmq.listener.direct",
+                "jms.listener")
+            .map(each -> "spring." + each + ".auto-startup")
+            .filter(each -> "false".equals(context.getEnvironment().getProperty(each)))
+            .map(each -> Code.text(each + "=true"))
+            .toList();
+    if (!properties.isEmpty()) {
+      file.annotations.line(
+          Code.call(
+              "@" + types.name(TestPropertySource.class),
+              Types.attributes(properties).after("properties =")));
+    }
   }
 
   private List<Code> settings(List<Class<?>> remote) {

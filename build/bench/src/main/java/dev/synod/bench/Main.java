@@ -7,6 +7,7 @@ import dev.synod.bench.checker.CheckerBenchmark;
 import dev.synod.bench.checker.IsolationBenchmark;
 import dev.synod.bench.coordination.CoordinationBenchmarks;
 import dev.synod.bench.hotrow.HotRowBenchmark;
+import dev.synod.bench.hunt.HuntBenchmark;
 import dev.synod.bench.limits.LimitBenchmarks;
 import dev.synod.bench.partitioning.PartitioningBenchmarks;
 import dev.synod.bench.predictions.PredictionBenchmark;
@@ -38,6 +39,7 @@ public final class Main {
     benchmarks.put("coordination", CoordinationBenchmarks::run);
     benchmarks.put("event-loop", EventLoopBenchmark::run);
     benchmarks.put("hot-row", HotRowBenchmark::run);
+    benchmarks.put("hunt", HuntBenchmark::run);
     benchmarks.put("isolation", IsolationBenchmark::run);
     benchmarks.put("limits", LimitBenchmarks::run);
     benchmarks.put("partitioning", PartitioningBenchmarks::run);

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
  * The JVM of the tests: Synod's own JDK, with the command's copies of {@code synod-junit} and its
  * dependencies. The project's build therefore resolves nothing of Synod.
  */
-final class TestJvm {
+public final class TestJvm {
+
+  /** The options that only save CPU time. */
+  public static final List<String> TUNING = List.of("-XX:TieredStopAtLevel=1");
 
   private static final String AGENT = "dev.synod.agent.Agent";
 
@@ -41,13 +44,19 @@ final class TestJvm {
     return entries;
   }
 
-  static List<String> options(TestRun run) throws IOException {
-    List<String> options = new ArrayList<>();
+  /** Returns the options of every hunt, with which the benchmark also runs. */
+  public static List<String> options() throws IOException {
+    List<String> options = new ArrayList<>(TUNING);
     options.add("-javaagent:" + locationOf(AGENT));
     // The project may be set up for an older JDK, with an older Mockito and Hibernate.
     options.add("-XX:+IgnoreUnrecognizedVMOptions");
     options.add("-XX:+EnableDynamicAgentLoading");
     options.add("-Dnet.bytebuddy.experimental=true");
+    return options;
+  }
+
+  static List<String> options(TestRun run) throws IOException {
+    List<String> options = new ArrayList<>(options());
     // Maven passes these to the tests by itself, but Gradle does not.
     run.arguments().stream().filter(each -> each.matches("(?s)-D.+")).forEach(options::add);
     options.add("-Djunit.jupiter.execution.parallel.enabled=false");

@@ -44,8 +44,7 @@ class SequentialShopTest {
 
   @Autowired JdbcTemplate jdbc;
 
-  @MockitoBean(name = "kafkaTemplate")
-  KafkaTemplate<String, String> kafka;
+  @MockitoBean KafkaTemplate<?, ?> kafka;
 
   /** A stub that always grants a lock would let two requests in, so the locks have a fake. */
   @TestConfiguration

@@ -141,10 +141,17 @@ final class Catalog {
 
   /** Returns the code that runs when a table gets an insert, an update or a delete. */
   List<Tokens> triggers(String event, String table) {
+    List<Tokens> all = new ArrayList<>(immediateTriggers(event, table));
+    all.addAll(deferredTriggers(event, table));
+    return all;
+  }
+
+  /** Returns the part of it that runs with the statement. */
+  List<Tokens> immediateTriggers(String event, String table) {
     return definitions(event, table);
   }
 
-  /** Returns the code that runs when a transaction with such a change commits. */
+  /** Returns the part of it that runs when the transaction commits. */
   List<Tokens> deferredTriggers(String event, String table) {
     return definitions("deferred " + event, table);
   }

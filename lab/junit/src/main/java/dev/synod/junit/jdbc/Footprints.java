@@ -211,7 +211,7 @@ final class Footprints {
     }
     for (String event : events) {
       if (followed.add(event + " " + name)) {
-        calls(catalog.triggers(event, name));
+        calls(catalog.immediateTriggers(event, name));
         deferredTriggers.addAll(catalog.deferredTriggers(event, name));
       }
     }

@@ -58,6 +58,7 @@ interface RowsContract {
     assertThat(seen.get(1).tables()).isEqualTo(before.tables());
     assertThat(table(seen.get(2), "book").rows()).isEmpty();
     assertThat(table(seen.get(2), "removal").rows()).hasSize(is("h2") ? 0 : 1);
+    assertThat(table(seen.get(2), "deferred_note").rows()).hasSize(is("postgresql") ? 1 : 0);
     assertThat(table(seen.get(2), "account")).isSameAs(table(before, "account"));
   }
 
@@ -80,6 +81,7 @@ interface RowsContract {
         database,
         "create table shelf (id int primary key)",
         "create table removal (shelf int)",
+        "create table deferred_note (shelf int)",
         ("create table book (id %s primary key, shelf int, price decimal(6, 2), sold timestamp,"
                 + " code %s, body %s, lent boolean, marks %s,"
                 + " foreign key (shelf) references shelf (id) on delete cascade)")
@@ -93,7 +95,11 @@ interface RowsContract {
           database,
           "create function note_removal() returns trigger language plpgsql as"
               + " 'begin insert into removal values (old.id); return null; end'",
-          trigger + "execute function note_removal()");
+          trigger + "execute function note_removal()",
+          "create function note_later() returns trigger language plpgsql as"
+              + " 'begin insert into deferred_note values (new.shelf); return null; end'",
+          "create constraint trigger noted after insert on removal initially deferred"
+              + " for each row execute function note_later()");
     } else if (!is("h2")) {
       script(database, trigger + "insert into removal values (old.id)");
     }

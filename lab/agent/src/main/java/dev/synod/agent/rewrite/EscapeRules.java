@@ -35,6 +35,10 @@ final class EscapeRules {
         rules.add(intercept(CHANNELS + words.getFirst(), method + "(", hook("network")));
       }
     }
+    // These clients queue a command before they wake their real thread, which would still send it.
+    rules.add(
+        intercept("org/apache/kafka/clients/producer/KafkaProducer", "send(", hook("network")));
+    rules.add(intercept("io/lettuce/core/RedisChannelHandler", "dispatch(", hook("network")));
     rules.add(intercept("jdk/internal/net/http/HttpClientImpl", "sendAsync(", hook("network")));
     rules.add(intercept("java/net/UnknownHostException", "<init>(", hook("unknownHost")));
     rules.add(intercept("java/lang/ProcessBuilder", "start([", hook("subprocess")));

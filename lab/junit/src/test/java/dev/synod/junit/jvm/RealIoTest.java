@@ -19,7 +19,11 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +71,22 @@ class RealIoTest {
       assertRejected(
           NETWORK, () -> datagrams.send(ByteBuffer.allocate(1), datagrams.getLocalAddress()));
       assertRejected(NETWORK, eventLoop::wakeup);
+    }
+  }
+
+  @Test
+  void aRealKafkaProducerIsStoppedBeforeItTakesTheRecord() {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", LOOPBACK.getHostAddress() + ":" + server.getLocalPort());
+    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    try {
+      assertThatThrownBy(() ->
+              Simulation.seeds(1).run(run -> producer.send(new ProducerRecord<>("a", "b")).get()))
+          .hasMessageContaining(NETWORK)
+          .hasMessageContaining("KafkaProducer.send")
+          .hasMessageNotContaining("KafkaProducer.doSend");
+    } finally {
+      producer.close(Duration.ZERO);
     }
   }
 

@@ -134,11 +134,15 @@ final class InstanceContext
       case CacheManager caches -> SimulatedCaches.control(name, caches);
       default -> {
         Object replaced = starter.defer(name, ApplicationClock.replace(application, bean));
-        yield beans.isWrittenForTests(bean)
-            ? replaced
-            : RealClients.guard(name, replaced, application.hunt().isPresent());
+        yield beans.isWrittenForTests(bean) ? replaced : guard(name, replaced);
       }
     };
+  }
+
+  private Object guard(String name, Object bean) {
+    boolean hunted = application.hunt().isPresent();
+    return RealClients.guard(
+        name, hunted && number > 1 ? RealClients.withoutMail(bean) : bean, hunted);
   }
 
   @Override

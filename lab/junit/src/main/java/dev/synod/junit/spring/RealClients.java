@@ -57,6 +57,14 @@ final class RealClients {
     return hunted && isCast(bean) ? bean : proxy(name, bean, hunted);
   }
 
+  /** The startup of a hunt's second instance runs on a real thread, but must not send mail. */
+  static Object withoutMail(Object bean) {
+    return Reflection.is(bean.getClass(), MAIL_SENDER)
+        ? Reflection.proxy(
+            bean, call -> call.getMethod().getName().equals("send") ? null : call.proceed())
+        : bean;
+  }
+
   /** Redisson casts its client to a final class, so ordinary tests could not use a proxy. */
   static boolean isCast(Object bean) {
     return bean.getClass().getName().equals("org.redisson.Redisson");

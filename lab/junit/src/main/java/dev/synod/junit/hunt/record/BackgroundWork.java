@@ -20,7 +20,7 @@ import org.springframework.util.ReflectionUtils;
 final class BackgroundWork {
 
   /** A task may itself be waiting for the test. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(1);
 
@@ -40,7 +40,7 @@ final class BackgroundWork {
   }
 
   void await() {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (isBusy() && deadline - System.nanoTime() > 0) {
       LockSupport.parkNanos(POLL.toNanos());
     }

@@ -84,6 +84,11 @@ final class OpenCall {
     return before;
   }
 
+  /** Says why it has no state, in case it turns out to reach anything. */
+  void omit(String reason) {
+    omission = reason;
+  }
+
   /**
    * Returns a copy of what the call carries; null if it will not be repeated. This follows the
    * capture, whose flush gives entities their IDs and versions.

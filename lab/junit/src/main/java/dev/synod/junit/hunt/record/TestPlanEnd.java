@@ -84,6 +84,12 @@ public final class TestPlanEnd implements TestExecutionListener {
             method.getClassName(),
             "its @TestExecutionListeners replace the default ones; use MERGE_WITH_DEFAULTS");
       }
+    } else if (source instanceof MethodSource method
+        && test.isTest()
+        && SpringTests.usesSpring(method.getJavaClass())) {
+      Hunt.omitted(
+          method.getClassName(),
+          "it has @Simulated tests or lacks Spring Boot, so its ordinary tests are not recorded");
     }
   }
 
@@ -98,9 +104,12 @@ public final class TestPlanEnd implements TestExecutionListener {
   private static final class SpringTests {
 
     static boolean has(Class<?> type) {
-      return (TestContextAnnotationUtils.hasAnnotation(type, BootstrapWith.class)
-              || TestContextAnnotationUtils.hasAnnotation(type, ContextConfiguration.class))
-          && SimulatedApplication.takesPart(type);
+      return usesSpring(type) && SimulatedApplication.takesPart(type);
+    }
+
+    static boolean usesSpring(Class<?> type) {
+      return TestContextAnnotationUtils.hasAnnotation(type, BootstrapWith.class)
+          || TestContextAnnotationUtils.hasAnnotation(type, ContextConfiguration.class);
     }
   }
 }

@@ -24,7 +24,7 @@ final class TestRecording {
   /** After so many calls that reached nothing, a method is taken for a mapper or the like. */
   private static final int MAX_IDLE_CALLS = 8;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final Pattern SCHEDULER =
       Pattern.compile(
@@ -112,8 +112,10 @@ final class TestRecording {
       OpenCall call = new OpenCall(this, key, origin);
       open = call;
       calls.add(call);
-      if (counts.merge(key, 1, Integer::sum) <= MAX_STATES_PER_OPERATION
-          && context.idleCalls().getOrDefault(key, 0) < MAX_IDLE_CALLS) {
+      if (context.idleCalls().getOrDefault(key, 0) >= MAX_IDLE_CALLS) {
+        call.omit(
+            "a call was not recorded, because the earlier ones reached no database or service");
+      } else if (counts.merge(key, 1, Integer::sum) <= MAX_STATES_PER_OPERATION) {
         guarded(call::capture);
       }
       latest = call;
@@ -128,7 +130,7 @@ final class TestRecording {
    * get a message before its sender returns. Calls that a test makes concurrently do not wait.
    */
   private void awaitTurn(Origin origin) {
-    long nanos = PATIENCE.toNanos();
+    long nanos = TIMEOUT.toNanos();
     try {
       for (OpenCall other = open; other != null && nanos > 0; other = open) {
         boolean sequel =
@@ -189,6 +191,8 @@ final class TestRecording {
       OpenCall.Summary summary = guarded(call::summary);
       if (summary != null) {
         call.report(test, summary, journal);
+      } else if (problems.isEmpty()) {
+        journal.add(new Entry.Omitted(test, "a call was not recorded, because it did not finish"));
       }
     }
     for (String problem : problems) {

@@ -108,7 +108,7 @@ final class Payloads {
     } else if (!headers.isEmpty()) {
       reason = "it has the header " + headers.getFirst();
     } else if (key != null && !(key instanceof String)) {
-      reason = "its key is not text";
+      reason = "its key is not a string";
     } else if (body instanceof Iterable) {
       reason = "its listener takes a batch";
     } else if (body == null || is(body, "jakarta.jms.Message")) {

@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.call;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Value;
+import dev.synod.junit.outcome.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +80,7 @@ public final class Secrets {
   }
 
   private static String words(String name) {
-    return name.replaceAll("(?<=[a-z])(?=[A-Z0-9])|[^A-Za-z0-9]+", " ").toLowerCase(Locale.ROOT);
+    return String.join(" ", Words.of(name).all());
   }
 
   private static void collect(String name, Value value, List<Call.Field> fields) {

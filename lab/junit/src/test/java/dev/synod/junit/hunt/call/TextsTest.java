@@ -40,6 +40,7 @@ class TextsTest {
     assertThat(Secrets.in("POST /x", reply, headers))
         .containsExactlyInAnyOrder("a", "b", "1234", "eyJh.eyJz.c2ln");
     assertThat(Secrets.in("Users.signIn", Reply.of("opaque"), List.of())).containsOnly("opaque");
+    assertThat(Secrets.isSecret("OTPCode")).isTrue();
     assertThat(Secrets.in("Users.name", Reply.of("ann"), List.of())).isEmpty();
   }
 

@@ -1,12 +1,14 @@
 package dev.synod.junit.spring;
 
+import dev.synod.core.api.Internal;
 import dev.synod.junit.spring.remote.Fields;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Mockito's mocks and spies, if the tests have Mockito. */
-final class Mocks {
+@Internal
+public final class Mocks {
 
   private static final @Nullable Class<?> MOCKITO =
       Reflection.type("org.mockito.Mockito").orElse(null);
@@ -14,7 +16,7 @@ final class Mocks {
   private Mocks() {}
 
   /** Whether an object is a mock. A spy is not, because it runs the code of the application. */
-  static boolean isMock(Object object) {
+  public static boolean isMock(Object object) {
     return details(object).filter(mock -> !(Boolean) Reflection.get(mock, "isSpy")).isPresent();
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.core.api.Internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -21,7 +22,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Access to libraries that an application may lack, or have in any of several versions. */
-final class Reflection {
+@Internal
+public final class Reflection {
 
   /** Each seed asks Mockito about every bean, and {@code getMethods} copies all of its methods. */
   private static final ClassValue<Map<String, List<Method>>> METHODS_BY_NAME =
@@ -41,8 +43,13 @@ final class Reflection {
         : Optional.empty();
   }
 
+  /** Returns a class that is known to be present. */
+  public static Class<?> require(String name) {
+    return ClassUtils.resolveClassName(name, null);
+  }
+
   /** Whether a class is, extends or implements the type of this name. */
-  static boolean is(Class<?> type, String name) {
+  public static boolean is(Class<?> type, String name) {
     Class<?> parent = type.getSuperclass();
     return type.getName().equals(name)
         || (parent != null && is(parent, name))
@@ -50,12 +57,12 @@ final class Reflection {
   }
 
   /** Calls a method of an object, or a static method of a class, and requires a result. */
-  static Object get(Object target, String name, Object... arguments) {
+  public static Object get(Object target, String name, Object... arguments) {
     return Objects.requireNonNull(call(target, name, arguments), name);
   }
 
   /** Calls the public method of this name that accepts the arguments. */
-  static @Nullable Object call(Object target, String name, Object... arguments) {
+  public static @Nullable Object call(Object target, String name, Object... arguments) {
     Method method =
         find(target, name, arguments)
             .orElseThrow(() ->
@@ -103,7 +110,7 @@ final class Reflection {
   }
 
   /** Returns the instance fields that reflection can read, including inherited ones. */
-  static List<Field> fields(Object object) {
+  public static List<Field> fields(Object object) {
     List<Field> fields = new ArrayList<>();
     ReflectionUtils.doWithFields(
         object.getClass(),

@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.spring.Reflection;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -34,7 +35,8 @@ public record Caller(@Nullable Object user, boolean inRequest) {
   static Caller current() {
     return new Caller(
         SECURITY
-            ? Methods.call(Methods.get(Methods.type(HOLDER), "getContext"), "getAuthentication")
+            ? Reflection.call(
+                Reflection.get(Reflection.require(HOLDER), "getContext"), "getAuthentication")
             : null,
         SERVLETS && Servlets.inRequest());
   }
@@ -46,7 +48,7 @@ public record Caller(@Nullable Object user, boolean inRequest) {
   /** Binds the objects to the calling thread, which a pool may have used for another request. */
   void bind(ApplicationContext context) {
     if (SECURITY) {
-      Methods.call(Methods.type(HOLDER), "setContext", securityContext(user));
+      Reflection.call(Reflection.require(HOLDER), "setContext", securityContext(user));
     }
     if (inRequest) {
       Servlets.beginRequest(context);
@@ -54,9 +56,9 @@ public record Caller(@Nullable Object user, boolean inRequest) {
   }
 
   static Object securityContext(@Nullable Object user) {
-    Object security = Methods.get(Methods.type(HOLDER), "createEmptyContext");
+    Object security = Reflection.get(Reflection.require(HOLDER), "createEmptyContext");
     if (user != null) {
-      Methods.call(security, "setAuthentication", user);
+      Reflection.call(security, "setAuthentication", user);
     }
     return security;
   }

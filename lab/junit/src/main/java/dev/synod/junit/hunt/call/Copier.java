@@ -1,14 +1,14 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.spring.Mocks;
+import dev.synod.junit.spring.Reflection;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.objenesis.SpringObjenesis;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.SerializationUtils;
 
 /**
@@ -114,7 +113,7 @@ final class Copier {
     if (JdkValues.isJdk(type)) {
       return Proxy.isProxyClass(type) ? value : ofJdk(name, value, change);
     }
-    if (Methods.is(type, "org.hibernate.engine.spi.SharedSessionContractImplementor")) {
+    if (Reflection.is(type, "org.hibernate.engine.spi.SharedSessionContractImplementor")) {
       return null;
     }
     if (Proxy.isProxyClass(type) || SHARED.matcher(type.getName()).matches() || isMock(value)) {
@@ -130,7 +129,7 @@ final class Copier {
   }
 
   private boolean isMock(Object value) {
-    return !value.getClass().isRecord() && Wiring.isMock(value);
+    return !value.getClass().isRecord() && Mocks.isMock(value);
   }
 
   private Object array(String name, Object array, Substitution change) {
@@ -201,7 +200,7 @@ final class Copier {
     Object copy = allocate(value.getClass());
     copies.put(value, copy);
     // An entity that is reached again through a set needs the fields of its hash code by then.
-    List<Field> fields = fields(value.getClass());
+    List<Field> fields = Reflection.fields(value);
     fields.sort(Comparator.comparing(field -> !BeanUtils.isSimpleValueType(field.getType())));
     for (Field field : fields) {
       Object content = field.get(value);
@@ -229,15 +228,5 @@ final class Copier {
   /** Creates an object without running a constructor. */
   static Object allocate(Class<?> type) {
     return OBJECTS.newInstance(type);
-  }
-
-  /** Returns the instance fields that reflection can set, including inherited ones. */
-  static List<Field> fields(Class<?> type) {
-    List<Field> fields = new ArrayList<>();
-    ReflectionUtils.doWithFields(
-        type,
-        fields::add,
-        field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
-    return fields;
   }
 }

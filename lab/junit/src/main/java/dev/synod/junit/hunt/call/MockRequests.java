@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.hunt.call.Call.Field;
+import dev.synod.junit.spring.Reflection;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.http.Cookie;
 import java.security.Principal;
@@ -42,7 +43,7 @@ final class MockRequests {
   }
 
   private static void process(MockHttpServletRequest request, String name, Object... arguments) {
-    ((RequestPostProcessor) Methods.get(Methods.type(PROCESSORS), name, arguments))
+    ((RequestPostProcessor) Reflection.get(Reflection.require(PROCESSORS), name, arguments))
         .postProcessRequest(request);
   }
 

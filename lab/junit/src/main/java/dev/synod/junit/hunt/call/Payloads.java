@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.call;
 
+import dev.synod.junit.spring.Reflection;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,29 +59,29 @@ final class Payloads {
     if (argument == null) {
       bodies.add(null);
     } else if (is(argument, "org.apache.kafka.clients.consumer.ConsumerRecord")) {
-      topic = Methods.call(argument, "topic");
-      key = Methods.call(argument, "key");
-      bodies.add(Methods.call(argument, "value"));
-      for (Object header : (Iterable<?>) Methods.get(argument, "headers")) {
-        header(String.valueOf(Methods.call(header, "key")), header);
+      topic = Reflection.call(argument, "topic");
+      key = Reflection.call(argument, "key");
+      bodies.add(Reflection.call(argument, "value"));
+      for (Object header : (Iterable<?>) Reflection.get(argument, "headers")) {
+        header(String.valueOf(Reflection.call(header, "key")), header);
       }
     } else if (is(argument, "org.springframework.messaging.Message")) {
-      bodies.add(Methods.call(argument, "getPayload"));
-      headers(Methods.call(argument, "getHeaders"));
+      bodies.add(Reflection.call(argument, "getPayload"));
+      headers(Reflection.call(argument, "getHeaders"));
     } else if (is(argument, "org.springframework.amqp.core.Message")) {
-      bodies.add(Methods.call(argument, "getBody"));
-      Object properties = Methods.get(argument, "getMessageProperties");
-      header("messageId", Methods.call(properties, "getMessageId"));
-      headers(Methods.call(properties, "getHeaders"));
+      bodies.add(Reflection.call(argument, "getBody"));
+      Object properties = Reflection.get(argument, "getMessageProperties");
+      header("messageId", Reflection.call(properties, "getMessageId"));
+      headers(Reflection.call(properties, "getHeaders"));
     } else if (is(argument, "jakarta.jms.TextMessage")) {
-      bodies.add(Methods.call(argument, "getText"));
+      bodies.add(Reflection.call(argument, "getText"));
     } else {
       bodies.add(argument);
     }
   }
 
   private static boolean is(Object object, String type) {
-    return Methods.is(object.getClass(), type);
+    return Reflection.is(object.getClass(), type);
   }
 
   private void headers(@Nullable Object all) {

@@ -1,5 +1,7 @@
 package dev.synod.junit.hunt.call;
 
+import dev.synod.junit.spring.Mocks;
+import dev.synod.junit.spring.Reflection;
 import dev.synod.junit.spring.remote.Fields;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
@@ -65,13 +67,13 @@ final class Rewiring {
     return (object instanceof Filter || object instanceof MockMvcBuilder || wiring.owns(type))
         && !(type.isHidden() || type.isRecord() || object instanceof Enum)
         && !JdkValues.hasInheritedState(type)
-        && !Wiring.isMock(object);
+        && !Mocks.isMock(object);
   }
 
   private Object copy(Object object) {
     Object copy = Copier.allocate(object.getClass());
     moved.put(object, copy);
-    for (Field field : Copier.fields(object.getClass())) {
+    for (Field field : Reflection.fields(object)) {
       Object value = ReflectionUtils.getField(field, object);
       Object other = value == null ? null : move(value);
       ReflectionUtils.setField(field, copy, field.getType().isInstance(other) ? other : value);

@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.spring.Reflection;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.util.Collections;
@@ -45,7 +46,7 @@ public record Visit(
     for (String name : Collections.list(request.getAttributeNames())) {
       Object value = request.getAttribute(name);
       if (name.startsWith(SECURITY_TEST) && name.contains("TestSecurityContextRepository")) {
-        user = Methods.call(value, "getAuthentication");
+        user = Reflection.call(value, "getAuthentication");
       } else if (mock && isOfTest(name, value)) {
         attributes.put(name, value);
       }

@@ -9,7 +9,6 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.util.ClassUtils;
 
 /** The beans of the context in which calls are recorded, and their counterparts in another. */
 @Internal
@@ -69,14 +68,5 @@ public final class Wiring {
       return null;
     }
     return other.equals(context) || !other.containsBean(name) ? object : other.getBean(name);
-  }
-
-  /** Whether an object is a mock of Mockito. A spy is not, because it runs the real code. */
-  public static boolean isMock(Object object) {
-    if (!ClassUtils.isPresent("org.mockito.Mockito", null)) {
-      return false;
-    }
-    Object details = Methods.get(Methods.type("org.mockito.Mockito"), "mockingDetails", object);
-    return (Boolean) Methods.get(details, "isMock") && !(Boolean) Methods.get(details, "isSpy");
   }
 }

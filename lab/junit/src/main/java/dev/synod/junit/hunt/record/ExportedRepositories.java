@@ -1,9 +1,9 @@
 package dev.synod.junit.hunt.record;
 
-import dev.synod.junit.hunt.call.Methods;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Operation.Input;
 import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.spring.Reflection;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
@@ -20,15 +20,17 @@ final class ExportedRepositories {
     String mappings = CORE + "mapping.RepositoryResourceMappings";
     Object resources =
         ClassUtils.isPresent(mappings, null)
-            ? context.getBeanProvider(Methods.type(mappings)).getIfUnique()
+            ? context.getBeanProvider(Reflection.require(mappings)).getIfUnique()
             : null;
     List<Operation> all = new ArrayList<>();
     if (resources instanceof Iterable<?> repositories) {
-      Object settings = context.getBean(Methods.type(CORE + "config.RepositoryRestConfiguration"));
+      Object settings =
+          context.getBean(Reflection.require(CORE + "config.RepositoryRestConfiguration"));
       for (Object resource : repositories) {
-        if ((Boolean) Methods.get(resource, "isExported")) {
+        if ((Boolean) Reflection.get(resource, "isExported")) {
           String path =
-              Methods.get(settings, "getBasePath").toString() + Methods.get(resource, "getPath");
+              Reflection.get(settings, "getBasePath").toString()
+                  + Reflection.get(resource, "getPath");
           all.addAll(of(resource, "COLLECTION", path));
           all.addAll(of(resource, "ITEM", path + "/{id}"));
         }
@@ -38,9 +40,10 @@ final class ExportedRepositories {
   }
 
   private static List<Operation> of(Object resource, String kind, String route) {
-    Object type = Methods.get(Methods.type(CORE + "mapping.ResourceType"), "valueOf", kind);
+    Object type =
+        Reflection.get(Reflection.require(CORE + "mapping.ResourceType"), "valueOf", kind);
     Object verbs =
-        Methods.get(Methods.get(resource, "getSupportedHttpMethods"), "getMethodsFor", type);
+        Reflection.get(Reflection.get(resource, "getSupportedHttpMethods"), "getMethodsFor", type);
     List<Operation> operations = new ArrayList<>();
     for (Object verb : (Iterable<?>) verbs) {
       List<Input> inputs = new ArrayList<>();
@@ -48,7 +51,7 @@ final class ExportedRepositories {
         inputs.add(new Input(Source.PATH, "id", "1"));
       }
       if (!verb.toString().equals("DELETE")) {
-        String body = Examples.json((Class<?>) Methods.get(resource, "getDomainType"));
+        String body = Examples.json((Class<?>) Reflection.get(resource, "getDomainType"));
         inputs.add(new Input(Source.BODY, "application/json", body));
       }
       if (Endpoints.WRITES.contains(verb.toString())) {

@@ -1,7 +1,6 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.Call;
-import dev.synod.junit.hunt.call.Methods;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.partner.Partners;
@@ -10,6 +9,7 @@ import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.spring.Obstacle;
+import dev.synod.junit.spring.Reflection;
 import dev.synod.junit.spring.State;
 import dev.synod.junit.spring.TestTransaction;
 import java.lang.reflect.Proxy;
@@ -125,7 +125,7 @@ final class OpenCall {
       usedCache = true;
     } else if (inTransaction && !usedRepository && Proxy.isProxyClass(bean.getClass())) {
       usedRepository =
-          Methods.is(bean.getClass(), "org.springframework.data.repository.Repository");
+          Reflection.is(bean.getClass(), "org.springframework.data.repository.Repository");
     }
   }
 

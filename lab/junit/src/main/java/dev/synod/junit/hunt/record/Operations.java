@@ -1,9 +1,10 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.BeanMethod;
-import dev.synod.junit.hunt.call.Methods;
 import dev.synod.junit.hunt.call.Wiring;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.spring.Mocks;
+import dev.synod.junit.spring.Reflection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class Operations {
   private Optional<BeanMethod> find(String name, String signature) {
     Object bean = wiring.context().getBean(name);
     Class<?> type = classOf(bean);
-    if (!main.has(type) || Wiring.isMock(bean)) {
+    if (!main.has(type) || Mocks.isMock(bean)) {
       return Optional.empty();
     }
     return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
@@ -87,7 +88,7 @@ final class Operations {
         && !ReflectionUtils.isObjectMethod(method)
         && !AnnotatedElementUtils.hasAnnotation(type, Repository.class)
         && !AnnotatedElementUtils.hasAnnotation(type, Configuration.class)
-        && !Methods.is(type, "org.springframework.data.repository.Repository")
+        && !Reflection.is(type, "org.springframework.data.repository.Repository")
         && !type.getSimpleName().matches(".*(Repository|Dao|DAO)(Impl)?");
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.writer;
 
-import dev.synod.junit.hunt.call.Wiring;
+import dev.synod.junit.spring.Mocks;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -33,7 +33,7 @@ record Construction(Types types, Values values) {
     List<Field> fields = new ArrayList<>();
     ReflectionUtils.doWithFields(
         type, fields::add, field -> !Modifier.isStatic(field.getModifiers()));
-    if (Wiring.isMock(value)
+    if (Mocks.isMock(value)
         || type.getName().matches("java\\..*|.*\\$(\\$|HibernateProxy).*")
         || !types.sees(type)
         || !fields.stream().allMatch(Field::trySetAccessible)) {

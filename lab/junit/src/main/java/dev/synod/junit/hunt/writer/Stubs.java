@@ -1,8 +1,8 @@
 package dev.synod.junit.hunt.writer;
 
-import dev.synod.junit.hunt.call.Wiring;
 import dev.synod.junit.hunt.partner.Partners;
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.spring.Mocks;
 import dev.synod.junit.spring.http.HttpReply;
 import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.SimulatedHttp;
@@ -90,7 +90,7 @@ record Stubs(Types types, Values values, Fixture fixture, List<Partners> partner
     var beans = ((ConfigurableApplicationContext) context).getBeanFactory();
     for (String name : calls.isEmpty() ? new String[0] : beans.getSingletonNames()) {
       Object bean = beans.getSingleton(name);
-      if (bean != null && Wiring.isMock(bean)) {
+      if (bean != null && Mocks.isMock(bean)) {
         MockStubs mock = new MockStubs(types, values, fixture, bean);
         List<MethodCall> own =
             calls.stream()

@@ -23,6 +23,7 @@ class ValuesTest {
 
   record Pair<T>(T first, long second) {}
 
+  @SuppressWarnings("UnusedVariable") // The writer reads the fields by reflection.
   static class Entity {
     private Long id;
     private String state = "new";
@@ -38,6 +39,7 @@ class ValuesTest {
   private final Values values = new Values(new Types(file), credentials::sent);
 
   @Test
+  @SuppressWarnings("JavaUtilDate") // Applications still pass dates.
   void theExpressionsYieldTheRecordedObjects(@TempDir Path directory) throws Exception {
     Entity entity = new Entity();
     entity.id = 7L;

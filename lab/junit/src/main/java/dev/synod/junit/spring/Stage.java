@@ -64,10 +64,14 @@ public final class Stage {
     } finally {
       stage.left = true;
       hunt.application().use(hunt.tests().sandbox());
-      hunt.application().forgetData();
-      present.restore();
-      stage.load(shared);
-      stage.journal.rest();
+      try {
+        hunt.application().forgetData();
+        present.restore();
+      } finally {
+        // A database without a clone must not keep the rows of a trial.
+        stage.load(shared);
+        stage.journal.rest();
+      }
     }
   }
 
@@ -226,7 +230,7 @@ public final class Stage {
             .findFirst()
             .map(bean -> "the bean '" + bean + "'")
             .orElse("its startup code");
-    return "A second instance does not start beside the first, because %s throws %s."
+    return "A second instance does not start alongside the first, because %s throws %s."
         .formatted(place, causes.getLast().getClass().getSimpleName());
   }
 

@@ -9,6 +9,7 @@ import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.serial.Operations;
+import dev.synod.junit.serial.UnorderedWork;
 import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.TaskStore;
@@ -80,6 +81,7 @@ public final class SimulatedRun {
   Future<?> startIn(Node node, String name, HistoryRecorder.Action work) {
     threads.enter();
     SimulatedTask<@Nullable Void> task = new SimulatedTask<>(threads, name, new ArrayList<>());
+    UnorderedWork.of(threads).startsThread(task::hasEnded);
     task.start(Runner.Role.JOINED, node, withoutResult(work), Exceptions.END_THE_RUN);
     return task;
   }

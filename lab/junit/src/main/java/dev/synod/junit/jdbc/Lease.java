@@ -194,7 +194,7 @@ final class Lease {
   private void note(Sql sql, boolean writes, boolean calls) {
     wrote |= writes;
     if (sql.writes()) {
-      threads.steps().write(sql.text());
+      threads.steps().write(threads.me(), sql.text());
     }
     threads.outside(() -> {
       noteFootprint(sql);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,10 @@ final class Leaves {
   private static final Pattern NOT_LETTERS = Pattern.compile("\\P{L}+");
   private static final int CONTEXT_LENGTH = 60;
   private static final int LONGEST_ID = 19;
+
+  private static final Pattern COUNTER = Pattern.compile("\\d{5,15}");
+
+  private static final int LARGEST_STEP = 20;
 
   private final Facts facts;
   private final Renaming renaming;
@@ -111,7 +116,7 @@ final class Leaves {
       return rename(x, y);
     }
     Role role = place.role();
-    Instant one = role.kind() == Role.Kind.KEY ? null : times.epoch(left);
+    Instant one = role.kind() == Role.Kind.KEY || isQuantity(place) ? null : times.epoch(left);
     Instant other = one == null ? null : times.epoch(right);
     if (one != null && other != null && times.match(one, other)) {
       return true;
@@ -123,12 +128,34 @@ final class Leaves {
       return true;
     }
     boolean token = role.kind() == Role.Kind.POSSIBLE && other == null && Shapes.isToken(y);
-    if (integers && (token || (place.random() && role.kind() != Role.Kind.KEY && y.length() > 4))) {
+    if (integers
+        && (token || (place.random() && role.kind() != Role.Kind.KEY && y.length() > 4))
+        && !countsOn(x, y, place)) {
       return rename(x, y);
     }
     return left.compareTo(right) == 0
         ? !integers || role.kind() == Role.Kind.PLAIN
         : role.kind() != Role.Kind.KEY && isRandom(x, y, place);
+  }
+
+  private boolean isQuantity(Place place) {
+    return facts.roles.name(place.path().substring(place.path().lastIndexOf('.') + 1)).isQuantity();
+  }
+
+  /**
+   * Digits that stay close to the earlier ones in their cell are a counter, and not a token. Twelve
+   * or more without padding may be a time, as in {@code 300101120000}.
+   */
+  private boolean countsOn(String left, String right, Place place) {
+    String old =
+        place.old() instanceof Value.Decimal number
+            ? number.value().toPlainString()
+            : place.old() instanceof Value.Text text ? text.value() : "";
+    return Stream.of(old, left, right).allMatch(COUNTER.asMatchPredicate())
+        && times.ofDigits(right) == null
+        && (right.length() < 12 || right.startsWith("0"))
+        && Stream.of(left, right)
+            .allMatch(each -> Math.abs(Long.parseLong(each) - Long.parseLong(old)) <= LARGEST_STEP);
   }
 
   /**
@@ -169,6 +196,10 @@ final class Leaves {
     boolean whole(String observed) {
       if (isInteger(observed) && isInteger(serial) && place.role().kind() != Role.Kind.PLAIN) {
         return number(new BigDecimal(observed), new BigDecimal(serial), place);
+      }
+      boolean noId = place.role().kind() == Role.Kind.PLAIN || serial.startsWith("0");
+      if (noId && countsOn(observed, serial, place)) {
+        return observed.equals(serial);
       }
       boolean generated = place.random() && serial.length() > 4 && !serial.contains(" ");
       if (generated && !Shapes.JWT.matcher(serial).matches()) {

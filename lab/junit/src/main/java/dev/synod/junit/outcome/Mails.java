@@ -43,7 +43,7 @@ final class Mails {
               "subject", Value.of(get(mail, "getSubject")),
               "text", Value.of(text)));
     } catch (ReflectiveOperationException withoutContent) {
-      return Value.UNKNOWN;
+      return Value.UNREADABLE;
     }
   }
 

@@ -25,6 +25,11 @@ record Name(List<String> words) {
       Set.of("ref", "reference", "key", "by", "parent", "owner", "identifier", "number", "no");
   private static final Set<String> WRAPPERS = Set.of("data", "result", "payload", "body");
 
+  private static final Pattern QUANTITY =
+      Pattern.compile(
+          "balance|amount|total|sum|count|counter|quantity|qty|stock|price|cost|cents|credits?"
+              + "|points|score|bytes|size|quota|used|usage|views|revenue|budget");
+
   private static final Pattern STAMP =
       Pattern.compile(
           "(last|gmt|date)?(updated?|modified|modify|modification|changed)"
@@ -75,6 +80,11 @@ record Name(List<String> words) {
 
   boolean isRandom() {
     return RANDOM.contains(last());
+  }
+
+  /** Whether a large number is an amount, although it could be a time since 1970. */
+  boolean isQuantity() {
+    return QUANTITY.matcher(last()).matches() && !words.contains("last");
   }
 
   boolean isId() {

@@ -3,6 +3,7 @@ package dev.synod.junit.outcome;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URL;
@@ -29,6 +30,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -61,13 +65,17 @@ final class ObjectGraph {
     if (scalar != null) {
       return scalar;
     }
-    if (path.size() >= MAX_DEPTH || ++objects > MAX_OBJECTS || !path.add(object)) {
+    if (path.contains(object)) {
       return Value.UNKNOWN;
     }
+    if (path.size() >= MAX_DEPTH || ++objects > MAX_OBJECTS) {
+      return Value.UNREADABLE;
+    }
+    path.add(object);
     try {
       return composite(object);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
-      return Value.UNKNOWN;
+      return Value.UNREADABLE;
     } finally {
       path.remove(object);
     }
@@ -79,6 +87,9 @@ final class ObjectGraph {
       case Boolean truth -> new Value.Truth(truth);
       case AtomicBoolean truth -> new Value.Truth(truth.get());
       case Number number -> number(number);
+      case OptionalInt number -> number.isPresent() ? number(number.getAsInt()) : Value.NULL;
+      case OptionalLong number -> number.isPresent() ? number(number.getAsLong()) : Value.NULL;
+      case OptionalDouble number -> number.isPresent() ? number(number.getAsDouble()) : Value.NULL;
       case Enum<?> constant -> new Value.Text(constant.name());
       case byte[] bytes -> bytes(bytes);
       case char[] characters -> new Value.Text(new String(characters));
@@ -200,9 +211,13 @@ final class ObjectGraph {
     if (name.contains(".jackson.databind.node.")) {
       return Documents.json(object.toString());
     }
-    // The fields of the JDK's objects are closed, and those of proxies and mocks are not data.
-    if (name.startsWith("java.") || name.contains("$$") || name.contains("$MockitoMock")) {
+    // The fields of lambdas, advised beans and mocks are not data.
+    if (name.contains("$$") || name.contains("$MockitoMock")) {
       return Value.UNKNOWN;
+    }
+    // The fields of the JDK's objects are closed, and a projection has its data behind methods.
+    if (name.startsWith("java.") || Proxy.isProxyClass(object.getClass())) {
+      return Value.UNREADABLE;
     }
     Map<String, Value> fields = new TreeMap<>();
     for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {

@@ -23,6 +23,11 @@ public record Rows(Instant time, List<Table> tables) {
     return new Rows(time, List.of());
   }
 
+  /** Returns the same rows, which have not changed for so many nanoseconds. */
+  public Rows earlierBy(long nanos) {
+    return new Rows(time.minusNanos(nanos), tables);
+  }
+
   /**
    * A table and its rows.
    *

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes times, and compares them by their distance from the start of the requests. A request
- * may read the clock at any moment of its run, so the tolerance is the length of the longer run.
+ * may read the clock at any moment of its run, so the tolerance is the length of the longer run,
+ * without the time at its end in which nothing happened.
  */
 final class Times {
 
@@ -48,6 +49,10 @@ final class Times {
     Duration one = Duration.between(observedStart, observed.after().time());
     Duration other = Duration.between(serialStart, serial.after().time());
     tolerance = (one.compareTo(other) > 0 ? one : other).plus(ROUNDING);
+  }
+
+  Duration tolerance() {
+    return tolerance;
   }
 
   boolean match(Instant observed, Instant serial) {

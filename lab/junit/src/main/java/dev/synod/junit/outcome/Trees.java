@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,12 @@ final class Trees {
   static final String RETURNED = Exclusions.RESPONSE;
 
   private static final Pattern VARIABLE = Pattern.compile("[\\w-]*\\d[\\w-]*");
+
+  /** The columns and fields that a convention has left out, named as exclusions are. */
+  final Set<String> skipped = new TreeSet<>();
+
+  /** The places of the values that could not be read. */
+  final Set<String> unreadable = new TreeSet<>();
 
   private final Tables tables;
   private final Roles roles;
@@ -50,9 +58,10 @@ final class Trees {
     for (int index = 0; index < table.columns().size(); index++) {
       Rows.Column column = table.columns().get(index);
       Name name = roles.name(column.name());
-      if (exclusions.covers(table, column.name()) || (!column.key() && isIncidental(table, name))) {
+      if (exclusions.covers(table, column.name())) {
         continue;
       }
+      boolean incidental = !column.key() && isIncidental(table, name);
       Role role = roles.ofColumn(table, index);
       String path = table.qualifiedName() + "." + column.name();
       boolean version = name.isVersion() && !column.key();
@@ -64,8 +73,13 @@ final class Trees {
         Value value = rows.get(row).get(index);
         Place place = new Place(path, role, secret, random, old == null ? null : old.get(index));
         boolean counter = version && !(value instanceof Value.Text) && !(numbered && old == null);
-        Site site = new Site(table.name(), column.name(), place);
-        cells.get(row).put(column.name(), counter ? Node.ANY : inOrder(value, site));
+        if ((incidental || counter) && !value.equals(old == null ? Value.NULL : old.get(index))) {
+          skipped.add(path);
+        }
+        if (!incidental) {
+          Site site = new Site(table.name(), column.name(), place);
+          cells.get(row).put(column.name(), counter ? Node.ANY : inOrder(value, site));
+        }
       }
     }
     return cells.stream().<Node>map(Node.Named::new).toList();
@@ -185,6 +199,9 @@ final class Trees {
           ? entries(fields.values(), site)
           : object(fields.values(), site);
     }
+    if (parsed.equals(Value.UNREADABLE)) {
+      unreadable.add(site.name().isEmpty() ? site.owner() : site.owner() + "." + site.name());
+    }
     return parsed instanceof Value.Unknown ? Node.ANY : new Node.Leaf(parsed, site.place());
   }
 
@@ -213,10 +230,10 @@ final class Trees {
     object.forEach((field, value) -> {
       Name name = roles.name(field);
       boolean counter = name.isVersion() && value instanceof Value.Decimal;
-      if (counter
-          || name.isStamp()
-          || name.isStopwatch()
-          || exclusions.coversField(site.owner(), field)) {
+      if (exclusions.coversField(site.owner(), field)) {
+        parts.put(field, Node.ANY);
+      } else if (counter || name.isStamp() || name.isStopwatch()) {
+        skipped.add(site.owner().isEmpty() ? field : site.owner() + "." + field);
         parts.put(field, Node.ANY);
       } else {
         parts.put(field, node(value, child(site, field, role(field, object, value, site))));

@@ -20,7 +20,10 @@ public sealed interface Value {
   Value NULL = new Null();
 
   /** A value that could not be read without side effects, such as a lazy association. */
-  Value UNKNOWN = new Unknown();
+  Value UNKNOWN = new Unknown(false);
+
+  /** A value that the caller gets, but that is too deep, too large or closed, as a stream is. */
+  Value UNREADABLE = new Unknown(true);
 
   /**
    * Copies an object graph. Application objects are read field by field, so no getter runs and no
@@ -38,8 +41,8 @@ public sealed interface Value {
   /** The type of {@link #NULL}. */
   record Null() implements Value {}
 
-  /** The type of {@link #UNKNOWN}, which matches every value. */
-  record Unknown() implements Value {}
+  /** The type of {@link #UNKNOWN} and {@link #UNREADABLE}, which match every value. */
+  record Unknown(boolean isData) implements Value {}
 
   /** True or false. */
   record Truth(boolean value) implements Value {}

@@ -22,6 +22,7 @@ public final class StepLog {
   private int caughtDeadlocks;
   private int deadlocks;
   private int writeCount;
+  private int writesOfTest;
   private int backgroundSteps;
   private long hash;
   private int count;
@@ -56,9 +57,15 @@ public final class StepLog {
   }
 
   /** Records the text of a SQL statement that may write. */
-  public void write(String sql) {
+  public void write(Runner runner, String sql) {
     writes.add(sql);
     writeCount++;
+    writesOfTest += runner.role == Runner.Role.TEST ? 1 : 0;
+  }
+
+  /** Returns how many such statements the main thread has executed. */
+  public int writesOfTest() {
+    return writesOfTest;
   }
 
   /** Returns how many such statements have been executed. */

@@ -10,7 +10,8 @@ import java.util.Locale;
  *
  * @param runs the number of runs that were compared
  * @param orders the number of serial orders that they were compared with
- * @param excluded the tables and columns that were left out
+ * @param excluded what the test has left out, followed by the changed tables, columns and fields
+ *     that were left out because of their names
  * @param omissions the limits that applied; the test's caveats have a sentence for each
  * @param doubts the questions and notes, each kind once
  */
@@ -25,12 +26,16 @@ public record Compared(
     NO_CONCURRENCY,
     /** Each request was rejected or failed in every run. */
     NO_SUCCESS,
-    /** No run changed a row or had an outgoing effect. */
+    /** No run changed a compared column or had an outgoing effect. */
     NOTHING_WRITTEN,
     /** Runs with faults were not compared. */
     FAULTS,
     /** An excluded name matches no table or column. */
     UNKNOWN_EXCLUSION,
+    /** Parts of a response or an effect could not be read. */
+    UNREADABLE,
+    /** Work went on for so long that times may differ by much, and still be equal. */
+    LOOSE_TIMES,
     /** A name in {@code once} matches no request. */
     UNKNOWN_REQUEST,
     /** The test body could not perform some serial orders. */

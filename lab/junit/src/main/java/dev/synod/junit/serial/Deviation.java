@@ -28,6 +28,10 @@ public record Deviation(
     absent = List.copyOf(absent);
   }
 
+  Deviation as(Symptom other) {
+    return new Deviation(other, subject, differences, order, absent);
+  }
+
   /** Returns whether it fails the test. */
   public boolean isViolation() {
     return symptom.severity() == Symptom.Severity.VIOLATION;

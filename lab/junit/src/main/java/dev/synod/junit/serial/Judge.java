@@ -51,7 +51,20 @@ final class Judge {
     } else {
       found = Optional.of(doubtAboutData().map(this::orDeadlock).orElseGet(this::violationOfData));
     }
-    return found.<Verdict>map(Verdict.Deviates::new).orElseGet(Verdict.Serial::new);
+    return found
+        .map(this::unlessUnordered)
+        .<Verdict>map(Verdict.Deviates::new)
+        .orElseGet(Verdict.Serial::new);
+  }
+
+  /** Work that takes no turn may explain a difference, so the code is not the one to be blamed. */
+  private Deviation unlessUnordered(Deviation found) {
+    boolean unordered =
+        run.hadUnorderedWork()
+            || candidates.stream().anyMatch(each -> each.sample().hadUnorderedWork());
+    return unordered && found.isViolation() && found.symptom() != Symptom.DEADLOCK
+        ? found.as(Symptom.UNORDERED_WORK)
+        : found;
   }
 
   /** Whether it left nothing shows in the comparison with an order that leaves it out. */
@@ -113,9 +126,19 @@ final class Judge {
           && run.faults().isEmpty()
           && serial.stream().noneMatch(Reply::failed)) {
         return Optional.of(equal.as(Symptom.ERROR, name, resultOf(request)));
+      } else if (run.faults().isEmpty() && isSuccessfulRead(name)) {
+        return Optional.of(equal.as(Symptom.REJECTED_READ, name, resultOf(request)));
       }
     }
     return Optional.empty();
+  }
+
+  /** A read leaves nothing in any case, so its rejection is all that shows a half-done write. */
+  private boolean isSuccessfulRead(String name) {
+    List<Candidate> with = candidates.stream().filter(each -> each.order().contains(name)).toList();
+    return !with.isEmpty()
+        && with.stream()
+            .noneMatch(each -> each.writesIn(name) || each.sample().named(name).wasDeclined());
   }
 
   private List<Difference> resultOf(Operation request) {
@@ -125,7 +148,9 @@ final class Judge {
             .map(Reply::summary)
             .findFirst()
             .orElse(Difference.ABSENT);
-    String observed = Objects.requireNonNull(request.ending).reply().summary();
+    Operation.Ending ending = Objects.requireNonNull(request.ending);
+    boolean saysNo = request.succeeded() && request.wasDeclined();
+    String observed = saysNo ? String.valueOf(ending.result()) : ending.reply().summary();
     return List.of(
         new Difference(
             Difference.Part.RESPONSE,
@@ -168,7 +193,7 @@ final class Judge {
   }
 
   private Optional<Deviation> doubtAboutData() {
-    Optional<Deviation> doubt = silentRefusal().or(this::deadLetter);
+    Optional<Deviation> doubt = silentRefusal().or(this::deadLetter).or(this::onlyLabels);
     return run.hasFailures() ? doubt.or(this::onlyMail).or(this::pending) : doubt;
   }
 
@@ -189,6 +214,13 @@ final class Judge {
                 .anyMatch(without -> without.differences().isEmpty()))
         .findFirst()
         .map(request -> nearest().as(Symptom.NO_EFFECT, request.name, nearest().differences()));
+  }
+
+  private Optional<Deviation> onlyLabels() {
+    return candidates.stream()
+        .filter(each -> Labels.areAllThatDiffers(run.outcome(), each))
+        .min(Candidate.NEAREST)
+        .map(order -> order.as(Symptom.LABELS));
   }
 
   private Optional<Deviation> deadLetter() {

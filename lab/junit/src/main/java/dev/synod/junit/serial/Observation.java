@@ -14,6 +14,7 @@ import java.util.Set;
  * @param joinedNanos when the operations and their asynchronous work had ended
  * @param hadAsyncWork whether a request left work behind for other threads
  * @param hadJobs whether a job or a worker executed a statement or a call
+ * @param hadUnorderedWork see {@link UnorderedWork}
  */
 record Observation(
     Terms terms,
@@ -24,7 +25,8 @@ record Observation(
     List<String> consumed,
     long joinedNanos,
     boolean hadAsyncWork,
-    boolean hadJobs) {
+    boolean hadJobs,
+    boolean hadUnorderedWork) {
 
   /** A pause only changes the order and the timing, so it is no failure. */
   boolean hasFailures() {

@@ -1,6 +1,7 @@
 package dev.synod.junit.serial;
 
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,12 @@ final class Operation {
     this.predecessors = predecessors;
     this.startNanos = startNanos;
     this.endNanos = startNanos;
+  }
+
+  void end(Ending how, RunThreads threads) {
+    ending = how;
+    endNanos = threads.now();
+    UnorderedWork.of(threads).endsRequest(this);
   }
 
   boolean isMessage() {

@@ -119,13 +119,14 @@ public final class Operations {
       return start.apply(work);
     }
     Operation operation = add(label);
+    UnorderedWork.of(threads())
+        .startsRequest(operation, windowEnd > 0 && threads().now() >= windowEnd);
     Runner runner = start.apply(() -> serve(operation, work));
     operation.runner = runner;
     Runnable lost =
         () -> {
           Exception crash = new IllegalStateException(runner.node().name() + " crashed");
-          operation.ending = new Ending(Reply.of(503, null), null, crash, true);
-          operation.endNanos = threads().now();
+          operation.end(new Ending(Reply.of(503, null), null, crash, true), threads());
         };
     runner.onKilled(lost);
     if (runner.isKilled()) {
@@ -212,6 +213,7 @@ public final class Operations {
         }
       }
     }
+    UnorderedWork.of(threads()).endsRequest(operation);
     Ending standIn = Objects.requireNonNull(model.ending);
     if (standIn.fault()) {
       threads().me().meetFault();
@@ -261,8 +263,7 @@ public final class Operations {
     // A framework may have swallowed the error that unwinds a crashed thread; this rethrows it.
     threads.atomically(threads::enter);
     Reply reply = threads.outside(() -> thrown == null ? Reply.of(result) : Reply.thrown(thrown));
-    operation.ending = new Ending(reply, result, thrown, threads.me().hasMetFault());
-    operation.endNanos = threads.now();
+    operation.end(new Ending(reply, result, thrown, threads.me().hasMetFault()), threads);
     hadAsyncWork |= turns != null && threads.now() >= windowEnd && hasAsyncWork();
   }
 
@@ -303,7 +304,8 @@ public final class Operations {
               List.copyOf(consumed),
               joined,
               hadAsyncWork,
-              threads.steps().backgroundSteps() > 0);
+              threads.steps().backgroundSteps() > 0,
+              UnorderedWork.of(threads).wasFound());
     }
   }
 
@@ -327,7 +329,7 @@ public final class Operations {
     List<Effect> effects = threads().outside(Effects.of(threads())::all);
     return new Outcome(
         Objects.requireNonNull(before),
-        RunRows.read(threads()),
+        RunRows.read(threads()).earlierBy(Math.max(0, threads().now() - idleFromNanos)),
         replies,
         effects.subList(earlierEffects, effects.size()));
   }

@@ -1,11 +1,13 @@
 package dev.synod.junit.serial;
 
+import dev.synod.junit.outcome.BlindSpots;
 import dev.synod.junit.outcome.Matching;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Rows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class References {
   private final Map<Script.Key, Reference> ofLatestSeed = new HashMap<>();
   private final Set<List<String>> performed = new LinkedHashSet<>();
   private final Set<List<String>> attempted = new LinkedHashSet<>();
+  private final Map<List<String>, BlindSpots> blindSpots = new LinkedHashMap<>();
   private long latestSeed;
 
   References(SerialCheck.Repetition repetition, Instant start) {
@@ -83,6 +86,12 @@ final class References {
       samples.add(sample);
       performed.add(script.order());
     }
+    if (!samples.isEmpty() && script.timing() == Script.Timing.PROMPT) {
+      blindSpots.computeIfAbsent(
+          script.order(),
+          order ->
+              BlindSpots.of(samples.getFirst().outcome(), script.model().terms().exclusions()));
+    }
     return new Reference(samples);
   }
 
@@ -104,6 +113,11 @@ final class References {
             .map(table -> new Rows.Table(table.schema(), table.name(), table.columns(), List.of()))
             .toList();
     return new Outcome(new Rows(start, empty), rows, Map.of(), List.of());
+  }
+
+  /** Returns those of each order that has been performed. */
+  List<BlindSpots> blindSpots() {
+    return List.copyOf(blindSpots.values());
   }
 
   int performedOrders() {

@@ -1,6 +1,7 @@
 package dev.synod.junit.serial;
 
 import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.outcome.Literals;
 import dev.synod.junit.outcome.Reply;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,10 @@ final class ResponseRules {
 
   ResponseRules(Observation run, List<Candidate> candidates) {
     this.run = run;
-    this.candidates = candidates;
+    // A renaming could otherwise exchange the two users who have both been given one seat.
+    List<Candidate> literal = candidates.stream().map(each -> literally(run, each)).toList();
+    boolean explained = literal.stream().anyMatch(each -> each.ofData().isEmpty());
+    this.candidates = explained ? literal : candidates;
   }
 
   /** The run gets the benefit of the order with the mildest difference. */
@@ -82,6 +86,15 @@ final class ResponseRules {
 
   private static boolean isPartOf(String part, String whole) {
     return part.startsWith(whole + ".") || part.startsWith(whole + "[");
+  }
+
+  private static Candidate literally(Observation run, Candidate order) {
+    List<Difference> differences =
+        Literals.differences(run.outcome(), order.reference().outcomes(), run.terms().exclusions());
+    return differences.isEmpty()
+            || differences.stream().anyMatch(each -> each.kind() == Difference.Kind.UNDECIDED)
+        ? order
+        : new Candidate(order.order(), order.absent(), order.reference(), differences);
   }
 
   /** The write of a request is lost if each order in which it succeeds leaves other rows. */

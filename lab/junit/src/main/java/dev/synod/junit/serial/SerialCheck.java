@@ -127,13 +127,7 @@ public final class SerialCheck {
         return overtaking;
       }
       if (overtaking instanceof Verdict.Serial || isDoubt(overtaking)) {
-        return new Verdict.Deviates(
-            new Deviation(
-                Symptom.BACKGROUND_WORK,
-                found.subject(),
-                found.differences(),
-                found.order(),
-                found.absent()));
+        return new Verdict.Deviates(found.as(Symptom.BACKGROUND_WORK));
       }
     }
     return verdict;

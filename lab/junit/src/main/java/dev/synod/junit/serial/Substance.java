@@ -1,8 +1,9 @@
 package dev.synod.junit.serial;
 
+import dev.synod.junit.outcome.BlindSpots;
 import dev.synod.junit.outcome.Outcome;
-import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.serial.Compared.Omission;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -11,9 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Adds up the compared runs, so that a comparison that could not have failed is reported. */
 final class Substance {
+
+  /** A tolerance up to this goes without saying. */
+  private static final Duration CLOSE_TIMES = Duration.ofSeconds(10);
 
   private final Set<String> excluded = new LinkedHashSet<>();
   private final Set<String> matched = new HashSet<>();
@@ -62,21 +68,15 @@ final class Substance {
     succeeded |=
         ofFailures
             || run.operations().stream().anyMatch(each -> each.isMessage() || each.succeeded());
-    written = written || ofFailures || !outcome.effects().isEmpty() || hasChangedRows(outcome);
+    written =
+        written
+            || ofFailures
+            || !outcome.effects().isEmpty()
+            || BlindSpots.hasVisibleChange(outcome, terms.exclusions());
   }
 
   boolean checksFailures() {
     return ofFailures;
-  }
-
-  private static boolean hasChangedRows(Outcome outcome) {
-    return !contents(outcome.before()).equals(contents(outcome.after()));
-  }
-
-  private static List<?> contents(Rows rows) {
-    return rows.tables().stream()
-        .map(table -> List.of(table.rows().size(), new HashSet<>(table.rows())))
-        .toList();
   }
 
   void requireComparison() {
@@ -90,6 +90,7 @@ final class Substance {
     Map<Omission, String> omissions = new EnumMap<>(Omission.class);
     if (compared > 0) {
       addVacuities(omissions);
+      addBlindSpots(references.blindSpots(), omissions);
     }
     if (withFaults > 0) {
       omissions.put(
@@ -113,7 +114,8 @@ final class Substance {
     return new Compared(
         compared,
         references.performedOrders(),
-        List.copyOf(excluded),
+        Stream.concat(excluded.stream(), all(references.blindSpots(), BlindSpots::skipped).stream())
+            .toList(),
         new ArrayList<>(omissions.keySet()),
         doubts);
   }
@@ -142,7 +144,8 @@ final class Substance {
     if (!written) {
       omissions.put(
           Omission.NOTHING_WRITTEN,
-          "serializability of rows and effects, because no run changed a row or had an effect");
+          "serializability of rows and effects, because no run changed a compared column or had an"
+              + " effect");
     }
     List<String> unknown = excluded.stream().filter(name -> !matched.contains(name)).toList();
     if (!unknown.isEmpty()) {
@@ -156,6 +159,32 @@ final class Substance {
           Omission.UNKNOWN_REQUEST,
           "once for " + String.join(", ", strangers) + ", because no request had this name");
     }
+  }
+
+  private static void addBlindSpots(List<BlindSpots> spots, Map<Omission, String> omissions) {
+    List<String> unreadable = all(spots, BlindSpots::unreadable);
+    if (!unreadable.isEmpty()) {
+      omissions.put(
+          Omission.UNREADABLE,
+          "parts of "
+              + String.join(", ", unreadable)
+              + ", which are too deep, too large, or of a type such as a stream or a proxy");
+    }
+    List<BlindSpots> loose =
+        spots.stream().filter(each -> each.tolerance().compareTo(CLOSE_TIMES) > 0).toList();
+    List<String> times = all(loose, BlindSpots::movedTimes);
+    if (!times.isEmpty()) {
+      omissions.put(
+          Omission.LOOSE_TIMES,
+          "differences of up to %d seconds in %s, because the work went on for that long"
+              .formatted(
+                  loose.stream().mapToLong(each -> each.tolerance().toSeconds()).max().orElse(0),
+                  String.join(", ", times)));
+    }
+  }
+
+  private static List<String> all(List<BlindSpots> spots, Function<BlindSpots, List<String>> part) {
+    return spots.stream().map(part).flatMap(List::stream).distinct().sorted().toList();
   }
 
   private static String ofRuns(int count) {

@@ -18,6 +18,12 @@ public enum Symptom {
       ""),
   DEADLOCK(Severity.VIOLATION, "a database deadlock reaches the caller", ""),
   READ(Severity.VIOLATION, "a read returns what it returns in no serial order", ""),
+  UNORDERED_WORK(
+      Severity.VIOLATION,
+      "the run is unlike the serial orders, but they cannot order a write of the test, a thread of"
+          + " run.start or a job that was already running. Put that work into a request, or call"
+          + " run.join() before the requests",
+      ""),
   BOTH_SUCCEED(
       Severity.QUESTION,
       "a request succeeds that the serial order rejects",
@@ -28,6 +34,15 @@ public enum Symptom {
       "a response is unlike that in any serial order",
       "The rows and effects are those of a serial order, so this is harmless unless the caller"
           + " relies on the response."),
+  REJECTED_READ(
+      Severity.QUESTION,
+      "a read is rejected or finds nothing, although it succeeds in each serial order",
+      "This is harmless if the caller knows to try again."),
+  LABELS(
+      Severity.QUESTION,
+      "rows have other serial numbers or names of workers than in any serial order",
+      "No number occurs twice, so this is harmless unless their order, a gap or the worker"
+          + " matters."),
   MIXED_READ(
       Severity.QUESTION,
       "a read combines values from before and after a concurrent request",

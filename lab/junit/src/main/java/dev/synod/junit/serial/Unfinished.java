@@ -27,6 +27,12 @@ final class Unfinished {
               + "(_?(at|on|date|time))?",
           Pattern.CASE_INSENSITIVE);
 
+  /** A column that is null unless an attempt has failed. */
+  private static final Pattern ERROR =
+      Pattern.compile(
+          "(last_?)?(error|failure|exception)(_?(message|msg|reason|text|code|details?))?",
+          Pattern.CASE_INSENSITIVE);
+
   private Unfinished() {}
 
   /** Returns whether a value, as a difference shows it, is such a status. */
@@ -59,11 +65,14 @@ final class Unfinished {
       for (int at = 0; at < table.columns().size(); at++) {
         String column = table.columns().get(at).name();
         boolean saysDone = DONE.matcher(column).matches();
+        boolean saysError = ERROR.matcher(column).matches();
         for (List<Value> row : table.rows()) {
           Value value = row.get(at);
           if ((value instanceof Value.Text(String text) && text.length() < 64 && isStatus(text))
               || (saysDone && (value.equals(Value.NULL) || value.equals(new Value.Truth(false))))) {
             marks.merge(table.qualifiedName() + "." + column + "=" + value, 1, Integer::sum);
+          } else if (saysError && value instanceof Value.Text(String text) && !text.isEmpty()) {
+            marks.merge(table.qualifiedName() + "." + column, 1, Integer::sum);
           }
         }
       }

@@ -62,7 +62,7 @@ public final class SentMessage {
 
   /** The IDs and times in a binary format cannot be matched, so its content is not compared. */
   Value value() {
-    return isBinary() ? Value.UNKNOWN : Value.parse(body());
+    return isBinary() ? Value.UNREADABLE : Value.parse(body());
   }
 
   private boolean isBinary() {

@@ -1,0 +1,74 @@
+package dev.synod.junit.outcome;
+
+import dev.synod.core.api.Internal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The parts of an outcome in which a difference would go unnoticed, although no test has asked to
+ * ignore them.
+ *
+ * @param skipped the changed tables, columns and fields that are left out because of their names
+ * @param unreadable the fields of responses and effects that could not be copied
+ * @param movedTimes the columns in which one time has replaced another
+ * @param tolerance the distance within which two times are equal
+ */
+@Internal
+public record BlindSpots(
+    List<String> skipped, List<String> unreadable, List<String> movedTimes, Duration tolerance) {
+
+  /** Copies the lists. */
+  public BlindSpots {
+    skipped = List.copyOf(skipped);
+    unreadable = List.copyOf(unreadable);
+    movedTimes = List.copyOf(movedTimes);
+  }
+
+  /** Returns those of one outcome. */
+  public static BlindSpots of(Outcome outcome, Exclusions exclusions) {
+    Facts facts = new Facts(outcome, outcome, exclusions);
+    Set<String> skipped = new TreeSet<>(facts.serialTrees.skipped);
+    facts
+        .serial
+        .all()
+        .forEach((name, table) -> {
+          if (Tables.isBookkeeping(table)
+              && !exclusions.covers(table)
+              && !Tables.minus(table.rows(), facts.serial.before(name)).isEmpty()) {
+            skipped.add(name);
+          }
+        });
+    return new BlindSpots(
+        new ArrayList<>(skipped),
+        new ArrayList<>(facts.serialTrees.unreadable),
+        movedTimes(facts),
+        new Times(outcome, outcome).tolerance());
+  }
+
+  private static List<String> movedTimes(Facts facts) {
+    Set<String> columns = new TreeSet<>();
+    for (Facts.Group group : facts.groups) {
+      for (Node row : group.serial()) {
+        for (Node cell : row instanceof Node.Named named ? named.parts().values() : List.of(row)) {
+          if (cell instanceof Node.Leaf(Value.Time time, Node.Place place)
+              && place.old() instanceof Value.Time old
+              && !old.equals(time)) {
+            columns.add(place.path());
+          }
+        }
+      }
+    }
+    return new ArrayList<>(columns);
+  }
+
+  /** Returns whether the requests have changed a row in a way that a comparison can notice. */
+  public static boolean hasVisibleChange(Outcome outcome, Exclusions exclusions) {
+    Outcome untouched = new Outcome(outcome.before(), outcome.before(), Map.of(), List.of());
+    Outcome rows = new Outcome(outcome.before(), outcome.after(), Map.of(), List.of());
+    return !Matching.differences(rows, List.of(untouched), exclusions).isEmpty();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Rows;
+import dev.synod.junit.outcome.Value;
+import dev.synod.junit.outcome.Words;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes the columns that correct code may fill in another way than any serial order does: a
+ * number that it draws outside its transaction, and the name of the worker that has taken a row.
+ */
+final class Labels {
+
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "(?!(last|next|max|current|total) )(.* )?(number|no|nr|num|seq|sequence|serial|ref"
+              + "|reference)");
+  private static final Pattern WORKER =
+      Pattern.compile("(.* )?(worker|node|instance|pod|thread|hostname)( name| id)?");
+
+  private Labels() {}
+
+  /** Returns whether the rows and effects of a run differ from an order only in such columns. */
+  static boolean areAllThatDiffers(Outcome observed, Candidate order) {
+    return order.ofData().stream()
+        .allMatch(each ->
+            each.part() == Difference.Part.ROW
+                && each.kind() == Difference.Kind.CHANGED
+                && each.columns().stream()
+                    .allMatch(column -> isLabel(observed, each.subject(), column)));
+  }
+
+  private static boolean isLabel(Outcome observed, String table, Difference.Column column) {
+    String name = String.join(" ", Words.of(column.name()).all());
+    List<Value> before = values(observed.before(), table, column.name());
+    List<Value> after = values(observed.after(), table, column.name());
+    if (after.isEmpty() || "null".equals(column.observed()) || "null".equals(column.serial())) {
+      return false;
+    }
+    // A number that is issued twice is a fault, and one that replaces another is a counter.
+    Set<Value> distinct = Set.copyOf(after);
+    return distinct.containsAll(before)
+        && (WORKER.matcher(name).matches()
+            || (NUMBER.matcher(name).matches() && distinct.size() == after.size()));
+  }
+
+  /** Returns the values other than null, and none of a foreign key. */
+  private static List<Value> values(Rows rows, String table, String column) {
+    for (Rows.Table each : rows.tables()) {
+      for (int at = 0; each.qualifiedName().equals(table) && at < each.columns().size(); at++) {
+        Rows.Column found = each.columns().get(at);
+        if (found.name().equals(column) && found.references() == null) {
+          int index = at;
+          return each.rows().stream()
+              .map(row -> row.get(index))
+              .filter(value -> !value.equals(Value.NULL))
+              .toList();
+        }
+      }
+    }
+    return List.of();
+  }
+}

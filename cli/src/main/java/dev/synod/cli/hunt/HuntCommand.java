@@ -102,6 +102,17 @@ public final class HuntCommand implements Callable<Integer>, Completable {
     List<String> notes = new ArrayList<>(sideEffects(built));
     boolean sawDatabase =
         entries.stream().anyMatch(e -> e instanceof Entry.Schema || e instanceof Entry.Planned);
+    Optional<Entry.NotRun> spared =
+        entries.stream()
+            .filter(Entry.NotRun.class::isInstance)
+            .map(Entry.NotRun.class::cast)
+            .findFirst();
+    if (spared.isPresent() && !sawDatabase && !interrupt.requested()) {
+      notes.addFirst(
+          "%s was not run, because it would have changed the real database: %s"
+              .formatted(spared.get().testClass(), spared.get().reason()));
+      throw new BadInputException(String.join(" ", notes));
+    }
     Optional<Problem> obstacle = sawDatabase ? Optional.empty() : built.obstacle();
     if (obstacle.isPresent() && !interrupt.requested()) {
       notes.addFirst(obstacle.get().message());

@@ -24,6 +24,7 @@ record Gap(Kind kind, String reason, List<String> subjects) {
   enum Kind {
     TRIALS_NOT_MADE("Trials not made"),
     TESTS_FAILED("Failed tests"),
+    TESTS_NOT_RUN("Test classes not run"),
     NOT_RECORDED("Not recorded");
 
     private final String heading;
@@ -59,6 +60,12 @@ record Gap(Kind kind, String reason, List<String> subjects) {
             Entry.TestEnded::test));
     gaps.addAll(
         grouped(
+            Kind.TESTS_NOT_RUN,
+            result.all(Entry.NotRun.class),
+            Entry.NotRun::reason,
+            Entry.NotRun::testClass));
+    gaps.addAll(
+        grouped(
             Kind.NOT_RECORDED,
             result.all(Entry.Omitted.class).stream().distinct().toList(),
             Entry.Omitted::reason,
@@ -87,6 +94,7 @@ record Gap(Kind kind, String reason, List<String> subjects) {
     return switch (kind) {
           case TRIALS_NOT_MADE -> Formatting.count(count, "trial") + " not made";
           case TESTS_FAILED -> Formatting.count(count, "test") + " failed";
+          case TESTS_NOT_RUN -> "Not run, to protect the real database";
           case NOT_RECORDED -> kind.heading();
         }
         + ": "

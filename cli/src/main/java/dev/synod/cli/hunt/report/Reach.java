@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ record Reach(List<Item> items) {
       calls =
           result.all(Entry.Called.class).stream()
               .collect(Collectors.groupingBy(Entry.Called::operation));
-      tried = operations(result.all(Entry.Tried.class).stream().map(Entry.Tried::trial));
+      tried = tried(result);
       pending = operations(result.pending().stream());
       // A pair may have failed because of the other operation.
       result.all(Entry.NotTried.class).stream()
@@ -172,9 +173,33 @@ record Reach(List<Item> items) {
           .forEach(each -> omissions.putIfAbsent(each.subject(), each.reason()));
     }
 
+    /** A clean pair says little about an operation whose own trials have all been given up. */
+    private static Set<String> tried(HuntResult result) {
+      List<Entry.Tried> made = result.all(Entry.Tried.class);
+      Set<String> tried = new HashSet<>(operations(made.stream().map(Entry.Tried::trial)));
+      tried.removeAll(
+          operations(
+              result.all(Entry.NotTried.class).stream()
+                  .map(Entry.NotTried::trial)
+                  .filter(Facts::hasOneOperation)));
+      tried.addAll(
+          operations(
+              made.stream()
+                  .filter(each -> hasOneOperation(each.trial()) || !each.alarms().isEmpty())
+                  .map(Entry.Tried::trial)));
+      return tried;
+    }
+
+    private static boolean hasOneOperation(Trial trial) {
+      return Set.copyOf(trial.operations()).size() == 1;
+    }
+
     private static String whyNotCalled(HuntResult result) {
       if (result.end() != HuntResult.End.COMPLETE || result.isAborted()) {
         return "no test called it before " + result.whyCutShort();
+      }
+      if (!result.all(Entry.NotRun.class).isEmpty()) {
+        return "no test calls it, unless one that was not run does";
       }
       return result.all(Entry.TestEnded.class).stream().allMatch(each -> each.failure() == null)
           ? "no test calls it"

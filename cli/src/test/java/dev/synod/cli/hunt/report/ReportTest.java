@@ -109,6 +109,23 @@ class ReportTest {
   }
 
   @Test
+  void aCleanPairDoesNotReachAnEndpointWhoseOwnTrialsShowedNothing() throws Exception {
+    addWithdrawal();
+    add(
+        endpoints("POST /a", "POST /b"),
+        called("POST /a", Use.WROTE),
+        new Entry.NotTried(race("POST /a", "POST /a"), "it changed nothing"),
+        tried(race(WITHDRAW, "POST /a")),
+        new Entry.NotRun("bank.FeesTest", "The database cannot be cloned."));
+
+    assertThat(report().out())
+        .startsWith("Reached 1 of 3 write endpoints.")
+        .contains("it changed nothing", "unless one that was not run does")
+        .contains("Not run, to protect the real database: The database cannot be cloned.")
+        .contains("the hunt is incomplete");
+  }
+
+  @Test
   void theReachComesFirstWithAReasonForEachMiss() throws Exception {
     addWithdrawal();
     add(

@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class Explorer {
 
   private record Impossible(String reason) implements Attempt {}
 
-  /** The budget ended before the first run, so the trial remains among the planned ones. */
+  /** The budget ended before its result, so the trial remains among the planned ones. */
   private record Late() implements Attempt {}
 
   private final Campaign campaign;
@@ -138,8 +139,12 @@ final class Explorer {
       PassReport passed =
           stage.simulate("hunt", script.trial().instances(), simulation, performance::run);
       Compared compared = Objects.requireNonNull(passed.compared());
-      if (compared.runs() == 0) {
+      if (Vacuity.isCutShort(compared)) {
         return new Late();
+      }
+      Optional<String> vacuity = Vacuity.of(compared);
+      if (vacuity.isPresent()) {
+        return new Unfit(vacuity.get());
       }
       // Two requests that swap their roles show the same doubt.
       Set<Symptom> seen = EnumSet.noneOf(Symptom.class);
@@ -148,7 +153,7 @@ final class Explorer {
               .filter(each -> seen.add(each.deviation().symptom()))
               .map(alarms::of)
               .toList();
-      return new Made(performance.runs(), passed.coverage().caveats(), doubts);
+      return new Made(performance.runs(), caveats(script, passed), doubts);
     } catch (AssertionError failure) {
       Alarm alarm =
           failure.getCause() instanceof Violation violation
@@ -156,6 +161,23 @@ final class Explorer {
               : alarms.of(failure);
       return new Made(performance.runs(), List.of(), List.of(alarm));
     }
+  }
+
+  private List<String> caveats(Script script, PassReport passed) {
+    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
+    List<String> skipped =
+        Objects.requireNonNull(passed.compared()).excluded().stream()
+            .filter(name -> !campaign.ignored().contains(name))
+            .map(name -> name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT))
+            .distinct()
+            .toList();
+    // One sentence for each name lets the report count the trials that share it.
+    skipped.forEach(name -> caveats.add(name + ", which is taken for bookkeeping by its name"));
+    if (script.trial().tests().size() > 1) {
+      caveats.add(
+          "whether two calls of different tests met on the same rows; make both in one test");
+    }
+    return caveats;
   }
 
   private Optional<Alarm.Source> test(Script script, Stage stage) {

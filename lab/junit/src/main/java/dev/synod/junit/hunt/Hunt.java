@@ -108,6 +108,11 @@ public final class Hunt {
     campaign().addOnce(new Entry.Omitted(subject, campaign().redaction().line(reason)));
   }
 
+  /** Says that the tests of a class do not run, because their database has no clone. */
+  public static void notRun(String testClass, String reason) {
+    campaign().addOnce(new Entry.NotRun(testClass, campaign().redaction().text(reason)));
+  }
+
   /** Adds the result of a test, also of one whose context did not start. */
   public static void testEnded(String test, @Nullable Throwable failure) {
     Campaign campaign = campaign();

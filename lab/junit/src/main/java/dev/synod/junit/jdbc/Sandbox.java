@@ -75,7 +75,9 @@ public final class Sandbox implements AutoCloseable {
   private final Map<Product.Identity, Contents> originals = new ConcurrentHashMap<>();
 
   private final Thread testThread = Thread.currentThread();
-  private boolean closed;
+
+  /** Why it leads to no database, or null while it does. */
+  private @Nullable String refusal;
 
   private Sandbox(@Nullable Sandbox parent, boolean coversSetUp) {
     this.parent = parent;
@@ -90,6 +92,13 @@ public final class Sandbox implements AutoCloseable {
    */
   public static Sandbox within(@Nullable Sandbox parent) {
     return new Sandbox(parent, true);
+  }
+
+  /** Returns one that refuses each connection with this message. It need not be closed. */
+  public static Sandbox refusing(String reason) {
+    Sandbox sandbox = forRuns();
+    sandbox.refusal = reason;
+    return sandbox;
   }
 
   static Sandbox forRuns() {
@@ -210,8 +219,8 @@ public final class Sandbox implements AutoCloseable {
   Route route(DataSource target) throws SQLException {
     lock.lock();
     try {
-      if (closed) {
-        throw new SQLException("The simulated test has ended, and its database has been dropped.");
+      if (refusal != null) {
+        throw new SQLException(refusal);
       }
       Route known = routes.get(target);
       return known != null
@@ -352,7 +361,7 @@ public final class Sandbox implements AutoCloseable {
   public void close() {
     lock.lock();
     try {
-      closed = true;
+      refusal = "The simulated test has ended, and its database has been dropped.";
       Databases.doAll(List.copyOf(cleanUp));
     } finally {
       cleanUp.clear();

@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Obstacle.Kind;
@@ -23,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * <p>The context starts on the real database, as that of any simulated test does. All of its tests
  * then share one clone, so each finds the rows that it would find without Synod. Its trials have a
- * second clone. If the application cannot be simulated, its tests run as they always do.
+ * second clone. Without a first clone, its tests must not run, and it gets no more connections.
  */
 final class HuntedContext {
 
@@ -44,6 +45,7 @@ final class HuntedContext {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable Obstacle obstacle;
   private volatile @Nullable Journal tests;
+  private volatile @Nullable Obstacle danger;
   private volatile boolean running;
   private boolean prepared;
   private volatile boolean begun;
@@ -107,11 +109,11 @@ final class HuntedContext {
       if (!begun) {
         begun = true;
         begin();
-      } else if (!running) {
+      } else if (!running && danger == null) {
         application.hooks().forEach(InstanceHook::endTrials);
       }
       first().workers().release();
-      if (!running) {
+      if (!running && danger == null) {
         running = true;
         first().jobs().real().ifPresent(RealJobs::resume);
         first().starter().startReally();
@@ -144,6 +146,16 @@ final class HuntedContext {
         obstacle = met.obstacle();
       }
     }
+    Obstacle found = obstacle;
+    if (found != null && found.kind() != Kind.NO_DATABASE) {
+      danger = found;
+      application.use(Sandbox.refusing(found.reason()));
+    }
+  }
+
+  /** Returns why the tests have no clone, although the application has a database. */
+  Optional<Obstacle> danger() {
+    return Optional.ofNullable(danger);
   }
 
   private Journal open(@Nullable Journal parent) {

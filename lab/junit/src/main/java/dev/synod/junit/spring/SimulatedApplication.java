@@ -56,7 +56,15 @@ public final class SimulatedApplication {
         .facade;
   }
 
-  /** Says why nothing can be simulated in this context, whose tests still run. */
+  /**
+   * Says why the tests of this context would change the real database, and therefore must not run.
+   * Its data sources refuse all connections.
+   */
+  public Optional<Obstacle> danger() {
+    return hunt.danger();
+  }
+
+  /** Says why nothing can be simulated in this context. */
   public Optional<Obstacle> obstacle() {
     return hunt.obstacle();
   }

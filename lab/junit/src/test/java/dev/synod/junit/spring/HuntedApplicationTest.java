@@ -424,7 +424,7 @@ class HuntedApplicationTest {
   }
 
   @Test
-  void aContextThatCannotBeSimulatedWorksAndHasOneReason() {
+  void aContextWithoutACloneHasOneReasonAndNoConnections() {
     String url = URL.replaceFirst("\\?.*", "?user=hunted_guest");
     jdbc.execute("create user hunted_guest");
     try (var slice = start(null);
@@ -434,10 +434,10 @@ class HuntedApplicationTest {
       assertThatThrownBy(() -> SimulatedApplication.of(guest).capture())
           .isInstanceOf(Obstacle.Met.class)
           .hasMessageContaining("may not create databases");
-      assertThat(
-              new JdbcTemplate(guest.getBean(DataSource.class))
-                  .queryForObject("select current_database()", String.class))
-          .isEqualTo("hunted");
+      assertThat(SimulatedApplication.of(slice).danger()).isEmpty();
+      assertThat(SimulatedApplication.of(guest).danger()).isPresent();
+      assertThatThrownBy(() -> guest.getBean(DataSource.class).getConnection())
+          .hasMessageContaining("may not create databases");
     }
   }
 

@@ -4,11 +4,14 @@ import dev.synod.agent.hooks.Installation;
 import dev.synod.junit.hunt.Hunt;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
+import org.springframework.util.ClassUtils;
 
 /**
  * Records each test method of a class with its set-up, but not its clean-up. Spring finds it in
@@ -30,6 +33,35 @@ final class RecordedTests implements TestExecutionListener, Ordered {
     if (SimulatedApplication.takesPart(test.getTestClass()) && Installation.isInstalled()) {
       Recorder.listen();
     }
+  }
+
+  /** A test that is aborted any later still runs its clean-up, such as a script. */
+  @Override
+  public void prepareTestInstance(TestContext test) throws Exception {
+    if (!SimulatedApplication.takesPart(test.getTestClass())) {
+      return;
+    }
+    RecordedContext context = RecordedContext.of(test.getApplicationContext());
+    Obstacle danger = context == null ? null : context.application().danger().orElse(null);
+    if (danger != null) {
+      Hunt.notRun(test.getTestClass().getName(), danger.reason());
+      throw abortion(test.getTestClass(), danger.reason());
+    }
+  }
+
+  /** The tests choose their framework, and JUnit 4 knows only an exception of its own. */
+  private static Exception abortion(Class<?> testClass, String reason)
+      throws ReflectiveOperationException {
+    boolean vintage =
+        Arrays.stream(testClass.getMethods())
+            .flatMap(method -> Arrays.stream(method.getAnnotations()))
+            .anyMatch(each -> each.annotationType().getName().equals("org.junit.Test"));
+    String type =
+        vintage ? "org.junit.AssumptionViolatedException" : "org.opentest4j.TestAbortedException";
+    return ClassUtils.isPresent(type, null)
+        ? (Exception)
+            ClassUtils.forName(type, null).getConstructor(String.class).newInstance(reason)
+        : new IllegalStateException(reason);
   }
 
   @Override

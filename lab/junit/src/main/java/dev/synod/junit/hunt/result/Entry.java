@@ -67,6 +67,9 @@ public sealed interface Entry extends Serializable {
    */
   record Omitted(String subject, String reason) implements Entry {}
 
+  /** The tests of a class were not run, because they would have used the real database. */
+  record NotRun(String testClass, String reason) implements Entry {}
+
   /** The JVM has made all trials that it will make. */
   record Finished() implements Entry {}
 }

@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.springframework.http.MediaType.APPLICATION_JSON;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
@@ -27,9 +28,11 @@ import dev.synod.junit.hunt.record.Kiosk.Ledger;
 import dev.synod.junit.hunt.record.Kiosk.Purchase;
 import dev.synod.junit.hunt.record.Kiosk.Till;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryReader;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.simulation.database.Servers;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
 import dev.synod.testing.Integration;
@@ -39,19 +42,26 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.messaging.handler.invocation.InvocableHandlerMethod;
 import org.springframework.mock.web.MockHttpSession;
@@ -59,6 +69,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.test.context.TestSecurityContextHolder;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.web.servlet.MockMvc;
@@ -84,6 +95,21 @@ class RecordingTest {
   @AutoConfigureMockMvc
   static class Setup {}
 
+  /** The user may read the tables, but cannot clone them. */
+  @ContextConfiguration(classes = WithoutClone.Beans.class)
+  static class WithoutClone {
+    static class Beans {
+      @Bean
+      DataSource database() {
+        String url = Servers.postgres("spared");
+        new JdbcTemplate(new DriverManagerDataSource(url))
+            .execute("create table kept as select 1 as id; create user spared_guest");
+        return new DriverManagerDataSource(url.replaceFirst("\\?.*", "?user=spared_guest"));
+      }
+    }
+  }
+
+  @TempDir private static Path results;
   private static TestContext spring;
   private static WebApplicationContext beans;
   private static RecordedContext context;
@@ -96,7 +122,7 @@ class RecordingTest {
 
   @BeforeAll
   static void start() {
-    System.setProperty(SimulatedApplication.PROPERTY, "unused");
+    System.setProperty(SimulatedApplication.PROPERTY, results.toString());
     Recorder.listen();
     spring = new TestContextManager(Setup.class).getTestContext();
     beans = (WebApplicationContext) spring.getApplicationContext();
@@ -409,5 +435,18 @@ class RecordingTest {
     context
         .application()
         .with(recorded.before(), stage -> stage.simulate("t", 2, simulation, body));
+  }
+
+  @Test
+  void aTestThatWouldUseTheRealDatabaseIsAbortedBeforeItsSetUp() throws Exception {
+    TestContextManager tests = new TestContextManager(WithoutClone.class);
+    try {
+      assertThatThrownBy(() -> tests.prepareTestInstance(new WithoutClone()))
+          .isInstanceOf(TestAbortedException.class)
+          .hasMessageContaining("may not create databases");
+      assertThat(new EntryReader(results).next()).singleElement().isInstanceOf(Entry.NotRun.class);
+    } finally {
+      tests.getTestContext().markApplicationContextDirty(null);
+    }
   }
 }

@@ -1,0 +1,43 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.junit.serial.Compared;
+import java.util.Optional;
+
+/** Recognizes a trial that passes only because it could not have failed. */
+final class Vacuity {
+
+  private Vacuity() {}
+
+  /** Returns whether the budget ended before the trial had a result. */
+  static boolean isCutShort(Compared compared) {
+    return compared.runs() == 0
+        || (compared.doubts().isEmpty()
+            && compared.omissions().contains(Compared.Omission.DEADLINE));
+  }
+
+  /** Returns why a trial without a question shows nothing. */
+  static Optional<String> of(Compared compared) {
+    return compared.doubts().isEmpty()
+        ? compared.omissions().stream().flatMap(each -> reason(each).stream()).findFirst()
+        : Optional.empty();
+  }
+
+  private static Optional<String> reason(Compared.Omission omission) {
+    return switch (omission) {
+      case NO_CONCURRENCY -> Optional.of("the calls met neither each other nor a fault");
+      case NO_SUCCESS -> Optional.of("the calls were rejected or failed in each run");
+      case NOTHING_WRITTEN ->
+          Optional.of("the calls changed no compared column, and had no outgoing effect");
+      // The runs that equal a serial order are the easy ones, so these may have had the race.
+      case UNDECIDED -> Optional.of("some runs could not be compared with the serial orders");
+      case FAULTS,
+          UNKNOWN_EXCLUSION,
+          UNREADABLE,
+          LOOSE_TIMES,
+          UNKNOWN_REQUEST,
+          IMPOSSIBLE_ORDERS,
+          DEADLINE ->
+          Optional.empty();
+    };
+  }
+}

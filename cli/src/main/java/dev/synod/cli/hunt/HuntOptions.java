@@ -119,9 +119,9 @@ final class HuntOptions {
     BadInputException.requireRange("--instances", instances, 1, 2);
     BadInputException.unlessInvalid("--ignore: ", () -> Exclusions.of(ignored));
     for (String key : keys) {
-      if (!key.matches("[\\p{L}\\p{N}_.-]+")) {
+      if (!key.matches("([^\\p{Cc}]+:)?[\\p{L}\\p{N}_.-]+")) {
         throw new BadInputException(
-            "--key: found \"%s\", expected a name, such as X-Request-Id".formatted(key));
+            "--key: found \"%s\", expected a name, such as X-Request-Id or Shop.buy:id".formatted(key));
       }
     }
     Map<String, String> properties = new TreeMap<>();

@@ -82,7 +82,7 @@ class HuntCommandTest {
     HuntOptions options =
         CommandLine.populateCommand(
             new HuntOptions(),
-            "--budget 5m --instances 1 --ignore audit,*.version --ignore a.b --key X-Id"
+            "--budget 5m --instances 1 --ignore audit,*.version --ignore a.b --key X-Id,Shop.buy:id"
                 .split(" ", -1));
     Budget budget = new Budget(Instant.EPOCH, options.budget());
 
@@ -95,7 +95,7 @@ class HuntCommandTest {
                 "synod.hunt.deadline", "270000",
                 "synod.hunt.instances", "1",
                 "synod.hunt.ignore", "audit,*.version,a.b",
-                "synod.hunt.keys", "X-Id"));
+                "synod.hunt.keys", "X-Id,Shop.buy:id"));
     assertThat(budget.stop()).isEqualTo(Instant.EPOCH.plus(Duration.ofSeconds(285)));
   }
 

@@ -1,5 +1,9 @@
 package dev.synod.cli.hunt.maven;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.maven.model.PluginExecution;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
@@ -42,15 +46,20 @@ record Parameters(Xpp3Dom element) {
     element.addChild(item);
   }
 
-  /** Adds to a list, which a POM may also give as one text with commas. */
+  /** Returns a list, which a POM may also give as one text with commas. */
+  List<String> list(String name) {
+    Xpp3Dom list = element.getChild(name);
+    Stream<String> items =
+        list == null || list.getChildCount() == 0
+            ? Arrays.stream(get(name).split(",", -1))
+            : Arrays.stream(list.getChildren()).map(Xpp3Dom::getValue).filter(Objects::nonNull);
+    return items.map(String::strip).filter(item -> !item.isEmpty()).toList();
+  }
+
   void append(String list, String value) {
     Parameters items = child(list);
     if (items.element().getChildCount() == 0) {
-      for (String item : get(list).split(",", -1)) {
-        if (!item.isBlank()) {
-          items.add("item", item.strip());
-        }
-      }
+      list(list).forEach(item -> items.add("item", item));
     }
     items.element().setValue(null);
     items.add("item", value);

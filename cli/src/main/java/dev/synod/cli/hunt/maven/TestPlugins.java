@@ -1,5 +1,6 @@
 package dev.synod.cli.hunt.maven;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -10,7 +11,7 @@ import org.apache.maven.model.PluginExecution;
 
 /**
  * Adapts Surefire and Failsafe. The project keeps its own {@code argLine}, properties, environment
- * and choice of tests.
+ * and exclusions.
  *
  * @param given the properties of the command line
  */
@@ -21,6 +22,12 @@ record TestPlugins(Instructions instructions, Properties given) {
 
   private static final Set<String> LATE_PHASES =
       Set.of("prepare-package", "package", "pre-integration-test", "integration-test");
+
+  private static final List<String> UNIT_TESTS =
+      List.of("**/Test*.java", "**/*Test.java", "**/*Tests.java", "**/*TestCase.java");
+
+  private static final List<String> INTEGRATION_TESTS =
+      List.of("**/IT*.java", "**/*IT.java", "**/*ITCase.java");
 
   private static final List<String> SUPPLIED =
       List.of("core", "patterns", "checker", "report", "simulator", "agent", "junit");
@@ -48,7 +55,8 @@ record TestPlugins(Instructions instructions, Properties given) {
   }
 
   void adapt(Model model) {
-    for (PluginExecution execution : executions(model)) {
+    List<PluginExecution> executions = executions(model);
+    for (PluginExecution execution : executions) {
       // The build ends before these phases.
       if (String.valueOf(execution.getPhase()).matches("post-integration-test|verify")) {
         execution.setPhase("integration-test");
@@ -56,6 +64,9 @@ record TestPlugins(Instructions instructions, Properties given) {
       Parameters parameters = Parameters.of(execution);
       addSynod(parameters);
       runOneAtATime(parameters);
+      if (execution.getId().equals("default-test")) {
+        widen(parameters, executions.stream().filter(each -> !each.equals(execution)).toList());
+      }
       select(parameters);
       parameters
           .set("testFailureIgnore", "true")
@@ -97,6 +108,51 @@ record TestPlugins(Instructions instructions, Properties given) {
     }
     if (parameters.has("systemPropertyVariables")) {
       parameters.child("systemPropertyVariables").remove(sequential);
+    }
+  }
+
+  /**
+   * Adds the tests that no execution would run: Spring tests such as {@code *IT} in a project
+   * without Failsafe, and classes that the user has named.
+   */
+  private void widen(Parameters parameters, List<PluginExecution> others) {
+    boolean named = Boolean.parseBoolean(instructions.text("named"));
+    List<String> more = new ArrayList<>();
+    if (named) {
+      more.add("%regex[" + instructions.text("tests") + "]");
+    } else if (others.isEmpty() && !parameters.has("includes") && !parameters.has("includesFile")) {
+      instructions.list("springTests").forEach(name -> more.add(name.replace('.', '/') + ".java"));
+    }
+    if (more.isEmpty()) {
+      return;
+    }
+    if (!parameters.has("includes")) {
+      UNIT_TESTS.forEach(pattern -> parameters.append("includes", pattern));
+    }
+    more.forEach(pattern -> parameters.append("includes", pattern));
+    if (named) {
+      List.of("excludes", "excludesFile").forEach(parameters::remove);
+      parameters.append("excludes", "**/*$*");
+      leaveTo(others, parameters);
+    }
+  }
+
+  /** A class that another execution runs needs its settings, and must not run twice. */
+  private static void leaveTo(List<PluginExecution> others, Parameters parameters) {
+    if (others.stream().map(Parameters::of).noneMatch(other -> other.has("groups"))) {
+      parameters.remove("groups");
+      parameters.remove("excludedGroups");
+    }
+    for (PluginExecution execution : others) {
+      Parameters other = Parameters.of(execution);
+      if (other.has("groups")) {
+        continue;
+      }
+      List<String> taken = other.list("includes");
+      if (taken.isEmpty()) {
+        taken = execution.getGoals().contains("test") ? UNIT_TESTS : INTEGRATION_TESTS;
+      }
+      taken.forEach(pattern -> parameters.append("excludes", pattern));
     }
   }
 

@@ -84,10 +84,12 @@ public final class Build {
               + " add the wrapper to the project.");
     }
     SourceFiles sources = SourceFiles.in(tool.root());
+    List<String> springTests =
+        SpringTests.in(sources, this::covers).stream().filter(run.tests()::selects).toList();
     createLog();
     Attempt best = null;
     for (List<String> launcher : launchers) {
-      Attempt attempt = attemptOnEachJdk(launcher, observer);
+      Attempt attempt = attemptOnEachJdk(launcher, springTests, observer);
       if (best == null || attempt.events().started() || attempt.stopped()) {
         best = attempt;
       }
@@ -96,14 +98,21 @@ public final class Build {
       }
     }
     return new BuildResult(
-        tool.name(), run.tests(), Objects.requireNonNull(best), sources.changed());
+        tool.name(), run.tests(), Objects.requireNonNull(best), sources.changed(), springTests);
   }
 
-  private Attempt attemptOnEachJdk(List<String> launcher, Observer observer) throws IOException {
+  private boolean covers(Path module) {
+    return switch (tool) {
+      case Maven maven -> maven.modules().contains(module);
+      case Gradle gradle -> module.startsWith(gradle.project());
+    };
+  }
+
+  private Attempt attemptOnEachJdk(List<String> launcher, List<String> springTests, Observer observer) throws IOException {
     List<Path> jdks = Jdks.inOrder(environment);
-    Attempt attempt = attempt(launcher, jdks.getFirst(), observer);
+    Attempt attempt = attempt(launcher, jdks.getFirst(), springTests, observer);
     return jdks.size() > 1 && attempt.needsAnotherJdk()
-        ? attempt(launcher, jdks.getLast(), observer)
+        ? attempt(launcher, jdks.getLast(), springTests, observer)
         : attempt;
   }
 
@@ -122,8 +131,8 @@ public final class Build {
     Files.writeString(log, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  private Attempt attempt(List<String> launcher, Path jdk, Observer observer) throws IOException {
-    exchange.prepare(run, tool);
+  private Attempt attempt(List<String> launcher, Path jdk, List<String> springTests, Observer observer) throws IOException {
+    exchange.prepare(run, tool, springTests);
     List<String> command = new ArrayList<>(launcher);
     command.addAll(tool.arguments(exchange.directory(), run.arguments()));
     note("\nRunning " + String.join(" ", launcher) + " with the JDK in " + jdk);

@@ -11,12 +11,19 @@ public final class BuildResult {
   private final TestSelection tests;
   private final Attempt attempt;
   private final List<Path> changedSources;
+  private final List<String> springTests;
 
-  BuildResult(String tool, TestSelection tests, Attempt attempt, List<Path> changedSources) {
+  BuildResult(String tool, TestSelection tests, Attempt attempt, List<Path> changedSources, List<String> springTests) {
     this.tool = tool;
     this.tests = tests;
     this.attempt = attempt;
     this.changedSources = changedSources;
+    this.springTests = springTests;
+  }
+
+  /** The selected test classes whose sources ask for a Spring context that may have a database. */
+  public List<String> springTests() {
+    return springTests;
   }
 
   /** Whether it was stopped before its end. */

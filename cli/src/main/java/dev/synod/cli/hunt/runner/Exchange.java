@@ -18,6 +18,8 @@ import java.util.Properties;
  *   <li>{@code options.N}: its options, which the argument file {@code optionsFile} also has
  *   <li>{@code classPath.N}: the additions to its class path
  *   <li>{@code tests}: a regular expression for the test classes, or nothing for all
+ *   <li>{@code named}: {@code true} if the user has named each class, without a wildcard
+ *   <li>{@code springTests.N}: the selected classes that {@link SpringTests} has found
  *   <li>{@code module}: the directory of the modules to test, or nothing for all
  *   <li>{@code events}: the file to which the build appends the line {@code started}, and before
  *       each run of tests the word {@code testing} with the version of Spring, if there is one
@@ -53,7 +55,7 @@ record Exchange(Path directory) {
   }
 
   /** Writes the instructions for a build, and forgets the events of an earlier one. */
-  void prepare(TestRun run, BuildTool tool) throws IOException {
+  void prepare(TestRun run, BuildTool tool, List<String> springTests) throws IOException {
     List<String> options = TestJvm.options(run);
     Path optionsFile =
         Files.write(
@@ -67,6 +69,8 @@ record Exchange(Path directory) {
     setList(values, "options", options);
     setList(values, "classPath", TestJvm.classPath());
     values.setProperty("tests", run.tests().regex());
+    values.setProperty("named", Boolean.toString(run.tests().namesEachClass()));
+    setList(values, "springTests", springTests);
     values.setProperty("module", tool.root().equals(tool.project()) ? "" : "" + tool.project());
     values.setProperty("events", Files.writeString(eventsFile(), "").toString());
     try (OutputStream out = Files.newOutputStream(instructions())) {

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The test classes to run, among those that the build runs anyway. It means the same for Maven and
- * Gradle.
+ * The test classes to run. It means the same for Maven and Gradle.
  *
  * @param patterns simple or qualified names, in which {@code *} stands for any text; empty for all
  */
@@ -27,6 +26,15 @@ public record TestSelection(List<String> patterns) {
                 .formatted(pattern));
       }
     }
+  }
+
+  boolean selects(String className) {
+    return patterns.isEmpty() || className.matches(regex());
+  }
+
+  /** A build may exclude a test for a reason, which only its full name overrules. */
+  boolean namesEachClass() {
+    return !patterns.isEmpty() && patterns.stream().noneMatch(name -> name.contains("*"));
   }
 
   /** A regular expression for the selected classes and their nested classes; empty for all. */

@@ -102,15 +102,9 @@ public final class HuntCommand implements Callable<Integer>, Completable {
     List<String> notes = new ArrayList<>(sideEffects(built));
     boolean sawDatabase =
         entries.stream().anyMatch(e -> e instanceof Entry.Schema || e instanceof Entry.Planned);
-    Optional<Entry.NotRun> spared =
-        entries.stream()
-            .filter(Entry.NotRun.class::isInstance)
-            .map(Entry.NotRun.class::cast)
-            .findFirst();
-    if (spared.isPresent() && !sawDatabase && !interrupt.requested()) {
-      notes.addFirst(
-          "%s was not run, because it would have changed the real database: %s"
-              .formatted(spared.get().testClass(), spared.get().reason()));
+    Optional<String> spared = UnrunTests.obstacle(entries);
+    if (spared.isPresent() && !interrupt.requested()) {
+      notes.addFirst(spared.get());
       throw new BadInputException(String.join(" ", notes));
     }
     Optional<Problem> obstacle = sawDatabase ? Optional.empty() : built.obstacle();
@@ -128,8 +122,12 @@ public final class HuntCommand implements Callable<Integer>, Completable {
       notes.add("Not all tests have run, because " + built.failure().get().message());
     }
     built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
+    List<Entry> all = new ArrayList<>(entries);
+    if (end == HuntResult.End.COMPLETE && unfinished == 0) {
+      all.addAll(UnrunTests.among(built.springTests(), entries));
+    }
     return new HuntResult(
-        build.project(), build.root(), entries, unfinished, end, budget.total(), notes, log);
+        build.project(), build.root(), all, unfinished, end, budget.total(), notes, log);
   }
 
   private static List<String> sideEffects(BuildResult built) {

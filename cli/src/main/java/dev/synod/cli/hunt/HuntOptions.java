@@ -121,7 +121,8 @@ final class HuntOptions {
     for (String key : keys) {
       if (!key.matches("([^\\p{Cc}]+:)?[\\p{L}\\p{N}_.-]+")) {
         throw new BadInputException(
-            "--key: found \"%s\", expected a name, such as X-Request-Id or Shop.buy:id".formatted(key));
+            "--key: found \"%s\", expected a name, such as X-Request-Id or Shop.buy:id"
+                .formatted(key));
       }
     }
     Map<String, String> properties = new TreeMap<>();

@@ -54,6 +54,24 @@ class HuntBuildsTest {
   }
 
   @Test
+  void mavenRunsASpringTestThatLacksFailsafeAndNamesOneThatThePomExcludes() throws IOException {
+    project.writeSources("service/", "test");
+    project.write(
+        "service/src/test/java/bank/WalletsLiveTest.java",
+        "package bank; class WalletsLiveTest extends WalletsIT {}");
+    project.write("pom.xml", parentPom());
+    project.write("library/pom.xml", modulePom("library", ""));
+    String surefire =
+        service()
+            .replace("failsafe", "surefire")
+            .replace("<forkCount>0</forkCount>", "<excludes>**/*LiveTest.java</excludes>")
+            .replaceAll("<executions><execution><goals>.*", "");
+    project.write("service/pom.xml", modulePom("service", surefire));
+
+    assertThat(hunt("service", "target")).contains("1 test class not run", "bank.WalletsLiveTest");
+  }
+
+  @Test
   @RequiresTool("gradle")
   void gradleRunsAFurtherTestTaskWithItsOwnSettings() throws IOException {
     project.writeSources("", "integrationTest");
@@ -89,7 +107,7 @@ class HuntBuildsTest {
     hunt("", "build", "--gradle-user-home=" + folder.resolve("gradle"));
   }
 
-  private void hunt(String module, String buildDirectory, String... more) throws IOException {
+  private String hunt(String module, String buildDirectory, String... more) throws IOException {
     Map<Path, String> before = project.files();
     Path directory = project.directory().resolve(module);
     List<String> arguments = new ArrayList<>(List.of(directory.toString(), "--instances", "1"));
@@ -106,6 +124,7 @@ class HuntBuildsTest {
     assertThat(outcome.out()).as(log).contains("Wallets.deposit", "Wallets.java:1", "balance");
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(project.files()).isEqualTo(before);
+    return outcome.out();
   }
 
   private static Outcome run(List<String> arguments) {

@@ -114,6 +114,27 @@ class HuntCommandTest {
         .isEqualTo("tests 1, trials 3/4, with findings 1");
   }
 
+  @Test
+  void aSpringTestOfWhichNoJvmHasReportedIsNamed() {
+    List<Entry> entries =
+        List.of(new Entry.TestEnded("a.Ran$Inner#buys", null), new Entry.NotRun("a.Spared", ""));
+
+    assertThat(UnrunTests.among(List.of("a.Ran", "a.Spared", "a.OrdersIT"), entries))
+        .extracting(Entry.NotRun::testClass)
+        .containsExactly("a.OrdersIT");
+  }
+
+  @Test
+  void theReasonForWhichNothingCanBeTriedIsTheWholeErrorMessage() {
+    String reason = "The database cannot be cloned. ".repeat(20) + "Allow it.";
+    Entry first = new Entry.NotRun("a.OrdersIT", reason);
+    Entry schema = new Entry.Schema("H2", false, List.of());
+
+    assertThat(UnrunTests.obstacle(List.of(first, new Entry.NotRun("a.CartsIT", reason), schema)))
+        .hasValueSatisfying(message -> assertThat(message).containsOnlyOnce(reason));
+    assertThat(UnrunTests.obstacle(List.of(first, new Entry.Planned(List.of())))).isEmpty();
+  }
+
   private static Entry tried(Trial trial, Alarm.Certainty certainty) {
     Alarm alarm =
         new Alarm(certainty, Alarm.Symptom.ROWS, "", "", List.of(), "", null, List.of(), null);

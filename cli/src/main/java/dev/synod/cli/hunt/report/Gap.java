@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  */
 record Gap(Kind kind, String reason, List<String> subjects) {
 
+  static final String NO_DATABASE = "The context of these tests has no DataSource bean.";
+
   /** What is missing. */
   enum Kind {
     TRIALS_NOT_MADE("Trials not made"),
@@ -70,6 +72,15 @@ record Gap(Kind kind, String reason, List<String> subjects) {
             result.all(Entry.Omitted.class).stream().distinct().toList(),
             Entry.Omitted::reason,
             Entry.Omitted::subject));
+    // Beside tests that have a database, those of a mapper or a mocked controller leave no gap.
+    if (result.all(Entry.Schema.class).isEmpty()) {
+      gaps.addAll(
+          grouped(
+              Kind.NOT_RECORDED,
+              result.all(Entry.NoDatabase.class),
+              each -> NO_DATABASE,
+              Entry.NoDatabase::testClass));
+    }
     return gaps;
   }
 
@@ -94,7 +105,7 @@ record Gap(Kind kind, String reason, List<String> subjects) {
     return switch (kind) {
           case TRIALS_NOT_MADE -> Formatting.count(count, "trial") + " not made";
           case TESTS_FAILED -> Formatting.count(count, "test") + " failed";
-          case TESTS_NOT_RUN -> "Not run, to protect the real database";
+          case TESTS_NOT_RUN -> count + (count == 1 ? " test class" : " test classes") + " not run";
           case NOT_RECORDED -> kind.heading();
         }
         + ": "

@@ -171,6 +171,9 @@ record Reach(List<Item> items) {
       result
           .all(Entry.Omitted.class)
           .forEach(each -> omissions.putIfAbsent(each.subject(), each.reason()));
+      result
+          .all(Entry.NoDatabase.class)
+          .forEach(each -> omissions.putIfAbsent(each.testClass(), Gap.NO_DATABASE));
     }
 
     /** A clean pair says little about an operation whose own trials have all been given up. */

@@ -51,9 +51,18 @@ record Report(
     } else if (result.isAborted() && result.end() != HuntResult.End.BUILD_FAILED) {
       notes.add("Some tests may not have run, because " + result.whyCutShort() + ".");
     }
+    if (result.end() == HuntResult.End.COMPLETE
+        && result.entries().stream().allMatch(Entry.Finished.class::isInstance)) {
+      notes.add("No test with a Spring context has run. Add or select a @SpringBootTest.");
+    }
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
     notes.addAll(databases(result));
+    int withoutDatabase = result.all(Entry.NoDatabase.class).size();
+    if (withoutDatabase > 0 && !result.all(Entry.Schema.class).isEmpty()) {
+      notes.add(
+          "Test classes without a DataSource bean, which give no trials: " + withoutDatabase + ".");
+    }
     notes.add(BLIND_SPOT);
     notes.add("The build's output is in " + result.log() + ".");
     return new Report(
@@ -157,9 +166,14 @@ record Report(
 
   /** Says how to reach more, if a test would help. */
   Optional<String> remedy() {
+    boolean unrun = !result.all(Entry.NotRun.class).isEmpty();
     return reach.unreached().stream().anyMatch(Reach.Item::needsTest)
         ? Optional.of(
-            "To reach more, write one plain sequential test that takes the same rows through all"
+            "To reach more, "
+                + (unrun
+                    ? "first see the test classes that were not run. If that is not enough, "
+                    : "")
+                + "write one plain sequential test that takes the same rows through all"
                 + " operations, with the real services and a database.")
         : Optional.empty();
   }
@@ -178,6 +192,11 @@ record Report(
     }
     if (reach.count(Reach.State.NOT_REPLAYED) > reached) {
       return Optional.of("most operations that write could not be replayed");
+    }
+    List<Entry.TestEnded> tests = result.all(Entry.TestEnded.class);
+    long failed = tests.stream().filter(each -> each.failure() != null).count();
+    if (failed * 2 > tests.size() && reach.unreached().size() > reached) {
+      return Optional.of("most tests failed, and most operations were not reached");
     }
     return result.isAborted() ? Optional.of(result.whyCutShort()) : Optional.empty();
   }

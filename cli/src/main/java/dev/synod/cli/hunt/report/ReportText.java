@@ -77,6 +77,7 @@ final class ReportText {
       printEvidence(question, true);
     } else {
       question.differences().stream().limit(1).forEach(each -> say("    Differs: ", brief(each)));
+      say("    Trial: ", question.trials().getFirst());
     }
   }
 
@@ -84,7 +85,11 @@ final class ReportText {
     if (details) {
       printQuestion(note);
     } else {
-      say("  - ", note.trials().getFirst() + ": " + note.alarm().summary());
+      say(
+          "  - ",
+          "%s: %s (%s)"
+              .formatted(note.trials().getFirst(), note.alarm().summary(), report.location(note)));
+      note.differences().stream().limit(1).forEach(each -> say("    Differs: ", brief(each)));
     }
   }
 
@@ -119,7 +124,14 @@ final class ReportText {
       List<Gap> all = report.gaps().stream().filter(each -> each.kind() == kind).toList();
       int shown = details ? all.size() : Math.min(all.size(), MOST_ITEMS);
       for (Gap gap : all.subList(0, shown)) {
-        lines.add(brief(gap.summary()) + " (" + String.join("; ", first(gap.subjects(), 2)) + ")");
+        // The reason for which tests did not run ends in the remedy.
+        boolean unrun = kind == Gap.Kind.TESTS_NOT_RUN;
+        List<String> subjects = first(gap.subjects(), unrun ? MOST_NAMES : 2);
+        lines.add(
+            (unrun ? gap.summary() : brief(gap.summary()))
+                + " ("
+                + String.join("; ", subjects)
+                + ")");
       }
       int rest = all.stream().skip(shown).mapToInt(each -> each.subjects().size()).sum();
       if (rest > 0) {

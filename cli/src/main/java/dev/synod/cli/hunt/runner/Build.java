@@ -108,7 +108,8 @@ public final class Build {
     };
   }
 
-  private Attempt attemptOnEachJdk(List<String> launcher, List<String> springTests, Observer observer) throws IOException {
+  private Attempt attemptOnEachJdk(
+      List<String> launcher, List<String> springTests, Observer observer) throws IOException {
     List<Path> jdks = Jdks.inOrder(environment);
     Attempt attempt = attempt(launcher, jdks.getFirst(), springTests, observer);
     return jdks.size() > 1 && attempt.needsAnotherJdk()
@@ -131,7 +132,9 @@ public final class Build {
     Files.writeString(log, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  private Attempt attempt(List<String> launcher, Path jdk, List<String> springTests, Observer observer) throws IOException {
+  private Attempt attempt(
+      List<String> launcher, Path jdk, List<String> springTests, Observer observer)
+      throws IOException {
     exchange.prepare(run, tool, springTests);
     List<String> command = new ArrayList<>(launcher);
     command.addAll(tool.arguments(exchange.directory(), run.arguments()));

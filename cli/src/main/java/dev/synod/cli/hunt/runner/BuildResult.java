@@ -13,7 +13,12 @@ public final class BuildResult {
   private final List<Path> changedSources;
   private final List<String> springTests;
 
-  BuildResult(String tool, TestSelection tests, Attempt attempt, List<Path> changedSources, List<String> springTests) {
+  BuildResult(
+      String tool,
+      TestSelection tests,
+      Attempt attempt,
+      List<Path> changedSources,
+      List<String> springTests) {
     this.tool = tool;
     this.tests = tests;
     this.attempt = attempt;

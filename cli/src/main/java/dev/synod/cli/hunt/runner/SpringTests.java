@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 final class SpringTests {
 
   private static final Pattern FILE =
-      Pattern.compile("(?:(.*?)/)??src/(?!main/)[^/]+/(?:java|kotlin)/(?:.*/)?([^/]+)\\.(?:java|kt)");
+      Pattern.compile(
+          "(?:(.*?)/)??src/(?!main/)[^/]+/(?:java|kotlin)/(?:.*/)?([^/]+)\\.(?:java|kt)");
 
   private static final Pattern COMMENT_OR_TEXT =
       Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|/\\*.*?\\*/|//[^\\n]*");
@@ -123,7 +124,8 @@ final class SpringTests {
       before = found.size();
       for (Type type : types) {
         if (trait.test(type)
-            || type.head().stream().anyMatch(word -> names.contains(word) && !word.equals(type.name()))) {
+            || type.head().stream()
+                .anyMatch(word -> names.contains(word) && !word.equals(type.name()))) {
           found.add(type);
           names.add(type.name());
         }

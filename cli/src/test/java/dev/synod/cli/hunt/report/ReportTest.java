@@ -121,8 +121,49 @@ class ReportTest {
     assertThat(report().out())
         .startsWith("Reached 1 of 3 write endpoints.")
         .contains("it changed nothing", "unless one that was not run does")
-        .contains("Not run, to protect the real database: The database cannot be cloned.")
+        .contains("1 test class not run: The database cannot be cloned.")
+        .contains("first see the test classes that were not run")
         .contains("the hunt is incomplete");
+  }
+
+  @Test
+  void aTestWithoutADatabaseLeavesAGapOnlyIfNoTestHasOne() throws Exception {
+    addWithdrawal();
+    add(new Entry.NoDatabase("bank.JsonTest"));
+    assertThat(report().out()).contains("has no DataSource bean. (bank.JsonTest)", "incomplete");
+
+    add(new Entry.Schema("H2", false, List.of()));
+    assertThat(report().out()).contains("which give no trials: 1.").doesNotContain("incomplete");
+  }
+
+  @Test
+  void theResultIsUnknownIfMostTestsFailAndLittleIsReached() throws Exception {
+    assertThat(report().out()).contains("No test with a Spring context has run.");
+    addWithdrawal();
+    add(endpoints("POST /a", "POST /b"), new Entry.TestEnded("T#a", null));
+    add(new Entry.TestEnded("T#b", "no row"));
+    assertThat(report().status()).isZero();
+
+    add(new Entry.TestEnded("T#c", "no row"));
+    assertThat(report().out()).contains("unknown, because most tests failed");
+    assertThat(report().status()).isEqualTo(3);
+  }
+
+  @Test
+  void aNoteNamesItsLineAndItsDifference() throws Exception {
+    addWithdrawal(
+        new Alarm(
+            Certainty.NOTE,
+            Symptom.ERROR,
+            "It fails.",
+            "",
+            List.of(BALANCE),
+            "",
+            null,
+            List.of(at("withdraw", 7)),
+            null));
+
+    assertThat(report().out()).contains("It fails. (" + SOURCE + ":7)", "Differs: wallet id=1");
   }
 
   @Test

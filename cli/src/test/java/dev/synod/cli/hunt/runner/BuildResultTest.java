@@ -106,7 +106,8 @@ class BuildResultTest {
       throws IOException {
     BuildOutput output = BuildOutput.read(Files.writeString(folder.resolve("log"), log), 0);
     TestSelection selection = new TestSelection(List.of(tests));
-    return new BuildResult("Maven", selection, new Attempt(end, events, output), List.of(), List.of())
+    return new BuildResult(
+            "Maven", selection, new Attempt(end, events, output), List.of(), List.of())
         .obstacle()
         .map(Problem::message)
         .orElse("");

@@ -113,6 +113,11 @@ public final class Hunt {
     campaign().addOnce(new Entry.NotRun(testClass, campaign().redaction().text(reason)));
   }
 
+  /** Says that the context of a test class has no DataSource. */
+  public static void noDatabase(String testClass) {
+    campaign().addOnce(new Entry.NoDatabase(testClass));
+  }
+
   /** Adds the result of a test, also of one whose context did not start. */
   public static void testEnded(String test, @Nullable Throwable failure) {
     Campaign campaign = campaign();

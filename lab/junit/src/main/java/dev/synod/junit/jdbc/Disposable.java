@@ -135,7 +135,7 @@ final class Disposable {
 
   static UncontrolledException refusal(Login login, String reason) {
     return new UncontrolledException(
-        ("A simulated test runs on a clone of its database, but %s cannot be cloned: %s. The"
+        ("Synod runs a test on a clone of its database, but %s cannot be cloned: %s. The"
                 + " database has not been changed. If its data may be lost, including what other"
                 + " clients write, set -D%s=%1$s to run the test in the database itself.")
             .formatted(login.database.name(), reason, PROPERTY));

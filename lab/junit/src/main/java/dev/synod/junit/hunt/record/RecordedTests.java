@@ -84,7 +84,7 @@ final class RecordedTests implements TestExecutionListener, Ordered {
     if (!ofContext.equals(hunt)) {
       hunt = ofContext;
       Session.JVM.declare(context, ofContext);
-      context.application().obstacle().ifPresent(found -> Hunt.omitted(name, found.reason()));
+      context.application().obstacle().ifPresent(found -> report(name, found));
       if (test.getApplicationContext().getClass().getName().contains("ReactiveWeb")) {
         Hunt.omitted(name, "requests to WebFlux are not recorded; call the services directly");
       }
@@ -94,6 +94,14 @@ final class RecordedTests implements TestExecutionListener, Ordered {
       recording = next;
     } else {
       Hunt.omitted(name, "it runs concurrently with another test");
+    }
+  }
+
+  private static void report(String testClass, Obstacle obstacle) {
+    if (obstacle.kind() == Obstacle.Kind.NO_DATABASE) {
+      Hunt.noDatabase(testClass);
+    } else {
+      Hunt.omitted(testClass, obstacle.reason());
     }
   }
 

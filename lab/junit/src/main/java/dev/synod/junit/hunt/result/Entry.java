@@ -67,8 +67,11 @@ public sealed interface Entry extends Serializable {
    */
   record Omitted(String subject, String reason) implements Entry {}
 
-  /** The tests of a class were not run, because they would have used the real database. */
+  /** The tests of a class were not run, as when they would have used the real database. */
   record NotRun(String testClass, String reason) implements Entry {}
+
+  /** The context of a test class has no DataSource, so its calls count only for the reach. */
+  record NoDatabase(String testClass) implements Entry {}
 
   /** The JVM has made all trials that it will make. */
   record Finished() implements Entry {}

@@ -1,0 +1,58 @@
+package dev.synod.cli.hunt;
+
+import dev.synod.cli.terminal.Credentials;
+import dev.synod.junit.hunt.result.Entry;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The Spring tests that have not run. */
+final class UnrunTests {
+
+  private static final String LEFT_OUT =
+      "The build leaves them out, or they are disabled. Name them with --tests, or pass the profile"
+          + " or property that enables them after --.";
+
+  private UnrunTests() {}
+
+  /** Returns an entry for each of the classes that a complete build has said nothing about. */
+  static List<Entry.NotRun> among(List<String> classes, List<Entry> entries) {
+    Set<String> seen = new HashSet<>();
+    for (Entry entry : entries) {
+      if (entry instanceof Entry.TestEnded ended) {
+        seen.add(outerClass(ended.test()));
+      } else if (entry instanceof Entry.NotRun spared) {
+        seen.add(outerClass(spared.testClass()));
+      } else if (entry instanceof Entry.Omitted omitted) {
+        seen.add(outerClass(omitted.subject()));
+      }
+    }
+    return classes.stream()
+        .filter(name -> !seen.contains(name))
+        .map(name -> new Entry.NotRun(name, LEFT_OUT))
+        .toList();
+  }
+
+  private static String outerClass(String test) {
+    return test.split("[#$]", 2)[0];
+  }
+
+  /** Returns the error message of a hunt that has nothing to try because its tests had no clone. */
+  static Optional<String> obstacle(List<Entry> entries) {
+    String reasons =
+        entries.stream()
+            .filter(Entry.NotRun.class::isInstance)
+            .map(entry -> Credentials.masked(((Entry.NotRun) entry).reason()))
+            .distinct()
+            .collect(Collectors.joining(" "));
+    if (reasons.isEmpty() || entries.stream().anyMatch(Entry.Planned.class::isInstance)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the tests were not run, to protect their database. "
+            + reasons
+            + " Properties and profiles go after --, such as -- -Dspring.profiles.active=test.");
+  }
+}

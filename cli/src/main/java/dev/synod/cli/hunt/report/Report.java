@@ -55,6 +55,7 @@ record Report(
         && result.entries().stream().allMatch(Entry.Finished.class::isInstance)) {
       notes.add("No test with a Spring context has run. Add or select a @SpringBootTest.");
     }
+    longerBudget(result).ifPresent(notes::add);
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
     notes.addAll(databases(result));
@@ -73,6 +74,19 @@ record Report(
         Gap.of(result),
         notes,
         List.of());
+  }
+
+  /** The estimate counts the build as time of the trials, which leaves room for further ones. */
+  private static Optional<String> longerBudget(HuntResult result) {
+    int made = result.all(Entry.Tried.class).size();
+    int left = result.pending().size();
+    if (left == 0 || result.isAborted()) {
+      return Optional.empty();
+    }
+    double factor = made == 0 ? 3 : 1 + (double) left / made;
+    double minutes = Math.ceil(result.budget().toSeconds() * factor / 60);
+    return Optional.of(
+        "For the remaining trials, try --budget " + (long) Math.min(minutes, 24 * 60) + "m.");
   }
 
   private static List<String> databases(HuntResult result) {

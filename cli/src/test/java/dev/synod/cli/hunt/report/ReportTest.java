@@ -167,6 +167,15 @@ class ReportTest {
   }
 
   @Test
+  void aBudgetIsSuggestedForTheTrialsThatAreLeft() throws Exception {
+    addWithdrawal();
+    assertThat(report().out()).doesNotContain("--budget");
+
+    add(new Entry.Planned(List.of(race(DEPOSIT, DEPOSIT), race(WITHDRAW, DEPOSIT))));
+    assertThat(report().out()).contains("try --budget 15m.");
+  }
+
+  @Test
   void theReachComesFirstWithAReasonForEachMiss() throws Exception {
     addWithdrawal();
     add(

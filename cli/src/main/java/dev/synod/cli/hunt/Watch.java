@@ -32,6 +32,7 @@ final class Watch implements Build.Observer {
   private final Progress progress;
   private final boolean redrawing;
   private Instant nextLine;
+  private boolean stopping;
 
   Watch(EntryReader reader, Budget budget, Terminal terminal, Interrupt interrupt) {
     this.reader = reader;
@@ -47,6 +48,7 @@ final class Watch implements Build.Observer {
     entries.addAll(reader.next());
     Instant now = Instant.now();
     if (interrupt.requested() || now.isAfter(budget.stop())) {
+      stopping = true;
       return Optional.of(interrupt.requested() ? AFTER_INTERRUPT : AFTER_BUDGET);
     }
     if (redrawing || now.isAfter(nextLine)) {
@@ -59,8 +61,15 @@ final class Watch implements Build.Observer {
   /** Removes the progress, and returns all entries. */
   List<Entry> end() throws IOException {
     progress.clear();
-    entries.addAll(reader.next());
+    reader.next().stream().filter(each -> !stopping || outlastsAStop(each)).forEach(entries::add);
     return List.copyOf(entries);
+  }
+
+  /** A JVM that is stopped closes its contexts, which makes the running test or trial fail. */
+  private static boolean outlastsAStop(Entry entry) {
+    return !(entry instanceof Entry.Tried
+        || entry instanceof Entry.NotTried
+        || (entry instanceof Entry.TestEnded test && test.failure() != null));
   }
 
   /** Several alarms may have one cause, which only the report knows. */

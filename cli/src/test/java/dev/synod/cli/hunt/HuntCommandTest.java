@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.hunt.runner.TestRun;
+import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Terminal;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.junit.hunt.result.EntryWriter;
 import dev.synod.junit.hunt.result.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,6 +137,22 @@ class HuntCommandTest {
     assertThat(UnrunTests.obstacle(List.of(first, new Entry.NotRun("a.CartsIT", reason), schema)))
         .hasValueSatisfying(message -> assertThat(message).containsOnlyOnce(reason));
     assertThat(UnrunTests.obstacle(List.of(first, new Entry.Planned(List.of())))).isEmpty();
+  }
+
+  @Test
+  void aFailureThatTheStopCausesIsNotBlamedOnTheTest(@TempDir Path results) throws IOException {
+    Terminal terminal = new Terminal(System.out, System.err, Map.of(), false);
+    Budget spent = new Budget(Instant.EPOCH, Duration.ofMinutes(1));
+    Watch watch = new Watch(new EntryReader(results), spent, terminal, Interrupt.none());
+    EntryWriter jvm = new EntryWriter(results);
+    Entry real = new Entry.TestEnded("ShopTest#buys", "expected 1");
+    jvm.add(real);
+
+    assertThat(watch.look(true)).isPresent();
+    jvm.add(new Entry.TestEnded("ShopTest#pays", "EntityManager is closed"));
+    jvm.add(new Entry.Finished());
+
+    assertThat(watch.end()).containsExactly(real, new Entry.Finished());
   }
 
   private static Entry tried(Trial trial, Alarm.Certainty certainty) {

@@ -59,6 +59,13 @@ record Report(
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
     notes.addAll(databases(result));
+    if (result.all(Entry.TestEnded.class).stream().anyMatch(each -> each.failure() != null)) {
+      notes.add(
+          "If the failed tests pass without Synod, note that they ran on a clone of their database,"
+              + " and on Java "
+              + Runtime.version().feature()
+              + ", which SYNOD_JAVA_HOME selects.");
+    }
     int withoutDatabase = result.all(Entry.NoDatabase.class).size();
     if (withoutDatabase > 0 && !result.all(Entry.Schema.class).isEmpty()) {
       notes.add(
@@ -178,10 +185,11 @@ record Report(
         .toList();
   }
 
-  /** Says how to reach more, if a test would help. */
+  /** Says how to reach more, if all tests have had their turn and a further one would help. */
   Optional<String> remedy() {
     boolean unrun = !result.all(Entry.NotRun.class).isEmpty();
-    return reach.unreached().stream().anyMatch(Reach.Item::needsTest)
+    boolean allRan = result.end() == HuntResult.End.COMPLETE && !result.isAborted();
+    return allRan && reach.unreached().stream().anyMatch(Reach.Item::needsTest)
         ? Optional.of(
             "To reach more, "
                 + (unrun

@@ -145,7 +145,7 @@ class ReportTest {
     assertThat(report().status()).isZero();
 
     add(new Entry.TestEnded("T#c", "no row"));
-    assertThat(report().out()).contains("unknown, because most tests failed");
+    assertThat(report().out()).contains("unknown, because most tests failed", "SYNOD_JAVA_HOME");
     assertThat(report().status()).isEqualTo(3);
   }
 
@@ -173,6 +173,14 @@ class ReportTest {
 
     add(new Entry.Planned(List.of(race(DEPOSIT, DEPOSIT), race(WITHDRAW, DEPOSIT))));
     assertThat(report().out()).contains("try --budget 15m.");
+  }
+
+  @Test
+  void noFurtherTestIsAskedForIfTheBudgetEndedBeforeTheExistingOnes() throws Exception {
+    add(endpoints(WITHDRAW));
+    end = End.OUT_OF_TIME;
+
+    assertThat(report().out()).contains("Raise --budget").doesNotContain("sequential test");
   }
 
   @Test

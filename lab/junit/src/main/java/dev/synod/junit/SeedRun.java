@@ -9,8 +9,10 @@ import dev.synod.junit.run.TestScope;
 import dev.synod.junit.search.Decider;
 import dev.synod.junit.search.Decision;
 import dev.synod.junit.search.DecisionLog;
+import dev.synod.junit.search.RandomDecider;
 import dev.synod.junit.serial.Deviation;
 import dev.synod.junit.serial.Operations;
+import dev.synod.junit.serial.SerialCheck;
 import dev.synod.junit.sharing.DataRaceError;
 import dev.synod.junit.trace.Trace;
 import dev.synod.simulator.threads.Outcome;
@@ -59,6 +61,19 @@ record SeedRun(
     Failure(String kind, String text, @Nullable Throwable cause) {
       this(kind, name -> text, cause, Long.MAX_VALUE);
     }
+  }
+
+  /** Runs a test with the first seed, and returns why it failed. */
+  static Optional<String> failureOf(Simulation.Test test, TestScope scope) {
+    Decider decider = new RandomDecider(1, scope.settings().faultLimit());
+    Operations uncompared =
+        new SerialCheck((seed, turns, serial) -> {}, scope.settings().start().instant(), false)
+            .operations();
+    Failure failure = of(test, 1, decider, scope, uncompared, null).failure();
+    if (scope.watch().found() != null) {
+      throw new IllegalStateException("it could not be simulated: " + scope.watch().found());
+    }
+    return Optional.ofNullable(failure).map(found -> found.text().apply("the run"));
   }
 
   /**

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -288,6 +289,18 @@ public final class Simulation {
     return expectingFaults().search(testClass, method, test, true);
   }
 
+  /** Runs each test once with the first seed while there is time, and returns why each failed. */
+  @Internal
+  public List<Optional<String>> runEach(Class<?> testClass, List<Test> tests) {
+    StartTime from = Objects.requireNonNullElseGet(start, StartTime::unset);
+    try (TestScope scope = expectingFaults().open(testClass, from)) {
+      return tests.stream()
+          .takeWhile(unused -> timeIsUp == null || !timeIsUp.getAsBoolean())
+          .map(test -> SeedRun.failureOf(test, scope))
+          .toList();
+    }
+  }
+
   private Simulation expectingFaults() {
     return new Simulation(
         seeds, replayed, steps, ignored, faults, faultLimit, true, start, timeIsUp);
@@ -301,14 +314,10 @@ public final class Simulation {
           .search(testClass, method, test, annotated);
     }
     StartTime start = Objects.requireNonNullElseGet(this.start, StartTime::unset);
-    RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
-    RunSettings settings =
-        new RunSettings(
-            limits, faults, faultLimit, expectsFaults, start, ControlledRun.ifInstalled());
     OptionalLong only = replayed.isPresent() ? replayed : property(SEED_PROPERTY);
     Path traces = timeIsUp == null ? FailurePage.usualFolder() : null;
     FailureReport report = new FailureReport(name(testClass, method), traces, annotated, start);
-    TestScope scope = new TestScope(settings, new OwnCode(testClass, ignored));
+    TestScope scope = open(testClass, start);
     StartTime next = only.isPresent() ? start.next() : null;
     try (scope) {
       start.caveats().forEach(scope::caveat);
@@ -325,6 +334,14 @@ public final class Simulation {
       }
     }
     return with(next).search(testClass, method, test, annotated);
+  }
+
+  private TestScope open(Class<?> testClass, StartTime start) {
+    RunLimits limits = new RunLimits(LONGEST_RUN.toNanos(), steps, STEP_NANOS, LOOKS);
+    RunSettings settings =
+        new RunSettings(
+            limits, faults, faultLimit, expectsFaults, start, ControlledRun.ifInstalled());
+    return new TestScope(settings, new OwnCode(testClass, ignored));
   }
 
   private static String name(Class<?> testClass, String method) {

@@ -16,6 +16,9 @@ record Tally(List<Entry> entries) {
 
   private static final int ENDPOINTS = 20;
 
+  /** Leaving out further pairs has to be a decision. */
+  private static final int FEWEST_TRIALS = 100;
+
   private static final String CANCEL = "POST /enrollments/{id}/cancellation";
 
   /** The races of the school, as {@link #name} gives them. */
@@ -82,6 +85,11 @@ record Tally(List<Entry> entries) {
     return trial.kind() + " " + String.join(" with ", new TreeSet<>(trial.operations()));
   }
 
+  /** Some pairs succeed in no common state, such as a registration and a request of its member. */
+  private static boolean mayBeImpossible(Trial trial) {
+    return trial.instances() == 1 && Set.copyOf(trial.operations()).size() > 1;
+  }
+
   /** Returns the ways in which the hunt was incomplete or wrong. */
   List<String> faults() {
     List<String> faults = new ArrayList<>();
@@ -94,7 +102,11 @@ record Tally(List<Entry> entries) {
     if (all(Entry.Tried.class).noneMatch(each -> each.trial().instances() > 1)) {
       faults.add("it made no trial on two instances");
     }
+    if (made() < FEWEST_TRIALS) {
+      faults.add("it made fewer than " + FEWEST_TRIALS + " trials");
+    }
     all(Entry.NotTried.class)
+        .filter(each -> !mayBeImpossible(each.trial()))
         .forEach(
             each -> faults.add("it did not try " + each.trial().title() + ": " + each.reason()));
     all(Entry.Omitted.class)

@@ -16,8 +16,13 @@ import java.util.stream.Stream;
  */
 public final class TestJvm {
 
-  /** The options that only save CPU time. */
-  public static final List<String> TUNING = List.of("-XX:TieredStopAtLevel=1");
+  /**
+   * The options that only save CPU time. The optimizing compiler would cost more than it saves in a
+   * few minutes, but without it the JVM would also shrink its code cache. No collector is selected,
+   * because a JVM does not start if the project has selected another.
+   */
+  public static final List<String> TUNING =
+      List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
 
   private static final String AGENT = "dev.synod.agent.Agent";
 

@@ -3,28 +3,22 @@ package dev.synod.junit.hunt;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
-import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.writer.Reproduction;
-import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.serial.Compared;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
-import dev.synod.junit.spring.State;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,13 +28,11 @@ import org.springframework.context.ApplicationContext;
 /** Makes the trials of one application context, and reports their results. */
 final class Explorer {
 
-  /** Calls are compared by identity, because their arguments may have no equality of their own. */
-  private record Premise(State state, List<Integer> calls, int instance) {}
-
   /** What has become of one arrangement. */
   private sealed interface Attempt {}
 
-  private record Made(long runs, List<String> caveats, List<Alarm> alarms) implements Attempt {}
+  private record Made(long runs, List<String> caveats, List<Alarm> alarms, boolean usedProcess)
+      implements Attempt {}
 
   /** Another arrangement may do better. */
   private record Unfit(String reason) implements Attempt {}
@@ -53,17 +45,26 @@ final class Explorer {
   private final Campaign campaign;
   private final SimulatedApplication application;
   private final ApplicationContext context;
-  private final IdentityHashMap<Call, Integer> numbers = new IdentityHashMap<>();
-  private final Map<Premise, Optional<String>> premises = new HashMap<>();
+  private final Premises premises;
 
   Explorer(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
     this.campaign = campaign;
     this.application = application;
     this.context = context;
+    this.premises = new Premises(campaign, context);
   }
 
-  /** Makes a trial, and returns the one on two instances if that is still worth making. */
-  Optional<Candidate> make(Candidate candidate) {
+  /**
+   * Makes a trial, and returns the one on two instances if that is still worth making.
+   *
+   * @param pending the other candidates
+   */
+  Optional<Candidate> make(Candidate candidate, List<Candidate> pending) {
+    if (candidate.omission().isPresent()) {
+      return giveUp(candidate, candidate.omission().get());
+    }
+    List<Candidate> next =
+        pending.stream().filter(each -> each.priority() == candidate.priority()).toList();
     String reason = "";
     for (Supplier<Script> arrangement : candidate.arrangements()) {
       Script script;
@@ -72,7 +73,7 @@ final class Explorer {
       } catch (Uncopyable immovable) {
         continue;
       }
-      switch (attempt(script)) {
+      switch (attempt(script, next)) {
         case Made made -> {
           return report(candidate, script, made);
         }
@@ -108,13 +109,19 @@ final class Explorer {
             .anyMatch(each ->
                 each.certainty() == Alarm.Certainty.FINDING
                     && each.symptom() != Alarm.Symptom.RESPONSES);
-    return settled ? Optional.empty() : candidate.onTwoInstances(script);
+    // A request that was refused may have tried a lock, which leaves no other sign.
+    boolean mayDiffer = made.usedProcess() || !made.alarms().isEmpty();
+    return settled ? Optional.empty() : candidate.onTwoInstances(script, mayDiffer);
   }
 
-  private Attempt attempt(Script script) {
+  private Attempt attempt(Script script, List<Candidate> next) {
+    Optional<String> known = premises.refusal(script);
+    if (known.isPresent()) {
+      return new Unfit(known.get());
+    }
 
     try {
-      return application.with(script.host().before(), stage -> attempt(script, stage));
+      return application.with(script.host().before(), stage -> attempt(script, next, stage));
     } catch (Obstacle.Met met) {
       return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
@@ -123,12 +130,12 @@ final class Explorer {
     }
   }
 
-  private Attempt attempt(Script script, Stage stage) {
-    Performance performance = new Performance(script, context, campaign.ignored());
-    Optional<String> refusal = refusal(script, performance, stage);
-    if (refusal.isPresent()) {
-      return new Unfit(refusal.get());
+  private Attempt attempt(Script script, List<Candidate> next, Stage stage) {
+    premises.probe(script, next, stage);
+    if (!premises.hold(script)) {
+      return premises.refusal(script).<Attempt>map(Unfit::new).orElseGet(Late::new);
     }
+    Performance performance = new Performance(script, context, campaign.ignored());
     Simulation simulation =
         Simulation.seeds(script.seeds())
             .withFaultLimit(1)
@@ -153,13 +160,13 @@ final class Explorer {
               .filter(each -> seen.add(each.deviation().symptom()))
               .map(alarms::of)
               .toList();
-      return new Made(performance.runs(), caveats(script, passed), doubts);
+      return new Made(performance.runs(), caveats(script, passed), doubts, stage.usedProcess());
     } catch (AssertionError failure) {
       Alarm alarm =
           failure.getCause() instanceof Violation violation
               ? alarms.of(violation.evidence())
               : alarms.of(failure);
-      return new Made(performance.runs(), List.of(), List.of(alarm));
+      return new Made(performance.runs(), List.of(), List.of(alarm), stage.usedProcess());
     }
   }
 
@@ -186,49 +193,5 @@ final class Explorer {
         context,
         new Reproduction.Terms(
             campaign.ignored(), stage.skippedOnRestart(), campaign.redaction().secrets()));
-  }
-
-  /**
-   * Says which premise of a script does not hold. A second instance may reject a call by itself, as
-   * when it has generated its own signing key, which would look like a race.
-   */
-  private Optional<String> refusal(Script script, Performance performance, Stage stage) {
-    int instance = script.trial().instances();
-    for (List<Call> calls : script.premises()) {
-      Premise premise =
-          new Premise(script.host().before(), calls.stream().map(this::number).toList(), instance);
-      Optional<String> refusal =
-          premises.computeIfAbsent(premise, unused -> probe(calls, instance, performance, stage));
-      if (refusal.isPresent()) {
-        return refusal;
-      }
-    }
-    return Optional.empty();
-  }
-
-  private int number(Call call) {
-    return numbers.computeIfAbsent(call, unused -> numbers.size());
-  }
-
-  /** Says why the last of some calls does not succeed, if they are made one after the other. */
-  private Optional<String> probe(
-      List<Call> calls, int instance, Performance performance, Stage stage) {
-    List<Reply> replies = new ArrayList<>();
-    stage.simulate(
-        "hunt",
-        instance,
-        // One run is enough.
-        Simulation.seeds(1).withFaults().unattended(() -> !replies.isEmpty()),
-        (run, instances) ->
-            replies.add(performance.inSequence(calls, run, instances.get(instance))));
-    Reply reply = replies.getLast();
-    return reply.succeeded()
-        ? Optional.empty()
-        : Optional.of(
-            "%s does not succeed %s (%s)"
-                .formatted(
-                    calls.getLast().name(),
-                    instance == 1 ? "in the recorded state" : "on a second instance",
-                    reply.summary()));
   }
 }

@@ -187,7 +187,7 @@ public final class Hunt {
         return;
       }
       pending.remove(next);
-      explorer.make(next).ifPresent(further -> announce(List.of(further)));
+      explorer.make(next, pending).ifPresent(further -> announce(List.of(further)));
     }
   }
 

@@ -51,6 +51,7 @@ final class Monitors {
 
   void enter(ThreadLink me, Object monitor, boolean inFramework) {
     if (rivalFor(monitor, me) != null) {
+      me.run.threads.resources().useProcess();
       contenders.add(me);
       me.wanted = monitor;
       me.waits.uninterruptibly(

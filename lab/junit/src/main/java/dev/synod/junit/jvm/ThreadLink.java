@@ -154,6 +154,7 @@ final class ThreadLink implements Control {
 
   private void parkFor(@Nullable Object object, long nanos) {
     spins.reset();
+    threads.resources().useProcess();
     blocker = object;
     parked = true;
     try {

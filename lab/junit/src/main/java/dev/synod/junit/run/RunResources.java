@@ -24,11 +24,13 @@ public final class RunResources {
   private final List<AutoCloseable> cleanUps = new ArrayList<>();
   private final List<BooleanSupplier> pending = new ArrayList<>();
   private final List<LongConsumer> timers = new ArrayList<>();
+  private Runnable beforeStep = () -> {};
   private @Nullable RequestDecorator decorator;
   private @Nullable Supplier<Node> requestNodes;
   private boolean delaysJoin;
   private boolean outlivesThreads;
   private boolean varied;
+  private boolean usedProcess;
 
   /** How far the time of day is ahead of the timers. */
   long skippedNanos;
@@ -123,6 +125,25 @@ public final class RunResources {
   /** Returns the stream from which the code under test draws in place of this one. */
   public Prng varied(Prng usual) {
     return varied ? usual.split("varied") : usual;
+  }
+
+  /** Sets what a thread does before each of its steps. */
+  public void beforeEachStep(Runnable action) {
+    beforeStep = action;
+  }
+
+  void beforeStep() {
+    beforeStep.run();
+  }
+
+  /** Records a use of something that only the threads of one process share, such as a lock. */
+  public void useProcess() {
+    usedProcess = true;
+  }
+
+  /** Returns whether such a use has been recorded. */
+  public boolean usedProcess() {
+    return usedProcess;
   }
 
   void close() {

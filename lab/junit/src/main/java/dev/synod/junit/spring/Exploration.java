@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * One simulation of an application, for a test method or for a trial of a hunt. Each run starts
@@ -48,6 +49,8 @@ final class Exploration {
   private final Set<InstanceContext> active = new HashSet<>();
 
   private final Map<InstanceContext, Crew> crews = new HashMap<>();
+  private boolean watchesProcess;
+  private boolean usedProcess;
 
   /** Stops the workers of instances that have started. */
   Exploration(List<InstanceContext> instances, Settings settings, Subject subject) {
@@ -63,16 +66,45 @@ final class Exploration {
     }
   }
 
-  /** Runs the simulation, and restores the memory afterwards. */
+  /** Runs a simulation. */
   PassReport search(Simulation simulation) {
+    return explore(test -> simulation.report(subject.testClass(), subject.name(), test));
+  }
+
+  /** Gives a search the test that it is to run, and restores the memory afterwards. */
+  <T> T explore(Function<Simulation.Test, T> search) {
     SeedMemory memory = new SeedMemory(instances, subject.tests(), settings);
+    usedProcess |= watchesProcess && memory.hasHiddenUses();
     try {
-      return requests.search(() ->
-          simulation.report(subject.testClass(), subject.name(), run -> runSeed(run, memory)));
+      return requests.search(() -> search.apply(run -> runSeed(run, memory)));
     } finally {
       application.simulates(null);
       memory.restore();
     }
+  }
+
+  /** Makes the runs compare the memory at each step, which {@link #usedProcess} needs. */
+  void watchProcess() {
+    watchesProcess = true;
+  }
+
+  /** Whether a run has used an instance's memory, locks, caches or background threads. */
+  boolean usedProcess() {
+    return usedProcess;
+  }
+
+  private void watchProcess(RunThreads threads, SeedMemory memory) {
+    // A request may hold a key in a set only while it executes its statements.
+    threads
+        .resources()
+        .beforeEachStep(() -> usedProcess = usedProcess || threads.outside(memory::hasChanged));
+    threads
+        .resources()
+        .onEnd(() ->
+            usedProcess |=
+                threads.resources().usedProcess()
+                    || threads.steps().backgroundSteps() > 0
+                    || memory.hasChanged());
   }
 
   /** Whether no instance has executed a statement or a remote call. */
@@ -89,6 +121,9 @@ final class Exploration {
     RunThreads threads = Objects.requireNonNull(RunThreads.current());
     application.simulates(threads);
     memory.beginRun(threads);
+    if (watchesProcess && !usedProcess) {
+      watchProcess(threads, memory);
+    }
     List<Instance> running = new ArrayList<>();
     List<InstanceRun> runs = new ArrayList<>();
     for (InstanceContext each : instances) {

@@ -119,6 +119,16 @@ final class PersistenceMemory {
     return generators;
   }
 
+  /** Whether rows may be cached beyond a session. */
+  boolean cachesRows() {
+    return !otherFactories.isEmpty()
+        || sessionFactories.stream()
+            .map(factory -> Reflection.get(factory, "getCache").getClass().getSimpleName())
+            .anyMatch(cache -> !cache.equals("DisabledCaching"))
+        || mappers.stream()
+            .anyMatch(each -> !((Collection<?>) Reflection.get(each, "getCaches")).isEmpty());
+  }
+
   void clear() {
     for (Object factory : sessionFactories) {
       Reflection.call(Reflection.get(factory, "getCache"), "evictAllRegions");

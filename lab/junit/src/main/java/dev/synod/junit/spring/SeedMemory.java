@@ -50,6 +50,7 @@ final class SeedMemory {
   private final List<List<Object>> internal = new ArrayList<>();
   private final List<Object> external = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();
+  private final Snapshot own;
   private final Snapshot statics;
   private final List<Snapshot> progress;
   private final List<String> caveats;
@@ -79,7 +80,7 @@ final class SeedMemory {
     }
     List<Object> all = Stream.concat(roots.stream(), external.stream()).toList();
     all.forEach(bean -> Mocks.stubsAndInvocations(bean).ifPresent(external::add));
-    Snapshot own = Snapshot.of(roots, application::owns, this::hasWorkers, this::isBean);
+    this.own = Snapshot.of(roots, application::owns, this::hasWorkers, this::isBean);
     this.caveats = SimulatedCaches.caveats(all);
     Snapshot fakes = snapshot(external);
     external.addAll(tests);
@@ -159,6 +160,27 @@ final class SeedMemory {
           .onEnd(() ->
               statics.changedFields().forEach(name -> refuse(name, " is static and changed")));
     }
+  }
+
+  /** Whether the instances have locks or caches whose use a run would not show. */
+  boolean hasHiddenUses() {
+    return Stream.of(own, statics)
+            .flatMap(snapshot -> snapshot.lockFields().stream())
+            .anyMatch(SeedMemory::isOfApplication)
+        || !caveats.isEmpty()
+        || persistence.stream().anyMatch(PersistenceMemory::cachesRows);
+  }
+
+  /** Whether the memory of the application differs from the start. */
+  boolean hasChanged() {
+    return Stream.of(own, statics)
+        .flatMap(snapshot -> snapshot.changedFields().stream())
+        .anyMatch(SeedMemory::isOfApplication);
+  }
+
+  /** Hibernate's ranges of IDs decide only which IDs new rows get. */
+  private static boolean isOfApplication(String field) {
+    return !field.startsWith("org.hibernate.id.");
   }
 
   void restore() {

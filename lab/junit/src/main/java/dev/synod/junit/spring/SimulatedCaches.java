@@ -150,6 +150,7 @@ final class SimulatedCaches {
       if (threads == null || !(writes || READS.contains(operation))) {
         return call.proceed();
       }
+      threads.resources().useProcess();
       @Nullable Object[] arguments = call.getArguments();
       Object key = arguments.length == 0 ? null : arguments[0];
       if (key != null && arguments.length == 2 && !writes) {

@@ -15,7 +15,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.util.ReflectionUtils;
@@ -39,6 +43,7 @@ public final class Stage {
   private final Journal journal;
   private final State state;
   private boolean left;
+  private boolean usedProcess;
 
   private Stage(HuntedContext hunt, State state) {
     this.hunt = hunt;
@@ -116,6 +121,62 @@ public final class Stage {
    * @throws IllegalStateException if the code cannot be simulated
    */
   public PassReport simulate(String name, int instances, Simulation simulation, Body body) {
+    Exploration exploration = prepare(name, instances, body);
+    exploration.watchProcess();
+    PassReport passed;
+    try {
+      passed = refusingStatics(() -> exploration.search(fromState(simulation)));
+    } finally {
+      usedProcess |= exploration.usedProcess();
+    }
+    if (exploration.idleInstance().isPresent()) {
+      throw new IllegalStateException("the second instance executed no statement or remote call");
+    }
+    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
+    hunt.first().jobs().caveat().ifPresent(caveats::add);
+    if (passed.coverage().faults().containsKey(Fault.CRASH)) {
+      hunt.sampleData.caveat().ifPresent(caveats::add);
+    }
+    return passed.withCaveats(caveats);
+  }
+
+  /**
+   * Runs each body once, without faults and without a search. This opens the databases only once,
+   * which takes as long as about ten runs.
+   *
+   * @param isOver leaves out the remaining bodies
+   * @return for each body that has run, why it failed
+   * @throws Obstacle.Met if there cannot be that many instances
+   * @throws IllegalStateException if one of them cannot be simulated
+   */
+  public List<Optional<String>> runEach(int instances, List<Body> bodies, BooleanSupplier isOver) {
+    AtomicReference<Body> current = new AtomicReference<>();
+    Exploration exploration =
+        prepare(
+            "hunt", instances, (run, all) -> Objects.requireNonNull(current.get()).run(run, all));
+    Simulation once = fromState(Simulation.seeds(1).withFaults().unattended(isOver));
+    return refusingStatics(() ->
+        exploration.explore(test -> {
+          List<Simulation.Test> tests = new ArrayList<>();
+          for (Body body : bodies) {
+            tests.add(run -> {
+              current.set(body);
+              test.run(run);
+            });
+          }
+          return once.runEach(application.configuration().getTestClass(), tests);
+        }));
+  }
+
+  /**
+   * Returns whether a simulation on this stage has changed the memory of an instance, or used its
+   * locks, caches or background threads. Otherwise, a second instance would make no difference.
+   */
+  public boolean usedProcess() {
+    return usedProcess;
+  }
+
+  private Exploration prepare(String name, int instances, Body body) {
     if (instances < 1 || instances > 2) {
       throw new IllegalArgumentException("instances: found " + instances + ", expected 1 or 2");
     }
@@ -127,31 +188,25 @@ public final class Stage {
     }
     application.beginTest();
     Class<?> test = application.configuration().getTestClass();
-    Exploration exploration =
-        new Exploration(
-            application.instances().subList(0, instances),
-            Settings.ofHunt(hunt.sampleData.beans()),
-            new Exploration.Subject(test, name, List.of(), List.of(), state.context(), body));
+    return new Exploration(
+        application.instances().subList(0, instances),
+        Settings.ofHunt(hunt.sampleData.beans()),
+        new Exploration.Subject(test, name, List.of(), List.of(), state.context(), body));
+  }
+
+  private Simulation fromState(Simulation simulation) {
     Instant start = state.time().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-    PassReport passed;
+    return simulation.with(
+        new StartTime(start, StartTime.Origin.COMPUTED, true, "", List.of(), null));
+  }
+
+  private static <T> T refusingStatics(Supplier<T> search) {
     try {
-      passed =
-          exploration.search(
-              simulation.with(
-                  new StartTime(start, StartTime.Origin.COMPUTED, true, "", List.of(), null)));
+      return search.get();
     } catch (SeedMemory.SharedStatic shared) {
       String reason = ". Two instances in one JVM would share it, but real ones do not.";
       throw new Obstacle(Kind.STATIC_STATE, shared.finding() + reason).met(shared);
     }
-    if (exploration.idleInstance().isPresent()) {
-      throw new IllegalStateException("the second instance executed no statement or remote call");
-    }
-    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
-    hunt.first().jobs().caveat().ifPresent(caveats::add);
-    if (passed.coverage().faults().containsKey(Fault.CRASH)) {
-      hunt.sampleData.caveat().ifPresent(caveats::add);
-    }
-    return passed.withCaveats(caveats);
   }
 
   /** Returns the beans that restarts leave out, as {@link Simulated#skipOnRestart} names them. */

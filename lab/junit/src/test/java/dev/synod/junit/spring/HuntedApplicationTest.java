@@ -322,6 +322,42 @@ class HuntedApplicationTest {
   }
 
   @Test
+  void aStageTellsWhetherItsRunsUsedWhatEachInstanceHasOfItsOwn() {
+    State state = application.capture();
+    Function<Stage.Body, Boolean> usesProcess =
+        body ->
+            application.with(
+                state,
+                stage -> {
+                  stage.simulate("trial", 1, FEW, body);
+                  return stage.usedProcess();
+                });
+    Stage.Body visit =
+        (run, instances) -> {
+          office.visitors().add("ann");
+          seats();
+          office.visitors().removeLast();
+        };
+    Stage.Body lookUp = (run, instances) -> caches.getCache("rows").get(seats());
+
+    assertThat(usesProcess.apply((run, instances) -> office.add("A1"))).isFalse();
+    assertThat(usesProcess.apply(visit)).isTrue();
+    assertThat(usesProcess.apply(lookUp)).isTrue();
+  }
+
+  @Test
+  void eachOfSeveralBodiesStartsFromTheStateAndFailsAlone() {
+    Stage.Body add = (run, instances) -> office.add("A1");
+    Stage.Body fail = (run, instances) -> assertThat(seats()).contains("A1");
+
+    var failures =
+        application.with(
+            application.capture(), stage -> stage.runEach(1, List.of(add, fail, add), () -> false));
+
+    assertThat(failures).map(failure -> failure.isPresent()).containsExactly(false, true, false);
+  }
+
+  @Test
   void aStaticFieldThatChangesRulesOutTwoInstancesButNotOne() {
     State state = application.capture();
     Stage.Body count =

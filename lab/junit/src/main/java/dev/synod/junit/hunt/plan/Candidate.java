@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A trial that has yet to be made, with the ways in which it might be arranged. */
 @Internal
@@ -31,8 +32,9 @@ public final class Candidate {
   private final Priority priority;
   private final Trial trial;
   private final boolean speculative;
-  private final List<Supplier<Script>> ofOneTest = new ArrayList<>();
+  private final List<Script> ofOneTest = new ArrayList<>();
   private final List<Supplier<Script>> ofTwoTests = new ArrayList<>();
+  private @Nullable String omission;
 
   Candidate(String key, Priority priority, Trial trial, boolean speculative) {
     this.key = key;
@@ -41,15 +43,35 @@ public final class Candidate {
     this.speculative = speculative;
   }
 
-  void add(Supplier<Script> arrangement, boolean sameTest) {
-    List<Supplier<Script>> list = sameTest ? ofOneTest : ofTwoTests;
-    if (list.size() < MOST_ARRANGEMENTS) {
-      list.add(arrangement);
+  void add(Script arrangement) {
+    if (ofOneTest.size() < MOST_ARRANGEMENTS) {
+      ofOneTest.add(arrangement);
     }
   }
 
-  /** Returns the trial of the same script on two instances, if it can have two. */
-  public Optional<Candidate> onTwoInstances(Script script) {
+  void addAcrossTests(Supplier<Script> arrangement) {
+    if (ofTwoTests.size() < MOST_ARRANGEMENTS) {
+      ofTwoTests.add(arrangement);
+    }
+  }
+
+  void leaveOut(String reason) {
+    omission = reason;
+  }
+
+  /** Returns why it is not worth making, if that is so. */
+  public Optional<String> omission() {
+    return Optional.ofNullable(omission);
+  }
+
+  /**
+   * Returns the trial of the same script on two instances, if it can have two. Each call meets its
+   * own repetition there. A pair does so only if the instances may make a difference.
+   */
+  public Optional<Candidate> onTwoInstances(Script script, boolean mayDiffer) {
+    if (priority != Priority.REPETITION && !mayDiffer) {
+      return Optional.empty();
+    }
     Priority next =
         priority == Priority.REPETITION
             ? Priority.REPETITION_ON_TWO_INSTANCES
@@ -57,7 +79,7 @@ public final class Candidate {
     return Scripts.onTwoInstances(script)
         .map(two -> {
           Candidate candidate = new Candidate(key + " on two", next, two.trial(), false);
-          candidate.add(() -> two, true);
+          candidate.add(two);
           return candidate;
         });
   }
@@ -82,6 +104,12 @@ public final class Candidate {
 
   /** Returns the arrangements, of which the first whose premises hold is to be tried. */
   public List<Supplier<Script>> arrangements() {
-    return Stream.concat(ofOneTest.stream(), ofTwoTests.stream()).limit(MOST_ARRANGEMENTS).toList();
+    Stream<Supplier<Script>> ready = ofOneTest.stream().map(script -> () -> script);
+    return Stream.concat(ready, ofTwoTests.stream()).limit(MOST_ARRANGEMENTS).toList();
+  }
+
+  /** Returns the first of them, whose calls stay as they were recorded. */
+  public List<Script> recordedArrangements() {
+    return List.copyOf(ofOneTest);
   }
 }

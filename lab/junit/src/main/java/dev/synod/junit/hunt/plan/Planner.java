@@ -33,6 +33,7 @@ public final class Planner {
   private final Set<String> taken = new HashSet<>();
   private final Map<String, Recorded> writers = new LinkedHashMap<>();
   private final List<Recorded> ofTest = new ArrayList<>();
+  private final CommonTables common = new CommonTables();
 
   /** Adds the trials of a call, and those of its pairs with earlier calls. */
   public void add(Recorded call) {
@@ -40,6 +41,7 @@ public final class Planner {
       ofTest.clear();
     }
     String path = Traits.path(call);
+    common.add(call);
     if (Traits.writes(call)) {
       addAlone(call);
       for (Recorded other : writers.values()) {
@@ -61,6 +63,7 @@ public final class Planner {
   /** Returns the trials that have been added since the last call. */
   public List<Candidate> take() {
     List<Candidate> fresh = List.copyOf(candidates.values());
+    common.thinOut(fresh);
     taken.addAll(candidates.keySet());
     candidates.clear();
     return fresh;
@@ -134,8 +137,8 @@ public final class Planner {
     Trial trial = Scripts.race(one, other, other.call(), List.of()).trial();
     Candidate candidate = candidate(key(one, other), Priority.WRITERS_OF_ONE_TABLE, trial, false);
     for (boolean moves : List.of(true, false)) {
-      candidate.add(() -> across(one, other, moves), false);
-      candidate.add(() -> across(other, one, moves), false);
+      candidate.addAcrossTests(() -> across(one, other, moves));
+      candidate.addAcrossTests(() -> across(other, one, moves));
     }
   }
 
@@ -149,7 +152,7 @@ public final class Planner {
   }
 
   private void offer(String key, Priority priority, Script script, boolean speculative) {
-    candidate(key, priority, script.trial(), speculative).add(() -> script, true);
+    candidate(key, priority, script.trial(), speculative).add(script);
   }
 
   /** The arrangements of a trial that has been taken go to a candidate that nobody keeps. */

@@ -159,6 +159,13 @@ public final class Snapshot {
     return cells.stream().filter(Cell::changed).map(Cell::field).distinct().toList();
   }
 
+  /** Returns the names of the fields that hold locks. */
+  public List<String> lockFields() {
+    return locks.stream()
+        .map(lock -> lock.field().getDeclaringClass().getName() + "." + lock.field().getName())
+        .toList();
+  }
+
   /** Returns the part of this snapshot that belongs to these fields. */
   public Snapshot only(List<String> fields) {
     return part(cell -> fields.contains(cell.field()));

@@ -1,0 +1,130 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.plan.Candidate;
+import dev.synod.junit.hunt.plan.Script;
+import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.Stage;
+import dev.synod.junit.spring.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Knows which premises of scripts hold. They are probed on the instance of a script's second
+ * request. A second instance may reject a call by itself, as when it has generated its own signing
+ * key, which would look like a race.
+ */
+final class Premises {
+
+  /** Calls are compared by identity, because their arguments may have no equality of their own. */
+  private record Premise(State state, List<Integer> calls, int instance) {}
+
+  private record Probe(Script script, List<Call> calls) {}
+
+  private final Campaign campaign;
+  private final ApplicationContext context;
+  private final IdentityHashMap<Call, Integer> numbers = new IdentityHashMap<>();
+  private final Map<Premise, Optional<String>> refusals = new HashMap<>();
+
+  Premises(Campaign campaign, ApplicationContext context) {
+    this.campaign = campaign;
+    this.context = context;
+  }
+
+  /** Says which premise of a script is known not to hold. */
+  Optional<String> refusal(Script script) {
+    return script.premises().stream()
+        .flatMap(calls -> refusals.getOrDefault(premise(script, calls), Optional.empty()).stream())
+        .findFirst();
+  }
+
+  /** Whether all premises of a script are known to hold. */
+  boolean hold(Script script) {
+    return unknown(Stream.of(script)).isEmpty() && refusal(script).isEmpty();
+  }
+
+  /**
+   * Probes the premises of a script, unless the budget ends. Preparing a state costs far more than
+   * a run, so the premises that the next candidates have in that state are probed too.
+   */
+  void probe(Script script, List<Candidate> next, Stage stage) {
+    if (hold(script)) {
+      return;
+    }
+    Stream<Script> others =
+        next.stream()
+            .filter(each -> each.omission().isEmpty())
+            .flatMap(each -> each.recordedArrangements().stream().takeWhile(one -> !hold(one)))
+            .filter(each -> each.host().before().equals(script.host().before()))
+            .filter(each -> each.trial().instances() == script.trial().instances());
+    Map<Premise, Probe> own = unknown(Stream.of(script));
+    Map<Premise, Probe> all = unknown(Stream.concat(Stream.of(script), others));
+    try {
+      probe(all, script.trial().instances(), stage);
+    } catch (IllegalStateException failure) {
+      if (all.size() == own.size()) {
+        throw failure;
+      }
+      // The call that cannot be simulated may be another trial's.
+      probe(own, script.trial().instances(), stage);
+    }
+  }
+
+  private void probe(Map<Premise, Probe> probes, int instance, Stage stage) {
+    Map<Premise, Reply> replies = new HashMap<>();
+    List<Stage.Body> bodies = new ArrayList<>();
+    probes.forEach((premise, probe) -> {
+      Performance performance = new Performance(probe.script(), context, campaign.ignored());
+      bodies.add((run, instances) ->
+          replies.put(
+              premise, performance.inSequence(probe.calls(), run, instances.get(instance))));
+    });
+    List<Optional<String>> failures = stage.runEach(instance, bodies, campaign::isOver);
+    List<Premise> premises = List.copyOf(probes.keySet());
+    for (int at = 0; at < failures.size(); at++) {
+      Premise premise = premises.get(at);
+      Call last = Objects.requireNonNull(probes.get(premise)).calls().getLast();
+      refusals.put(
+          premise,
+          failures
+              .get(at)
+              .or(() -> refusal(last, Objects.requireNonNull(replies.get(premise)), instance)));
+    }
+  }
+
+  private static Optional<String> refusal(Call call, Reply reply, int instance) {
+    String where = instance == 1 ? "in the recorded state" : "on a second instance";
+    return reply.succeeded()
+        ? Optional.empty()
+        : Optional.of("%s does not succeed %s (%s)".formatted(call.name(), where, reply.summary()));
+  }
+
+  private Map<Premise, Probe> unknown(Stream<Script> scripts) {
+    Map<Premise, Probe> probes = new LinkedHashMap<>();
+    scripts
+        .filter(script -> refusal(script).isEmpty())
+        .forEach(script ->
+            script
+                .premises()
+                .forEach(
+                    calls -> probes.putIfAbsent(premise(script, calls), new Probe(script, calls))));
+    probes.keySet().removeIf(refusals::containsKey);
+    return probes;
+  }
+
+  private Premise premise(Script script, List<Call> calls) {
+    List<Integer> identities =
+        calls.stream()
+            .map(call -> numbers.computeIfAbsent(call, unused -> numbers.size()))
+            .toList();
+    return new Premise(script.host().before(), identities, script.trial().instances());
+  }
+}

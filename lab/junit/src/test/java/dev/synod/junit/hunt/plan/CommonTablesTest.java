@@ -1,0 +1,64 @@
+package dev.synod.junit.hunt.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.hunt.call.EndpointCall;
+import dev.synod.junit.hunt.call.HttpContent;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.partner.Partners;
+import dev.synod.junit.outcome.Reply;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CommonTablesTest {
+
+  @Test
+  void aWriterOfATableThatAllReadGetsThreePairsAndThoseThatShareMore() {
+    Planner planner = readersOfTokens(9);
+    planner.add(call("/history", Set.of("token", "visit"), Set.of()));
+    planner.add(call("/revoke", Set.of(), Set.of("token")));
+
+    List<Candidate> pairs = pairsOfLogin(planner);
+
+    assertThat(pairs)
+        .filteredOn(pair -> pair.omission().isEmpty())
+        .extracting(pair -> pair.trial().operations().getLast())
+        .containsExactly("/0", "/1", "/2", "/history", "/revoke");
+    assertThat(pairs).hasSize(11);
+    assertThat(pairs.get(3).omission().orElseThrow()).startsWith("they share only token,");
+  }
+
+  @Test
+  void aSmallApplicationKeepsAllPairs() {
+    assertThat(pairsOfLogin(readersOfTokens(7)))
+        .hasSize(7)
+        .allMatch(pair -> pair.omission().isEmpty());
+  }
+
+  private static Planner readersOfTokens(int readers) {
+    Planner planner = new Planner();
+    planner.add(call("/login", Set.of(), Set.of("token", "visit")));
+    for (int reader = 0; reader < readers; reader++) {
+      planner.add(call("/" + reader, Set.of("token"), Set.of()));
+    }
+    return planner;
+  }
+
+  private static List<Candidate> pairsOfLogin(Planner planner) {
+    return planner.take().stream()
+        .filter(each -> each.trial().operations().getFirst().equals("/login"))
+        .filter(each -> !each.trial().operations().getLast().equals("/login"))
+        .toList();
+  }
+
+  private static Recorded call(String path, Set<String> reads, Set<String> writes) {
+    HttpContent content =
+        new HttpContent(
+            "POST", path, null, List.of(), List.of(), ByteBuffer.allocate(0), List.of());
+    EndpointCall call = new EndpointCall(path, path, content, null, null, null, Set.of());
+    return new Recorded(
+        "test", call, Reply.of(200, ""), List.of("sql"), reads, writes, null, Partners.NONE, false);
+  }
+}

@@ -17,7 +17,7 @@ record Tally(List<Entry> entries) {
   private static final int ENDPOINTS = 20;
 
   /** Leaving out further pairs has to be a decision. */
-  private static final int FEWEST_TRIALS = 100;
+  private static final int FEWEST_TRIALS = 140;
 
   private static final String CANCEL = "POST /enrollments/{id}/cancellation";
 

@@ -15,10 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -71,21 +69,23 @@ class ShopHuntTest {
   }
 
   @Test
-  void findsTheFaultsAndAccusesNoRepair(@TempDir Path results) throws Exception {
-    try (ExecutorService jvms = Executors.newFixedThreadPool(2)) {
-      Future<List<Entry>> faulty = jvms.submit(() -> hunt("faulty", results));
-      Future<List<Entry>> repaired = jvms.submit(() -> hunt("repaired", results));
-      assertThat(FAULTS).hasSize(24);
-      assertThat(trials(faulty.get(), Alarm.Certainty.FINDING)).containsAll(FAULTS.values());
-      assertThat(trials(faulty.get(), Alarm.Certainty.QUESTION))
-          .contains("RACE redeem redeem", "CRASH refund");
-      // A claim without an outbox sends a reminder at most once.
-      assertThat(trials(repaired.get(), Alarm.Certainty.FINDING)).containsExactly("CRASH remind");
-    }
+  void findsTwentyFourFaults(@TempDir Path results) throws Exception {
+    List<Entry> entries = hunt("faulty", results);
+    assertThat(FAULTS).hasSize(24);
+    assertThat(trials(entries, Alarm.Certainty.FINDING)).containsAll(FAULTS.values());
+    assertThat(trials(entries, Alarm.Certainty.QUESTION))
+        .contains("RACE redeem redeem", "CRASH refund");
   }
 
-  private static List<Entry> hunt(String profile, Path results) throws Exception {
-    Path directory = results.resolve(profile);
+  /** A claim without an outbox sends a reminder at most once, which is a gap of that repair. */
+  @Test
+  @Tag("soak")
+  void findsNoRaceInTheRepairedShop(@TempDir Path results) throws Exception {
+    assertThat(trials(hunt("repaired", results), Alarm.Certainty.FINDING))
+        .containsExactly("CRASH remind");
+  }
+
+  private static List<Entry> hunt(String profile, Path directory) throws Exception {
     List<String> options =
         new ArrayList<>(
             List.of("-Dsynod.hunt=" + directory, "-Dspring.profiles.active=" + profile));

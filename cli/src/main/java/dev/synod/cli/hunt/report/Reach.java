@@ -114,12 +114,15 @@ record Reach(List<Item> items) {
   /** Returns a sentence such as "Reached 8 of 13 write endpoints and 1 of 1 job." */
   String summary() {
     List<String> parts = new ArrayList<>();
+    String services = "";
     for (Kind kind : Kind.values()) {
       long reached = reached(kind);
       int total = of(kind).size();
       // "4 of 4" would suggest that the application has no further service methods.
       boolean plain = kind == Kind.SERVICE && reached == total;
-      if (total > 0) {
+      if (total > 0 && plain && !parts.isEmpty()) {
+        services = " Also tried " + Formatting.count(total, noun(kind)) + ".";
+      } else if (total > 0) {
         parts.add((plain ? "" : reached + " of ") + Formatting.count(total, noun(kind)));
       }
     }
@@ -130,7 +133,8 @@ record Reach(List<Item> items) {
     return "Reached "
         + (parts.isEmpty() ? "no operation that writes" : Formatting.list(parts))
         + "."
-        + (reading == 0 ? "" : " Of these, " + reading + " only read in the tests.");
+        + (reading == 0 ? "" : " Of these, " + reading + " only read in the tests.")
+        + services;
   }
 
   private static String noun(Kind kind) {

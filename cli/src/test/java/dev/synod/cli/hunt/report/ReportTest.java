@@ -217,7 +217,7 @@ class ReportTest {
     assertThat(outcome.out())
         .startsWith(
             """
-            Reached 2 of 8 write endpoints, 0 of 1 job and 1 service method. Of these, 1 only read in the tests.
+            Reached 2 of 8 write endpoints and 0 of 1 job. Of these, 1 only read in the tests. Also tried 1 service method.
               Not reached, because no test calls it:
                 POST /a
                 Fees.run

@@ -256,6 +256,10 @@ final class Jobs {
             .collect(Collectors.joining(", "));
     return idle.isEmpty()
         ? Optional.empty()
-        : Optional.of("scheduled tasks that were never due in run.settle or run.sleep: " + idle);
+        : Optional.of(
+            "scheduled tasks that were never due in %s: %s"
+                .formatted(
+                    SimulatedApplication.isHunting() ? "the trial" : "run.settle or run.sleep",
+                    idle));
   }
 }

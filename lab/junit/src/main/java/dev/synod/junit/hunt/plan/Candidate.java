@@ -17,6 +17,8 @@ public final class Candidate {
   public enum Priority {
     /** A call and its own repetition. */
     REPETITION,
+    /** Two writers of one table that both update rows, so that one may undo the other. */
+    UPDATERS,
     WRITERS_OF_ONE_TABLE,
     FAULT,
     REPETITION_ON_TWO_INSTANCES,

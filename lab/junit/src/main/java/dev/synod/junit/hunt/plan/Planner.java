@@ -110,7 +110,7 @@ public final class Planner {
     String key = key(earlier, later);
     Priority priority =
         Traits.writeSameTable(earlier, later) || !later.reply().succeeded()
-            ? Priority.WRITERS_OF_ONE_TABLE
+            ? ofWriters(earlier, later)
             : Priority.WRITER_AND_READER;
     List<List<Call>> both = List.of(List.of(a), List.of(b));
     // A call that the test expects to be refused shows the check that a race may get past.
@@ -135,11 +135,17 @@ public final class Planner {
       return;
     }
     Trial trial = Scripts.race(one, other, other.call(), List.of()).trial();
-    Candidate candidate = candidate(key(one, other), Priority.WRITERS_OF_ONE_TABLE, trial, false);
+    Candidate candidate = candidate(key(one, other), ofWriters(one, other), trial, false);
     for (boolean moves : List.of(true, false)) {
       candidate.addAcrossTests(() -> across(one, other, moves));
       candidate.addAcrossTests(() -> across(other, one, moves));
     }
+  }
+
+  private static Priority ofWriters(Recorded one, Recorded other) {
+    return Traits.updates(one) && Traits.updates(other)
+        ? Priority.UPDATERS
+        : Priority.WRITERS_OF_ONE_TABLE;
   }
 
   private static Script across(Recorded host, Recorded guest, boolean moves) {

@@ -54,8 +54,16 @@ public final class Traits {
   }
 
   static boolean inserts(Recorded recorded) {
+    return executes(recorded, "insert");
+  }
+
+  static boolean updates(Recorded recorded) {
+    return executes(recorded, "update");
+  }
+
+  private static boolean executes(Recorded recorded, String verb) {
     return recorded.statements().stream()
-        .anyMatch(sql -> sql.stripLeading().toLowerCase(Locale.ROOT).startsWith("insert"));
+        .anyMatch(sql -> sql.stripLeading().toLowerCase(Locale.ROOT).startsWith(verb));
   }
 
   /** Whether the first call writes a table that the second uses. */

@@ -8,6 +8,7 @@ import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.partner.Partners;
 import dev.synod.junit.outcome.Reply;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,18 @@ class CommonTablesTest {
         .allMatch(pair -> pair.omission().isEmpty());
   }
 
+  @Test
+  void twoUpdatesOfATableComeBeforeItsOtherWriters() {
+    Planner planner = new Planner();
+    planner.add(call("/login", "update token", Set.of(), Set.of("token")));
+    planner.add(call("/register", "insert into token", Set.of(), Set.of("token")));
+    planner.add(call("/revoke", "update token", Set.of(), Set.of("token")));
+
+    assertThat(pairsOfLogin(planner).stream().sorted(Comparator.comparing(Candidate::priority)))
+        .extracting(pair -> pair.trial().operations().getLast())
+        .containsExactly("/revoke", "/register");
+  }
+
   private static Planner readersOfTokens(int readers) {
     Planner planner = new Planner();
     planner.add(call("/login", Set.of(), Set.of("token", "visit")));
@@ -54,11 +67,15 @@ class CommonTablesTest {
   }
 
   private static Recorded call(String path, Set<String> reads, Set<String> writes) {
+    return call(path, "sql", reads, writes);
+  }
+
+  private static Recorded call(String path, String sql, Set<String> reads, Set<String> writes) {
     HttpContent content =
         new HttpContent(
             "POST", path, null, List.of(), List.of(), ByteBuffer.allocate(0), List.of());
     EndpointCall call = new EndpointCall(path, path, content, null, null, null, Set.of());
     return new Recorded(
-        "test", call, Reply.of(200, ""), List.of("sql"), reads, writes, null, Partners.NONE, false);
+        "test", call, Reply.of(200, ""), List.of(sql), reads, writes, null, Partners.NONE, false);
   }
 }

@@ -104,7 +104,7 @@ record Report(
                     "The tests use "
                         + each.engine()
                         + (each.byHibernate()
-                            ? ", with a schema that Hibernate generated instead of migrations."
+                            ? ", with a schema that Hibernate generated or updated."
                             : ".")),
             schemas.stream().flatMap(each -> each.doubts().stream()))
         .distinct()
@@ -166,8 +166,8 @@ record Report(
     if (finding.hasDuplicateRow()
         && result.all(Entry.Schema.class).stream().anyMatch(Entry.Schema::byHibernate)) {
       conditions.add(
-          "Hibernate generated the schema of the tests. A unique key that only the migrations"
-              + " define may prevent this in production.");
+          "Hibernate generated or updated the schema of the tests. A unique key that only the"
+              + " migrations define may prevent this in production.");
     }
     return conditions;
   }

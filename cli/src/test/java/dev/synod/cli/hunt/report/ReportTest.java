@@ -322,7 +322,7 @@ class ReportTest {
             """
                 + Entries.TRACE.indent(4)
                 + "    Fix: Add a @Version column.\n",
-            "The tests use H2, with a schema that Hibernate generated",
+            "The tests use H2, with a schema that Hibernate generated or updated.",
             "migrations that the tests do not run",
             "a fault that the serial orders share")
         .doesNotContain("unique key", "two instances");

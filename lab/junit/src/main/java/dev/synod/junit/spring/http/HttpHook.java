@@ -40,6 +40,11 @@ public final class HttpHook implements InstanceHook {
 
   private record Started(ApplicationContext instance, WebServer server) {}
 
+  /** Creates the hook of a simulated test. */
+  public HttpHook() {
+    this(false);
+  }
+
   /**
    * Creates the hook.
    *

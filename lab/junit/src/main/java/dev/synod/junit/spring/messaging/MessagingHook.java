@@ -32,6 +32,11 @@ public final class MessagingHook implements InstanceHook {
   private final ActiveRun run = new ActiveRun();
   private final IdentityHashMap<ApplicationContext, Instance> instances = new IdentityHashMap<>();
 
+  /** Creates the hook of a simulated test. */
+  public MessagingHook() {
+    this(false);
+  }
+
   /**
    * Creates the hook.
    *

@@ -138,6 +138,11 @@ public final class ClientSearch implements BeanPostProcessor {
   private final List<Swap> runSwaps = new ArrayList<>();
   private volatile boolean complete;
 
+  /** Creates a search among beans that only simulated tests use. */
+  public ClientSearch(List<Library> libraries) {
+    this(libraries, false);
+  }
+
   /**
    * Creates a search for the clients of the given libraries.
    *
@@ -186,7 +191,7 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private static OfTest searchTest(List<ClientSearch> searches, List<Object> holders) {
-    ClientSearch search = new ClientSearch(searches.getFirst().libraries, false);
+    ClientSearch search = new ClientSearch(searches.getFirst().libraries);
     searches.forEach(instance -> search.beans.addAll(instance.beans));
     List<Object> roots = new ArrayList<>(holders);
     search.beans.stream().filter(ClientSearch::isOfTests).forEach(roots::add);

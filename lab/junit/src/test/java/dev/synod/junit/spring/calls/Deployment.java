@@ -42,7 +42,7 @@ final class Deployment implements AutoCloseable {
   private final List<SimulatedProcess> processes = new ArrayList<>();
 
   Deployment(int instances, Class<?> configuration, Class<?>... remote) {
-    this(List.of(new RemoteHook(List.of(remote)), new HttpHook(false), new MessagingHook(false)));
+    this(List.of(new RemoteHook(List.of(remote)), new HttpHook(), new MessagingHook()));
     for (int number = 0; number < instances; number++) {
       start(configuration);
     }

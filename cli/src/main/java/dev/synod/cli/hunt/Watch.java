@@ -84,7 +84,7 @@ final class Watch implements Build.Observer {
       } else if (entry instanceof Entry.Planned plan) {
         planned += plan.trials().size();
       } else if (entry instanceof Entry.NotTried) {
-        done++;
+        planned--;
       } else if (entry instanceof Entry.Tried tried) {
         done++;
         if (tried.alarms().stream().anyMatch(each -> each.certainty() == Alarm.Certainty.FINDING)) {
@@ -92,6 +92,7 @@ final class Watch implements Build.Observer {
         }
       }
     }
-    return "tests %d, trials %d/%d, with findings %d".formatted(tests, done, planned, failed);
+    return "tests %d, trials %d/%d, with findings %d"
+        .formatted(tests, done, Math.max(done, planned), failed);
   }
 }

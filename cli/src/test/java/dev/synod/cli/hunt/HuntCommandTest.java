@@ -115,7 +115,7 @@ class HuntCommandTest {
                     new Entry.NotTried(trial, "refused"),
                     tried(trial, Alarm.Certainty.QUESTION),
                     tried(trial, Alarm.Certainty.FINDING))))
-        .isEqualTo("tests 1, trials 3/4, with findings 1");
+        .isEqualTo("tests 1, trials 2/3, with findings 1");
   }
 
   @Test

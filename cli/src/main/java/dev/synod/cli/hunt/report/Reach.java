@@ -130,10 +130,14 @@ record Reach(List<Item> items) {
         items.stream()
             .filter(each -> each.kind() != Kind.SERVICE && each.state() == State.READ_ONLY)
             .count();
+    long unspecific = unreached().stream().filter(each -> each.name().startsWith("ANY ")).count();
+    String doubt =
+        unspecific == 0 ? "" : " Of the others, " + unspecific + " may only read (ANY method).";
     return "Reached "
         + (parts.isEmpty() ? "no operation that writes" : Formatting.list(parts))
         + "."
         + (reading == 0 ? "" : " Of these, " + reading + " only read in the tests.")
+        + doubt
         + services;
   }
 

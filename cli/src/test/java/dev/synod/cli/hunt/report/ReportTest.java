@@ -184,6 +184,14 @@ class ReportTest {
   }
 
   @Test
+  void aRouteForAllMethodsIsNotTakenForACertainWriter() throws Exception {
+    addWithdrawal();
+    add(endpoints("ANY /list"));
+
+    assertThat(report().out()).contains("1 of 2 write endpoints. Of the others, 1 may only read");
+  }
+
+  @Test
   void theReachComesFirstWithAReasonForEachMiss() throws Exception {
     addWithdrawal();
     add(

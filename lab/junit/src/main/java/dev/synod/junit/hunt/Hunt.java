@@ -145,7 +145,9 @@ public final class Hunt {
 
   private void closes() {
     explore(partsAtTheEnd());
-    String reason = "its application context closed before the budget allowed it";
+    String reason =
+        "Spring closed their context, as after @DirtiesContext, when its share of the time was used"
+            + " up; raise --budget";
     pending.stream()
         .filter(each -> !each.isSpeculative() && !campaign.isOver())
         .forEach(each -> campaign.add(new Entry.NotTried(each.trial(), reason)));

@@ -130,7 +130,9 @@ public final class Stage {
       usedProcess |= exploration.usedProcess();
     }
     if (exploration.idleInstance().isPresent()) {
-      throw new IllegalStateException("the second instance executed no statement or remote call");
+      throw new IllegalStateException(
+          "the second instance executed no statement or remote call, as when it rejects a token"
+              + " because each instance generates its own signing key");
     }
     List<String> caveats = new ArrayList<>(passed.coverage().caveats());
     hunt.first().jobs().caveat().ifPresent(caveats::add);

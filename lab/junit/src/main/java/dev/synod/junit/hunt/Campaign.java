@@ -17,8 +17,8 @@ final class Campaign {
   private static final String INSTANCES = "synod.hunt.instances";
   private static final String IGNORE = "synod.hunt.ignore";
 
-  private final EntryWriter results =
-      new EntryWriter(Path.of(System.getProperty(SimulatedApplication.PROPERTY)));
+  private final String directory = System.getProperty(SimulatedApplication.PROPERTY);
+  private final EntryWriter results = new EntryWriter(Path.of(directory));
   private final long deadlineMillis = Long.getLong(DEADLINE, Long.MAX_VALUE / 2);
   private final int instances = Integer.getInteger(INSTANCES, 2);
   private final List<String> ignored =
@@ -31,6 +31,11 @@ final class Campaign {
   private final Set<Entry> stated = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean hooked = new AtomicBoolean();
+
+  /** Whether this JVM has since been given the directory of another hunt. */
+  boolean isSuperseded() {
+    return !directory.equals(System.getProperty(SimulatedApplication.PROPERTY, directory));
+  }
 
   void add(Entry entry) {
     results.add(entry);

@@ -62,9 +62,10 @@ public final class Hunt {
     SimulatedApplication application = SimulatedApplication.of(context);
     LOCK.lock();
     try {
+      Campaign campaign = campaign();
       Hunt hunt = ALL.get(application);
       if (hunt == null) {
-        hunt = new Hunt(campaign(), application, context);
+        hunt = new Hunt(campaign, application, context);
         ALL.put(application, hunt);
         application.beforeClose(hunt::closes);
       }
@@ -77,8 +78,9 @@ public final class Hunt {
   private static Campaign campaign() {
     LOCK.lock();
     try {
-      if (shared == null) {
+      if (shared == null || shared.isSuperseded()) {
         shared = new Campaign();
+        ALL.clear();
       }
       return shared;
     } finally {

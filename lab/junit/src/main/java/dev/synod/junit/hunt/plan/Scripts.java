@@ -30,7 +30,7 @@ public final class Scripts {
    * @param moved the second call, perhaps with other values than it was recorded with
    */
   static Script race(Recorded host, Recorded other, Call moved, List<List<Call>> premises) {
-    List<Step> steps = new ArrayList<>(List.of(start("a", host.call()), start("b", moved)));
+    List<Step> steps = new ArrayList<>(List.of(start("A", host.call()), start("B", moved)));
     // A stale cache shows only in a later read, and a batch may leave work for its next run.
     for (Recorded each : List.of(host, other)) {
       if (steps.size() == 2 && (Traits.onlyReads(each) || Traits.isBatch(each))) {
@@ -54,8 +54,8 @@ public final class Scripts {
         List.of(adds, batch),
         List.of(List.of(adds.call(), adds.call()), List.of(adds.call(), batch.call())),
         List.of(
-            start("a", adds.call()),
-            start("b", adds.call()),
+            start("A", adds.call()),
+            start("B", adds.call()),
             start("batch", batch.call()),
             new Step.Settle(),
             new Step.Await("later", batch.call(), 1)));
@@ -102,7 +102,7 @@ public final class Scripts {
         List.of(recorded.call().name()),
         List.of(recorded),
         List.of(),
-        List.of(new Step.Start("a", recorded.call(), 1)));
+        List.of(new Step.Start("A", recorded.call(), 1)));
   }
 
   /** Returns the same script with its second request in a second instance, if it has one. */

@@ -53,8 +53,8 @@ public record EndpointCall(
         replySecrets);
   }
 
-  @Override
-  public Optional<IdempotencyKey> idempotencyKey() {
+  /** Returns the fields of the request itself, without those of its user and its session. */
+  public List<Field> contentFields() {
     List<Field> fields = new ArrayList<>();
     content.with(
         route,
@@ -62,8 +62,13 @@ public record EndpointCall(
           fields.add(field);
           return field.value();
         });
+    return fields;
+  }
+
+  @Override
+  public Optional<IdempotencyKey> idempotencyKey() {
     // A variable of the path, as in /requests/{requestId}/comments, names a row.
-    return IdempotencyKey.find(name(), fields, handler)
+    return IdempotencyKey.find(name(), contentFields(), handler)
         .filter(key -> key.certain() || !route.contains("{" + key.name()));
   }
 

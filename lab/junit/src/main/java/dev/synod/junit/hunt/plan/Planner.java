@@ -130,7 +130,7 @@ public final class Planner {
 
   private void addAcrossTests(Recorded one, Recorded other) {
     if (one.test().equals(other.test())
-        || one.call().name().equals(other.call().name())
+        || Traits.askAlike(one, other)
         || !Traits.writeSameTable(one, other)) {
       return;
     }

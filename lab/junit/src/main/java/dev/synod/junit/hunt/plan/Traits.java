@@ -1,11 +1,16 @@
 package dev.synod.junit.hunt.plan;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.util.ClassUtils;
 
 /** What a recording says about its call. */
@@ -71,6 +76,23 @@ public final class Traits {
     return writes(writer)
         && !(Collections.disjoint(writer.writes(), other.reads())
             && Collections.disjoint(writer.writes(), other.writes()));
+  }
+
+  /**
+   * Whether two calls pass the same fields to one operation. Partial updates of different fields do
+   * not, and can undo each other although neither races with itself.
+   */
+  static boolean askAlike(Recorded one, Recorded other) {
+    return one.call().name().equals(other.call().name())
+        && fieldNames(one).equals(fieldNames(other));
+  }
+
+  private static Set<String> fieldNames(Recorded recorded) {
+    List<Call.Field> fields =
+        recorded.call() instanceof EndpointCall request
+            ? request.contentFields()
+            : recorded.call().fields();
+    return fields.stream().map(Call.Field::name).collect(Collectors.toSet());
   }
 
   static boolean writeSameTable(Recorded one, Recorded other) {

@@ -50,6 +50,34 @@ class CommonTablesTest {
         .containsExactly("/revoke", "/register");
   }
 
+  @Test
+  void updatesOfDifferentFieldsArePairedAcrossTests() {
+    assertThat(racesOfUpdates("name=ann", "name=bob")).isEqualTo(1);
+    assertThat(racesOfUpdates("name=ann", "email=bob")).isEqualTo(2);
+  }
+
+  private static long racesOfUpdates(String... queries) {
+    Planner planner = new Planner();
+    for (String query : queries) {
+      HttpContent content =
+          new HttpContent(
+              "PATCH", "/me", query, List.of(), List.of(), ByteBuffer.allocate(0), List.of());
+      EndpointCall call = new EndpointCall("/me", "/me", content, null, null, null, Set.of());
+      planner.add(
+          new Recorded(
+              "test of " + query,
+              call,
+              Reply.of(200, ""),
+              List.of("update member"),
+              Set.of(),
+              Set.of("member"),
+              null,
+              Partners.NONE,
+              false));
+    }
+    return planner.take().stream().filter(each -> each.trial().operations().size() == 2).count();
+  }
+
   private static Planner readersOfTokens(int readers) {
     Planner planner = new Planner();
     planner.add(call("/login", Set.of(), Set.of("token", "visit")));

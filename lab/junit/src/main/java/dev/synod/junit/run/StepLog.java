@@ -57,9 +57,14 @@ public final class StepLog {
   }
 
   /** Records the text of a SQL statement that may write. */
-  public void write(Runner runner, String sql) {
+  public void write(String sql) {
     writes.add(sql);
     writeCount++;
+  }
+
+  /** Does the same, and notes whether the main thread has sent it. */
+  public void write(Runner runner, String sql) {
+    write(sql);
     writesOfTest += runner.role == Runner.Role.TEST ? 1 : 0;
   }
 

@@ -139,13 +139,13 @@ record TestPlugins(Instructions instructions, Properties given) {
 
   /** A class that another execution runs needs its settings, and must not run twice. */
   private static void leaveTo(List<PluginExecution> others, Parameters parameters) {
-    if (others.stream().map(Parameters::of).noneMatch(other -> other.has("groups"))) {
+    if (others.stream().map(Parameters::of).noneMatch(TestPlugins::selectsByTag)) {
       parameters.remove("groups");
       parameters.remove("excludedGroups");
     }
     for (PluginExecution execution : others) {
       Parameters other = Parameters.of(execution);
-      if (other.has("groups")) {
+      if (selectsByTag(other)) {
         continue;
       }
       List<String> taken = other.list("includes");
@@ -154,6 +154,11 @@ record TestPlugins(Instructions instructions, Properties given) {
       }
       taken.forEach(pattern -> parameters.append("excludes", pattern));
     }
+  }
+
+  /** The exclusion of a negated tag is a selection too. */
+  private static boolean selectsByTag(Parameters parameters) {
+    return parameters.has("groups") || parameters.get("excludedGroups").contains("!");
   }
 
   private void select(Parameters parameters) {

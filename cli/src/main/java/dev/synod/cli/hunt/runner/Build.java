@@ -28,7 +28,7 @@ public final class Build {
      * Is called a few times a second.
      *
      * @param testing whether the build has come to the tests
-     * @return empty to go on, or how long the JVMs may take to clean up before they are killed
+     * @return empty to continue, or how long the JVMs may take to clean up before they are killed
      */
     Optional<Duration> look(boolean testing) throws IOException;
   }
@@ -180,9 +180,9 @@ public final class Build {
         }
         // Ctrl-C also reaches the build, which may end before its tests do.
         Exchange.Events events = exchange.events();
-        Optional<Duration> patience = observer.look(events.testing());
-        if (patience.isPresent() || events.hasOnlyOldSpring()) {
-          return tree.stop(patience.orElse(BRIEFLY)) ? Attempt.End.STOPPED : Attempt.End.KILLED;
+        Optional<Duration> timeout = observer.look(events.testing());
+        if (timeout.isPresent() || events.hasOnlyOldSpring()) {
+          return tree.stop(timeout.orElse(BRIEFLY)) ? Attempt.End.STOPPED : Attempt.End.KILLED;
         }
         if (ended) {
           return Attempt.End.FAILED;

@@ -33,10 +33,10 @@ final class ProcessTree {
    *
    * @return whether the JVMs have ended by themselves
    */
-  boolean stop(Duration patience) {
+  boolean stop(Duration timeout) {
     watch();
     List<ProcessHandle> jvms = known.stream().filter(ProcessTree::isJvm).toList();
-    boolean orderly = terminate(jvms, patience);
+    boolean orderly = terminate(jvms, timeout);
     watch();
     terminate(known, SHORT);
     known.forEach(ProcessHandle::destroyForcibly);
@@ -48,13 +48,13 @@ final class ProcessTree {
     return process.info().command().orElse("").matches(".*[/\\\\]java(\\.exe)?");
   }
 
-  private static boolean terminate(Collection<ProcessHandle> processes, Duration patience) {
+  private static boolean terminate(Collection<ProcessHandle> processes, Duration timeout) {
     processes.forEach(ProcessHandle::destroy);
-    return haveEnded(processes, patience);
+    return haveEnded(processes, timeout);
   }
 
-  private static boolean haveEnded(Collection<ProcessHandle> processes, Duration patience) {
-    long end = System.nanoTime() + patience.toNanos();
+  private static boolean haveEnded(Collection<ProcessHandle> processes, Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
     while (processes.stream().anyMatch(ProcessTree::isRunning)) {
       if (System.nanoTime() - end > 0) {
         return false;

@@ -3,20 +3,27 @@ package dev.synod.junit.patterns;
 import dev.synod.junit.patterns.StoreCalls.Shown;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.Bytes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -73,11 +80,16 @@ public final class RunTaskStore implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return add(connection, tasks, Lane.DEFAULT);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
     return calls.call(
         tasks.stream()
             .map(task -> task.queue() + "/" + task.id())
             .collect(Collectors.joining(", ", "add task ", "")),
-        () -> server.add(connection, tasks),
+        () -> server.add(connection, tasks, lane),
         added -> new Shown(added.contains(true), added.contains(false) ? "duplicate" : ""));
   }
 
@@ -137,10 +149,67 @@ public final class RunTaskStore implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch request) {
     return calls.call(
-        "poll " + request.queue(),
-        () -> server.poll(request),
-        response -> polled(request, response));
+        "poll " + request.poll().queue(),
+        () -> server.dispatch(request),
+        result -> polled(request.poll(), result.response()));
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    return calls.call("poll idle queues", () -> server.outlook(queues), outlook -> null);
+  }
+
+  @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return calls.call(
+        "read task " + queue + "/" + id, () -> server.laneOf(queue, id), lane -> null);
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return calls.call("pause " + queue, () -> server.pause(queue, note), RunTaskStore::applied);
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    return calls.call("resume " + queue, () -> server.resume(queue), RunTaskStore::applied);
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return calls.call("list pauses", server::pauses, pauses -> null);
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return new Schedules(server.schedules(), calls);
+  }
+
+  private record Schedules(ScheduleTable table, StoreCalls calls) implements ScheduleTable {
+    @Override
+    public Snapshot read() {
+      return calls.call("read schedules", table::read, all -> null);
+    }
+
+    @Override
+    public boolean replace(String name, long revision, Bytes state, Optional<NewTask> task) {
+      return calls.call(
+          "advance schedule " + name + task.map(added -> " to " + added.id()).orElse(""),
+          () -> table.replace(name, revision, state, task),
+          RunTaskStore::applied);
+    }
+
+    @Override
+    public boolean delete(String name, long revision) {
+      return calls.call(
+          "delete schedule " + name, () -> table.delete(name, revision), RunTaskStore::applied);
+    }
   }
 
   private static @Nullable Shown polled(Poll request, Poll.Response response) {

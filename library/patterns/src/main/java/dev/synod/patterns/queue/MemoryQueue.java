@@ -1,5 +1,7 @@
 package dev.synod.patterns.queue;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One queue of {@link MemoryTaskStore}: the rules for claims, stated as directly as possible. A
@@ -21,7 +25,16 @@ final class MemoryQueue {
   /** When a task of each key last left its line. A search finds the next task at that position. */
   private final Map<String, Long> handovers = new TreeMap<>();
 
-  Poll.Response poll(Poll request, long now, LongSupplier tokens) {
+  /** The note of the operator who paused the queue, or null. */
+  private @Nullable String pausedBy;
+
+  private long pausedAt;
+
+  /** The time of the latest permit of a rate limit that was used. */
+  private long lastPermit = Long.MIN_VALUE;
+
+  Dispatch.Result dispatch(Dispatch dispatch, long now, LongSupplier tokens) {
+    Poll request = dispatch.poll();
     List<TaskLease> lost = new ArrayList<>();
     List<Settlement> skipped = new ArrayList<>();
     for (Settlement settlement : request.settlements()) {
@@ -35,20 +48,70 @@ final class MemoryQueue {
     for (TaskLease renewal : request.renewals()) {
       writable(renewal, lost).ifPresent(row -> row.time = leaseEnd);
     }
+    if (pausedBy != null) {
+      Poll.Response none = new Poll.Response(List.of(), lost, skipped, 0, Optional.empty());
+      return new Dispatch.Result(none, List.of(), request.limit() > 0);
+    }
+    return claim(dispatch, lost, skipped, now, tokens);
+  }
+
+  private Dispatch.Result claim(
+      Dispatch dispatch,
+      List<TaskLease> lost,
+      List<Settlement> skipped,
+      long now,
+      LongSupplier tokens) {
+    Poll request = dispatch.poll();
+    long leaseEnd = now + request.lease().toNanos();
+    List<MemoryTask> left = claimable();
+    left.removeIf(row -> position(row) < request.from());
+    int room = dispatch.rateLimit().map(rate -> permits(rate, now)).orElse(Poll.MAX_TASKS);
+    Turns<MemoryTask> due = new Turns<>(dispatch.served());
+    left.stream().filter(row -> position(row) <= now).forEach(row -> due.add(row.lane, row));
+    List<Lane> lanes = new ArrayList<>();
     List<ClaimedTask> claimed = new ArrayList<>();
     long position = request.from();
-    for (MemoryTask row : claimable()) {
-      long place = position(row);
-      if (place > now || claimed.size() == request.limit()) {
-        Duration wait = Duration.ofNanos(Math.max(0, place - now));
-        return new Poll.Response(claimed, lost, skipped, position, Optional.of(wait));
-      }
-      if (place >= request.from()) {
-        position = place;
-        claimed.add(claim(row, tokens.getAsLong(), now, leaseEnd));
-      }
+    while (!due.isEmpty() && claimed.size() < Math.min(room, request.limit())) {
+      MemoryTask row = due.take();
+      lanes.add(row.lane);
+      position = Math.max(position, position(row));
+      left.remove(row);
+      claimed.add(claim(row, tokens.getAsLong(), now, leaseEnd));
+      dispatch.rateLimit().ifPresent(rate -> lastPermit = nextPermit(rate, now));
     }
-    return new Poll.Response(claimed, lost, skipped, position, Optional.empty());
+    Optional<Long> next = left.stream().findFirst().map(this::position);
+    long permitted = dispatch.rateLimit().map(r -> nextPermit(r, now) - slack(r) / 2).orElse(now);
+    Optional<Duration> wait = next.map(place -> until(Math.max(place, permitted), now));
+    position = Math.min(position, next.orElse(position));
+    Poll.Response response = new Poll.Response(claimed, lost, skipped, position, wait);
+    return new Dispatch.Result(response, lanes, false);
+  }
+
+  private int permits(RateLimit rate, long now) {
+    long span = now + slack(rate) - nextPermit(rate, now);
+    return span < 0 ? 0 : Math.toIntExact(1 + span / MICROSECONDS.toNanos(rate.spacingMicros()));
+  }
+
+  private long nextPermit(RateLimit rate, long now) {
+    return Math.max(lastPermit + MICROSECONDS.toNanos(rate.spacingMicros()), now);
+  }
+
+  private static long slack(RateLimit rate) {
+    return MICROSECONDS.toNanos(rate.slackMicros());
+  }
+
+  private static Duration until(long time, long now) {
+    return Duration.ofNanos(Math.max(0, time - now));
+  }
+
+  Outlook outlook(long now) {
+    Optional<MemoryTask> next = claimable().stream().findFirst().filter(row -> pausedBy == null);
+    return new Outlook(
+        next.map(row -> until(position(row), now)),
+        tasks.values().stream()
+            .filter(row -> MemoryTask.isFinished(row.state))
+            .map(row -> Duration.ofNanos(now - row.time))
+            .max(Duration::compareTo));
   }
 
   /** A row that an open transaction is completing is skipped, but its lease is not lost. */
@@ -131,6 +194,50 @@ final class MemoryQueue {
         row.task.payload(),
         row.attempts,
         Duration.ofNanos(now - row.addedAt));
+  }
+
+  boolean pause(String note, long now) {
+    if (pausedBy != null) {
+      return false;
+    }
+    pausedBy = note;
+    pausedAt = now;
+    return true;
+  }
+
+  boolean resume() {
+    boolean paused = pausedBy != null;
+    pausedBy = null;
+    return paused;
+  }
+
+  Stream<Pause> pauseOf(String name, long now) {
+    return pausedBy == null
+        ? Stream.empty()
+        : Stream.of(new Pause(name, Duration.ofNanos(now - pausedAt), pausedBy));
+  }
+
+  boolean resolve(MemoryTask row, TaskStore.Resolution resolution, String note, long now) {
+    row.note = note;
+    switch (resolution) {
+      case RETRY -> {
+        row.state = TaskState.WAITING;
+        row.time = now;
+        row.attempts = 0;
+      }
+      case CANCEL -> leave(row, TaskState.CANCELED, now);
+    }
+    return true;
+  }
+
+  int cleanUp(long finishedBy, int limit) {
+    List<MemoryTask> expired =
+        tasks.values().stream()
+            .filter(row -> MemoryTask.isFinished(row.state) && row.time <= finishedBy)
+            .limit(limit)
+            .toList();
+    expired.forEach(row -> tasks.remove(row.task.id()));
+    return expired.size();
   }
 
   List<MemoryTask> inState(TaskState state) {

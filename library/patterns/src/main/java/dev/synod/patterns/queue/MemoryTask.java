@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A row of {@link MemoryTaskStore}. Times are nanoseconds since the store was created. */
 final class MemoryTask {
   final NewTask task;
+  final Lane lane;
   final long sequence;
   final long addedAt;
 
@@ -28,8 +29,9 @@ final class MemoryTask {
   /** The state that the task has once the writer commits. */
   TaskState pending = TaskState.WAITING;
 
-  MemoryTask(NewTask task, long sequence, long now) {
+  MemoryTask(NewTask task, Lane lane, long sequence, long now) {
     this.task = task;
+    this.lane = lane;
     this.sequence = sequence;
     this.addedAt = now;
     this.time = now + task.delay().toNanos();

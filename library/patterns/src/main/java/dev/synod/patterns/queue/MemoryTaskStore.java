@@ -28,6 +28,7 @@ public final class MemoryTaskStore implements TaskStore {
   private final Map<String, MemoryQueue> queues = new TreeMap<>();
   private final List<Watcher> watchers = new ArrayList<>();
   private final List<Host.Signal> waiters = new ArrayList<>();
+  private final MemorySchedules schedules;
   private long lastNumber;
   private volatile boolean closed;
 
@@ -37,6 +38,7 @@ public final class MemoryTaskStore implements TaskStore {
   public MemoryTaskStore(Host host) {
     this.host = host;
     this.createdAt = host.nanoTime();
+    this.schedules = new MemorySchedules(this, host);
   }
 
   /**
@@ -59,17 +61,23 @@ public final class MemoryTaskStore implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return add(connection, tasks, Lane.DEFAULT);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
     MemoryTransaction transaction = MemoryTransaction.of(connection);
     List<Boolean> added = new ArrayList<>();
     for (NewTask task : tasks) {
-      added.add(whenUnlocked(transaction, task.queue(), task.id(), () -> add(transaction, task)));
+      Supplier<Boolean> insert = () -> add(transaction, task, lane);
+      added.add(whenUnlocked(transaction, task.queue(), task.id(), insert));
     }
     transaction.endStatement();
     return added;
   }
 
-  private boolean add(MemoryTransaction transaction, NewTask task) {
-    MemoryTask row = new MemoryTask(task, ++lastNumber, now());
+  private boolean add(MemoryTransaction transaction, NewTask task, Lane lane) {
+    MemoryTask row = new MemoryTask(task, lane, ++lastNumber, now());
     return queue(task.queue()).tasks.putIfAbsent(task.id(), row) == null
         && write(transaction, row, TaskState.WAITING);
   }
@@ -81,6 +89,15 @@ public final class MemoryTaskStore implements TaskStore {
     row.writer = transaction;
     row.pending = state;
     return true;
+  }
+
+  /** Adds a task under the caller's lock, and returns what to run after releasing it. */
+  Runnable addCommitted(NewTask task) {
+    MemoryTask row = new MemoryTask(task, Lane.DEFAULT, ++lastNumber, now());
+    row.visible = true;
+    queue(task.queue()).tasks.putIfAbsent(task.id(), row);
+    List<Runnable> wakeUps = listeners(task.queue());
+    return () -> wakeUps.forEach(Runnable::run);
   }
 
   @Override
@@ -183,6 +200,11 @@ public final class MemoryTaskStore implements TaskStore {
     return read(null, queue, id);
   }
 
+  @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return locked(() -> row(null, queue, id).map(row -> row.lane));
+  }
+
   private Optional<StoredTask> read(@Nullable MemoryTransaction reader, String queue, String id) {
     return locked(() -> row(reader, queue, id).map(row -> row.seenBy(reader, now())));
   }
@@ -212,7 +234,42 @@ public final class MemoryTaskStore implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
-    return locked(() -> queue(request.queue()).poll(request, now(), () -> ++lastNumber));
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch request) {
+    return locked(() -> queue(request.poll().queue()).dispatch(request, now(), () -> ++lastNumber));
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> names) {
+    Map<String, Outlook> outlook = new TreeMap<>();
+    names.forEach(name -> outlook.put(name, locked(() -> queue(name).outlook(now()))));
+    return outlook;
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return locked(() -> queue(queue).pause(note, now()));
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    boolean resumed = locked(() -> queue(queue).resume());
+    locked(() -> listeners(queue)).forEach(Runnable::run);
+    return resumed;
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return locked(
+        () -> queues.keySet().stream().flatMap(name -> queue(name).pauseOf(name, now())).toList());
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return schedules;
   }
 
   @Override
@@ -231,17 +288,7 @@ public final class MemoryTaskStore implements TaskStore {
 
   @Override
   public int cleanUp(String queue, Duration retention, int limit) {
-    return locked(() -> {
-      Map<String, MemoryTask> tasks = queue(queue).tasks;
-      long before = now() - retention.toNanos();
-      List<MemoryTask> expired =
-          tasks.values().stream()
-              .filter(row -> MemoryTask.isFinished(row.state) && row.time <= before)
-              .limit(limit)
-              .toList();
-      expired.forEach(row -> tasks.remove(row.task.id()));
-      return expired.size();
-    });
+    return locked(() -> queue(queue).cleanUp(now() - retention.toNanos(), limit));
   }
 
   @Override
@@ -275,23 +322,10 @@ public final class MemoryTaskStore implements TaskStore {
                 .filter(row -> row.writer == null && row.sequence == seen.sequence())
                 .filter(row -> row.state == seen.state() && row.token == seen.token())
                 .filter(row -> row.permits(resolution, now()))
-                .map(row -> resolve(row, resolution, note))
+                .map(row -> queue(seen.queue()).resolve(row, resolution, note, now()))
                 .orElse(false));
     locked(() -> listeners(seen.queue())).forEach(Runnable::run);
     return resolved;
-  }
-
-  private boolean resolve(MemoryTask row, Resolution resolution, String note) {
-    row.note = note;
-    switch (resolution) {
-      case RETRY -> {
-        row.state = TaskState.WAITING;
-        row.time = now();
-        row.attempts = 0;
-      }
-      case CANCEL -> queue(row.task.queue()).leave(row, TaskState.CANCELED, now());
-    }
-    return true;
   }
 
   @Override
@@ -303,11 +337,11 @@ public final class MemoryTaskStore implements TaskStore {
     return queues.computeIfAbsent(name, absent -> new MemoryQueue());
   }
 
-  private long now() {
+  long now() {
     return host.nanoTime() - createdAt;
   }
 
-  private <R> R locked(Supplier<R> work) {
+  <R> R locked(Supplier<R> work) {
     if (closed) {
       throw StoreException.closed();
     }

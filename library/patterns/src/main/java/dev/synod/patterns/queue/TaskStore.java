@@ -5,7 +5,9 @@ import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The task table in the application's database. The package documentation specifies the contract.
@@ -24,6 +26,18 @@ public interface TaskStore extends AutoCloseable {
   List<Boolean> add(Connection connection, List<NewTask> tasks);
 
   /**
+   * Adds tasks that have a priority or a tenant.
+   *
+   * @see #add(Connection, List)
+   */
+  default List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
+    if (!lane.equals(Lane.DEFAULT)) {
+      throw unsupported("priorities and tenants");
+    }
+    return add(connection, tasks);
+  }
+
+  /**
    * Cancels a task that is waiting or dead-lettered.
    *
    * @return false if the task does not exist, is leased, or has finished
@@ -38,6 +52,11 @@ public interface TaskStore extends AutoCloseable {
 
   /** Reads a committed task. */
   Optional<StoredTask> find(String queue, String id);
+
+  /** Reads the priority and tenant of a committed task. */
+  default Optional<Lane> laneOf(String queue, String id) {
+    return find(queue, id).map(task -> Lane.DEFAULT);
+  }
 
   /**
    * Runs a task's handler in the connection's transaction, before {@link #complete}. A store in a
@@ -78,10 +97,54 @@ public interface TaskStore extends AutoCloseable {
   <R> R transaction(TransactionWork<R> work) throws Exception;
 
   /**
-   * Applies a worker's settlements and renewals, and then claims due tasks, oldest first. After an
-   * exception, any part of the request may have been applied, and it is safe to repeat it.
+   * Applies a worker's settlements and renewals, and then claims due tasks. After an exception, any
+   * part of the request may have been applied, and it is safe to repeat it.
    */
   Poll.Response poll(Poll request);
+
+  /** Like {@link #poll}, for a worker that takes the tenants in turn and can have a rate limit. */
+  default Dispatch.Result dispatch(Dispatch request) {
+    if (request.rateLimit().isPresent()) {
+      throw unsupported("rate limits");
+    }
+    return Dispatch.Result.of(poll(request.poll()));
+  }
+
+  /** Returns the outlook of each of the queues, in one transaction that changes nothing. */
+  default Map<String, Outlook> outlook(List<String> queues) {
+    Map<String, Outlook> unknown = new TreeMap<>();
+    queues.forEach(queue -> unknown.put(queue, Outlook.UNKNOWN));
+    return unknown;
+  }
+
+  /**
+   * Pauses a queue, which need not have tasks.
+   *
+   * @param note who decided and why; at most 1,000 characters
+   * @return false if the queue was already paused, in which case it keeps its note
+   */
+  default boolean pause(String queue, String note) {
+    throw unsupported("pauses");
+  }
+
+  /** Resumes a queue, and returns false if it was not paused. */
+  default boolean resume(String queue) {
+    throw unsupported("pauses");
+  }
+
+  /** Returns the paused queues, by ascending name. */
+  default List<Pause> pauses() {
+    return List.of();
+  }
+
+  /** Returns the states of the recurring tasks. */
+  default ScheduleTable schedules() {
+    throw unsupported("recurring tasks");
+  }
+
+  private StoreException unsupported(String what) {
+    return new StoreException(getClass().getName() + " does not support " + what, false, null);
+  }
 
   /**
    * Calls a listener soon after a commit in any process makes a task of the queue claimable.

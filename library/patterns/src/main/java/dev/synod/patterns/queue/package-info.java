@@ -18,6 +18,13 @@
  *   <li>A claim leases the task, counts an attempt and assigns a token. The token is greater than
  *       all earlier tokens of the task and of its key. A task whose lease has expired can be
  *       claimed again. Until then, its token remains valid.
+ *   <li>A poll claims the tasks of a higher priority first. The tenants of one priority take turns,
+ *       in the cyclic order of their names' bytes and beginning after the one that the worker
+ *       served last. A tenant receives its share of a poll's limit, and what it cannot use goes to
+ *       the others. Within a {@linkplain dev.synod.patterns.queue.Lane lane}, the task that was due
+ *       first is claimed first. A priority never changes the order of a key.
+ *   <li>A poll that begins after a queue has been paused claims nothing until it is resumed. Tasks
+ *       can still be added, renewed and settled.
  *   <li>A settlement, renewal or completion with any other token has no effect.
  *   <li>No open transaction, paused client or blocked key delays the tasks of other keys.
  *   <li>All times are measured by the database's clock.

@@ -7,11 +7,16 @@ import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.observation.TaskEvent;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
+import dev.synod.patterns.queue.Outlook;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The thread that polls one queue for this process. */
@@ -26,6 +31,9 @@ final class Dispatcher {
   /** How soon a shutdown sends a settlement again that has met a locked task. */
   private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
 
+  /** How long an idle dispatcher leaves its polls to the {@link Lookout}. */
+  private static final long IDLE_NANOS = Duration.ofDays(1).toNanos();
+
   private final Delivery<?> delivery;
   private final TaskRuntime runtime;
   private final Host host;
@@ -36,7 +44,11 @@ final class Dispatcher {
   private final Pace pace = new Pace();
   private final AtomicBoolean notified = new AtomicBoolean();
   private final AtomicBoolean expecting = new AtomicBoolean();
+  private final Lookout lookout;
+  private final Lookout.Watcher watcher;
+  private final AtomicReference<@Nullable Outlook> outlook = new AtomicReference<>();
 
+  private List<Lane> served = List.of();
   private Host.@Nullable Task thread;
   private volatile boolean stopping;
   private volatile long stopDeadline;
@@ -46,9 +58,9 @@ final class Dispatcher {
   private int failures;
 
   /** What the dispatchers of a process take turns to use. */
-  record Shared(Isolation isolation, HandlerThreads.Carriers carriers) {
+  record Shared(Isolation isolation, HandlerThreads.Carriers carriers, Lookout lookout) {
     Shared() {
-      this(new Isolation(), new HandlerThreads.Carriers());
+      this(new Isolation(), new HandlerThreads.Carriers(), new Lookout());
     }
   }
 
@@ -61,6 +73,8 @@ final class Dispatcher {
     this.cleanUp = new CleanUp(runtime, delivery.queue(), delivery.options().retention());
     this.searchAt = host.nanoTime();
     this.pauseNanos = delivery.options().pollInterval().toNanos();
+    this.lookout = shared.lookout();
+    this.watcher = new Lookout.Watcher(delivery.queue(), pauseNanos, this::tellOf);
   }
 
   static Dispatcher start(Delivery<?> delivery, Shared shared) {
@@ -89,6 +103,11 @@ final class Dispatcher {
     }
   }
 
+  private void tellOf(Outlook news) {
+    outlook.set(news);
+    wake.raise();
+  }
+
   void stopBy(long deadline) {
     stopDeadline = deadline;
     stopping = true;
@@ -111,8 +130,8 @@ final class Dispatcher {
           if (watch == null) {
             watch = runtime.store().watch(delivery.queue(), this::notifyOfWork);
           }
+          followOutlook();
           poll();
-          cleanUp.startIfDue();
           wake.awaitUntil(held.nextReport(nextWake()));
         } catch (RuntimeException | Error failure) { // The cause may be fixed later.
           if (failure instanceof StoreException store && store.isClosed()) {
@@ -124,6 +143,7 @@ final class Dispatcher {
     } catch (InterruptedException ended) {
       // Only a shutdown of the process interrupts this thread.
     } finally {
+      lookout.remove(watcher);
       cleanUp.stop();
       if (watch != null) {
         watch.close();
@@ -145,7 +165,7 @@ final class Dispatcher {
 
   private long nextWake() {
     if (!stopping) {
-      return searchAt;
+      return earliest(searchAt, lookout.dueAt(watcher).orElse(searchAt));
     }
     long now = host.nanoTime();
     if (held.isIdle()) {
@@ -168,6 +188,25 @@ final class Dispatcher {
     }
   }
 
+  /** An idle queue polls and cleans up only if its outlook shows work. */
+  private void followOutlook() {
+    if (stopping) {
+      return;
+    }
+    lookout.lookIfDue(watcher, runtime.store(), host.nanoTime());
+    Outlook news = outlook.getAndSet(null);
+    boolean expired = lookout.dueAt(watcher).isEmpty();
+    if (news != null) {
+      long now = host.nanoTime();
+      news.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+      Duration retention = delivery.options().retention();
+      expired = news.oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();
+    }
+    if (expired) {
+      cleanUp.startIfDue();
+    }
+  }
+
   private void poll() throws InterruptedException {
     HeldTasks.Report report = held.report();
     long sent = host.nanoTime();
@@ -175,6 +214,7 @@ final class Dispatcher {
     boolean search = hinted || report.anyFinished() || sent - searchAt >= 0;
     int limit = search && !stopping ? report.room() : 0;
     if (search) {
+      lookout.remove(watcher);
       // Without room, the next search follows the end of an attempt.
       searchAt = sent + delivery.options().pollInterval().toNanos();
     }
@@ -190,20 +230,22 @@ final class Dispatcher {
             lease,
             limit,
             position.from(sent));
-    Poll.Response response;
+    Dispatch dispatch = new Dispatch(request, served, delivery.execution().rateLimit());
+    Dispatch.Result result;
     try {
-      response = SimulationHook.callStore(runtime.store(), () -> runtime.store().poll(request));
+      result = SimulationHook.callStore(runtime.store(), () -> runtime.store().dispatch(dispatch));
     } catch (RuntimeException | Error failure) {
       held.restore(report);
       throw failure;
     }
-    held.accept(report, response, sent);
-    tell(request, response);
+    served = dispatch.servedAfter(result);
+    held.accept(report, result, sent);
+    tell(request, result.response());
     failures = 0;
     if (limit > 0) {
-      schedule(request, response, sent);
+      schedule(request, result.response(), sent);
     }
-    long rest = pace.restNanos(request, response, sent);
+    long rest = pace.restNanos(dispatch, result, sent);
     if (rest > 0) {
       host.signal().awaitUntil(sent + rest); // Neither new tasks nor finished ones end a rest.
     }
@@ -218,6 +260,9 @@ final class Dispatcher {
     searchAt = now + pauseNanos;
     if (request.from() != 0) {
       searchAt = earliest(searchAt, position.rewindAt());
+    } else if (pauseNanos == interval) {
+      lookout.add(watcher, now);
+      searchAt = now + IDLE_NANOS;
     }
     if (response.claimed().size() == request.limit()) {
       searchAt = now;

@@ -3,15 +3,14 @@ package dev.synod.patterns.task;
 import static dev.synod.patterns.host.Deadlines.earliest;
 
 import dev.synod.patterns.host.Host;
-import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.Turns;
 import dev.synod.patterns.task.HeldTask.Interruption;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,8 @@ import java.util.function.Supplier;
  * <p>A poll costs the same commit for one task as for a hundred, so fast handlers are given more
  * tasks than can run at once. The surplus is what the handlers finish in {@link #PREFETCH_NANOS} at
  * their recent speed. Slow handlers get none, which leaves the tasks to other processes. A
- * prefetched task that does not start soon is returned to the queue.
+ * prefetched task that does not start soon is returned to the queue. Prefetched tasks start by
+ * priority and tenant, so they do not delay a task that is claimed after them.
  */
 final class HeldTasks {
   private static final long PREFETCH_NANOS = Duration.ofMillis(20).toNanos();
@@ -42,7 +42,7 @@ final class HeldTasks {
   private final CrashCheck crashes;
   private final HandlerThreads threads;
   private final Mutex mutex = new Mutex();
-  private final Deque<HeldTask> ready = new ArrayDeque<>();
+  private final Turns<HeldTask> ready = new Turns<>(List.of());
   private final List<HeldTask> running = new ArrayList<>();
   private final List<Settlement> settlements = new ArrayList<>();
 
@@ -102,7 +102,9 @@ final class HeldTasks {
   }
 
   private int room() {
-    long surplus = watchdog.slots() * (PREFETCH_NANOS / Math.max(1, attemptNanos));
+    // Tasks that wait for a slot could start closer together than a rate limit has spaced them.
+    long ahead = delivery.execution().rateLimit().isPresent() ? 0 : PREFETCH_NANOS;
+    long surplus = watchdog.slots() * (ahead / Math.max(1, attemptNanos));
     long room = freeSlots() + surplus - ready.size();
     return Math.clamp(room, 0, Math.max(0, Poll.MAX_TASKS - ready.size()));
   }
@@ -130,7 +132,8 @@ final class HeldTasks {
   }
 
   /** Applies the response to a poll that was sent at the given time, and starts handlers. */
-  void accept(Report report, Poll.Response response, long sent) {
+  void accept(Report report, Dispatch.Result result, long sent) {
+    Poll.Response response = result.response();
     Set<TaskLease> lost = new HashSet<>(response.lost());
     Set<TaskLease> renewed = new HashSet<>(report.renewals());
     interrupt(Interruption.LEASE_LOST, held -> lost.contains(held.task().lease()));
@@ -141,11 +144,14 @@ final class HeldTasks {
         }
       }
       skipped.addAll(response.skipped());
-      for (ClaimedTask task : response.claimed()) {
-        ready.add(new HeldTask(task, sent));
+      for (int index = 0; index < response.claimed().size(); index++) {
+        ready.add(result.lanes().get(index), new HeldTask(response.claimed().get(index), sent));
       }
       return true;
     });
+    if (result.paused()) {
+      returnReady();
+    }
     startReady();
   }
 
@@ -165,7 +171,7 @@ final class HeldTasks {
   private List<HeldTask> takeReady(long now) {
     List<HeldTask> taken = new ArrayList<>();
     for (int free = freeSlots(); free > 0 && !ready.isEmpty(); free--) {
-      HeldTask held = ready.remove();
+      HeldTask held = ready.take();
       held.startedAt = now;
       running.add(held);
       taken.add(held);
@@ -208,8 +214,8 @@ final class HeldTasks {
   }
 
   private void returnStale(long now) {
-    while (!ready.isEmpty() && now - ready.getFirst().leasedAt >= waitNanos) {
-      settlements.add(unstarted(ready.remove()));
+    for (HeldTask stale : ready.takeWhile(held -> now - held.leasedAt >= waitNanos)) {
+      settlements.add(unstarted(stale));
       attemptNanos = 4 * PREFETCH_NANOS;
     }
   }
@@ -221,9 +227,7 @@ final class HeldTasks {
   /** Returns the tasks that have not started to the queue. */
   void returnReady() {
     locked(() -> {
-      while (!ready.isEmpty()) {
-        settlements.add(unstarted(ready.remove()));
-      }
+      ready.takeWhile(held -> true).forEach(held -> settlements.add(unstarted(held)));
       return true;
     });
   }
@@ -264,7 +268,10 @@ final class HeldTasks {
           next = earliest(next, held.leasedAt + renewalNanos);
         }
       }
-      return ready.isEmpty() ? next : earliest(next, ready.getFirst().leasedAt + waitNanos);
+      return ready
+          .firsts()
+          .map(held -> held.leasedAt + waitNanos)
+          .reduce(next, (a, b) -> earliest(a, b));
     });
   }
 

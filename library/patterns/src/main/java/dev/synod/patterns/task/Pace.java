@@ -1,5 +1,6 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Poll;
 import java.time.Duration;
 
@@ -8,7 +9,9 @@ import java.time.Duration;
  *
  * <p>Such a worker would otherwise poll two or three times for every task, and its polls would cost
  * the database more than the producers do. While more than 100 tasks per second arrive, each poll
- * is therefore followed by a short rest. A worker that is falling behind never rests.
+ * is therefore followed by a short rest. A worker that is falling behind never rests, unless a
+ * pause or a rate limit withholds its tasks: it would then poll in vain for each task that is
+ * added.
  */
 final class Pace {
   private static final long DEBT_PER_TASK_NANOS = Duration.ofMillis(10).toNanos();
@@ -25,8 +28,15 @@ final class Pace {
   private boolean behind;
 
   /** Returns how long to rest after a poll that was sent at the given time. */
-  long restNanos(Poll request, Poll.Response response, long sent) {
+  long restNanos(Dispatch dispatch, Dispatch.Result result, long sent) {
+    Poll request = dispatch.poll();
+    Poll.Response response = result.response();
     int claimed = response.claimed().size();
+    if (result.paused()) {
+      return REST_NANOS;
+    } else if (claimed == 0 && request.limit() > 0 && dispatch.rateLimit().isPresent()) {
+      return Math.min(REST_NANOS, response.nextDue().orElse(Duration.ZERO).toNanos());
+    }
     long remaining = debtNanos == 0 ? 0 : Math.max(0, debtNanos - (sent - lastPollAt));
     debtNanos = Math.min(remaining + claimed * DEBT_PER_TASK_NANOS, BURST_NANOS + 2 * REST_NANOS);
     lastPollAt = sent;

@@ -2,7 +2,9 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
@@ -163,6 +165,42 @@ public final class TaskOperator {
     NewTask.checkQueue(queue);
     NewTask.checkText("ID", id);
     return store.find(queue, id).map(Case::of);
+  }
+
+  /** Returns the priority and tenant of a task, or empty if it has been deleted. */
+  public Optional<Lane> laneOf(Case task) {
+    return store.laneOf(task.queue(), task.id());
+  }
+
+  /**
+   * Pauses a queue in all processes, until it is resumed. Tasks can still be added, and those that
+   * a worker has already claimed can still run. The queue need not have tasks or a handler yet.
+   *
+   * @param who the operator's name and reason, of which 1,000 characters are stored
+   * @return false if the queue was already paused
+   * @throws IllegalArgumentException if {@code who} is blank
+   */
+  public boolean pause(String queue, String who) {
+    NewTask.checkQueue(queue);
+    if (who.isBlank()) {
+      throw new IllegalArgumentException("cannot pause a queue: the operator's name is required");
+    }
+    return store.pause(queue, Delivery.storable(who.strip()));
+  }
+
+  /**
+   * Resumes a paused queue. Workers continue within their poll interval.
+   *
+   * @return false if the queue was not paused
+   */
+  public boolean resume(String queue) {
+    NewTask.checkQueue(queue);
+    return store.resume(queue);
+  }
+
+  /** Returns the paused queues, by ascending name. */
+  public List<Pause> pauses() {
+    return store.pauses();
   }
 
   /**

@@ -93,7 +93,12 @@ public final class TaskQueues implements AutoCloseable {
   public <T> Tasks<T> of(String name, ResultCodec<T> codec) {
     NewTask.checkQueue(name);
     declared.add(name);
-    return new Tasks<>(this, name, codec, null, null, () -> Duration.ZERO, Execution.DEFAULT);
+    return new Tasks<>(this, name, codec, null, Placement.DEFAULT, Execution.DEFAULT);
+  }
+
+  /** Returns the operations on stored tasks and queues, such as retrying and pausing. */
+  public TaskOperator operator() {
+    return new TaskOperator(runtime.store(), runtime.host());
   }
 
   /** Returns the store and the other parts that the queues share. */

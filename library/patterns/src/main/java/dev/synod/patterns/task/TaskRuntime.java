@@ -3,6 +3,7 @@ package dev.synod.patterns.task;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
 import java.util.Optional;
 
@@ -30,5 +31,10 @@ public record TaskRuntime(
      * @param declared the options that the code passed with the handler, if any
      */
     TaskOptions options(String queue, Optional<TaskOptions> declared);
+
+    /** Returns the rate limit that replaces the one in the code, if any. */
+    default Optional<RateLimit> rateLimit(String queue) {
+      return Optional.empty();
+    }
   }
 }

@@ -3,7 +3,9 @@ package dev.synod.patterns.task;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.TaskEvent;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
@@ -20,13 +22,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One task queue. Instances are immutable and thread-safe; {@link #in}, {@link #inOrderOf}, {@link
- * #after} and {@link #at} return views of the same queue.
+ * One task queue. Instances are immutable and thread-safe; methods such as {@link #in}, {@link
+ * #inOrderOf} and {@link #withPriority} return views of the same queue.
  *
  * <p>With the Spring Boot starter, {@link #add} and {@link #cancel} join the current transaction,
  * or commit immediately if there is none. Otherwise, call {@link #in} first. After a {@link
@@ -42,8 +43,7 @@ public final class Tasks<T> {
   private final String name;
   private final ResultCodec<T> codec;
   private final @Nullable Connection connection;
-  private final @Nullable String key;
-  private final Supplier<Duration> delay;
+  private final Placement placement;
   private final Execution execution;
 
   Tasks(
@@ -51,15 +51,13 @@ public final class Tasks<T> {
       String name,
       ResultCodec<T> codec,
       @Nullable Connection connection,
-      @Nullable String key,
-      Supplier<Duration> delay,
+      Placement placement,
       Execution execution) {
     this.queues = queues;
     this.name = name;
     this.codec = codec;
     this.connection = connection;
-    this.key = key;
-    this.delay = delay;
+    this.placement = placement;
     this.execution = execution;
   }
 
@@ -74,13 +72,13 @@ public final class Tasks<T> {
    */
   public Tasks<T> in(Connection transaction) {
     Objects.requireNonNull(transaction, "the connection is null");
-    return new Tasks<>(queues, name, codec, transaction, key, delay, execution);
+    return new Tasks<>(queues, name, codec, transaction, placement, execution);
   }
 
   /** Returns a view whose tasks run one at a time, after the earlier tasks with the same key. */
   public Tasks<T> inOrderOf(String orderingKey) {
     NewTask.checkText("key", Objects.requireNonNull(orderingKey, "the key is null"));
-    return new Tasks<>(queues, name, codec, connection, orderingKey, delay, execution);
+    return with(placement.withKey(orderingKey));
   }
 
   /**
@@ -90,7 +88,7 @@ public final class Tasks<T> {
    * @param wait from zero to ten years
    */
   public Tasks<T> after(Duration wait) {
-    return new Tasks<>(queues, name, codec, connection, key, () -> wait, execution);
+    return with(placement.withDelay(() -> wait));
   }
 
   /**
@@ -100,7 +98,39 @@ public final class Tasks<T> {
    * @see #after
    */
   public Tasks<T> at(Instant due) {
-    return new Tasks<>(queues, name, codec, connection, key, () -> until(due), execution);
+    return with(placement.withDelay(() -> until(due)));
+  }
+
+  /**
+   * Returns a view whose tasks run before the due tasks of lower priorities. A task still waits for
+   * the earlier tasks of its key, whatever their priority.
+   *
+   * @param priority from -100 to 100; the default is 0
+   */
+  public Tasks<T> withPriority(int priority) {
+    return with(placement.withLane(new Lane(priority, placement.lane().tenant())));
+  }
+
+  /**
+   * Returns a view whose tasks belong to a tenant. Within a priority, workers take the tenants in
+   * turn, so one tenant's backlog does not hold back the others. The tasks without a tenant take
+   * their turns as one more tenant. IDs and keys are shared by all tenants of a queue.
+   *
+   * @param tenant 1 to 200 bytes of UTF-8, without control characters
+   */
+  public Tasks<T> forTenant(String tenant) {
+    if (Objects.requireNonNull(tenant, "the tenant is null").isEmpty()) {
+      throw new IllegalArgumentException("the tenant is empty");
+    }
+    return with(placement.withLane(new Lane(placement.lane().priority(), tenant)));
+  }
+
+  private Tasks<T> with(Placement other) {
+    return new Tasks<>(queues, name, codec, connection, other, execution);
+  }
+
+  private Tasks<T> with(Execution other) {
+    return new Tasks<>(queues, name, codec, connection, placement, other);
   }
 
   private Duration until(Instant due) {
@@ -158,7 +188,8 @@ public final class Tasks<T> {
           "cannot add task '%s' to queue '%s': %s".formatted(id, name, invalid.getMessage()),
           invalid);
     }
-    return new NewTask(name, id, key, envelope.encode(), delay.get());
+    String key = placement.key();
+    return new NewTask(name, id, key, envelope.encode(), placement.delay().get());
   }
 
   private int add(List<NewTask> tasks) {
@@ -172,7 +203,7 @@ public final class Tasks<T> {
   }
 
   private List<Boolean> insert(Connection joined, List<NewTask> tasks) {
-    List<Boolean> added = queues.runtime().store().add(joined, tasks);
+    List<Boolean> added = queues.runtime().store().add(joined, tasks, placement.lane());
     // Sagas cancel their own tasks, and expect to meet those IDs again.
     if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {
       boolean committed = autoCommits(joined); // A failed lookup can close the connection.
@@ -255,8 +286,7 @@ public final class Tasks<T> {
    * computes for a long time then delays all virtual threads of the JVM.
    */
   public Tasks<T> inVirtualThreads() {
-    Execution virtual = new Execution(true, execution.crashLimit());
-    return new Tasks<>(queues, name, codec, connection, key, delay, virtual);
+    return with(execution.inVirtualThreads());
   }
 
   /**
@@ -270,8 +300,18 @@ public final class Tasks<T> {
     if (crashes < 1) {
       throw new IllegalArgumentException("the crash limit must be at least 1, but was " + crashes);
     }
-    Execution limited = new Execution(execution.virtualThreads(), crashes);
-    return new Tasks<>(queues, name, codec, connection, key, delay, limited);
+    return with(execution.withCrashLimit(crashes));
+  }
+
+  /**
+   * Returns a view whose handler has a rate limit, which all processes with a limit for this queue
+   * share. Every attempt counts, and attempts are spread evenly over the period.
+   *
+   * @param tasks the maximum number of attempts in any period, up to 10,000 per second
+   * @param period from 1 ms to 31 days
+   */
+  public Tasks<T> withRateLimit(int tasks, Duration period) {
+    return with(execution.withRateLimit(new RateLimit(tasks, period)));
   }
 
   /**
@@ -308,7 +348,9 @@ public final class Tasks<T> {
     TaskRuntime runtime = queues.runtime();
     TaskOptions options = runtime.settings().options(name, declared);
     QueueProblems problems = new QueueProblems(runtime.host(), name, options.concurrency());
-    queues.register(new Delivery<>(runtime, name, codec, options, execution, handler, problems));
+    Execution limited =
+        runtime.settings().rateLimit(name).map(execution::withRateLimit).orElse(execution);
+    queues.register(new Delivery<>(runtime, name, codec, options, limited, handler, problems));
     return this;
   }
 }

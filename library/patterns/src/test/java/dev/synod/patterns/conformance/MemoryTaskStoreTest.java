@@ -6,7 +6,7 @@ import dev.synod.patterns.queue.TaskStore;
 import java.sql.Connection;
 import java.util.List;
 
-class MemoryTaskStoreTest implements TaskStoreContract {
+class MemoryTaskStoreTest implements TaskStoreContract, TaskDispatchContract {
   private final MemoryTaskStore store = new MemoryTaskStore(new JvmHost());
 
   @Override

@@ -190,7 +190,7 @@ class DeliveryTest {
       AtomicBoolean partitioned = new AtomicBoolean();
       TaskQueues slow =
           world.process((method, request) -> {
-            if (partitioned.get() && method.equals("poll")) {
+            if (partitioned.get() && method.equals("dispatch")) {
               world.pass(100);
             }
             return request.call();

@@ -58,7 +58,7 @@ class DispatcherTest {
       List<Duration> ages = new ArrayList<>();
       TaskQueues queues =
           world.process((method, request) -> {
-            polls.addAndGet(method.equals("poll") ? 1 : 0);
+            polls.addAndGet(method.equals("dispatch") ? 1 : 0);
             return request.call();
           });
       Tasks<Mail> mails = world.mails(queues).handle((mail, task) -> ages.add(task.age()));
@@ -79,7 +79,7 @@ class DispatcherTest {
       AtomicInteger polls = new AtomicInteger();
       TaskQueues queues =
           world.process((method, request) -> {
-            if (method.equals("poll")) {
+            if (method.equals("dispatch")) {
               polls.incrementAndGet();
               world.host.sleep(Duration.ofMillis(1));
             }
@@ -142,7 +142,7 @@ class DispatcherTest {
       AtomicBoolean down = new AtomicBoolean();
       TaskQueues queues =
           world.process((method, request) -> {
-            if (down.get() && method.equals("poll")) {
+            if (down.get() && method.equals("dispatch")) {
               throw new StoreException("down", true, null);
             }
             return request.call();
@@ -201,7 +201,7 @@ class DispatcherTest {
       AtomicInteger polls = new AtomicInteger();
       TaskQueues queues =
           world.process((method, request) -> {
-            polls.addAndGet(method.equals("poll") ? 1 : 0);
+            polls.addAndGet(method.equals("dispatch") ? 1 : 0);
             return method.equals("watch") ? Scope.NONE : request.call();
           });
       TaskOptions options = TaskOptions.DEFAULT.withPollInterval(Duration.ofSeconds(10));

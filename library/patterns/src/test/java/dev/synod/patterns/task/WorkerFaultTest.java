@@ -137,7 +137,7 @@ class WorkerFaultTest {
       AtomicBoolean partitioned = new AtomicBoolean();
       TaskQueues queues =
           world.process((method, request) -> {
-            if (partitioned.get() && method.equals("poll")) {
+            if (partitioned.get() && method.equals("dispatch")) {
               throw new StoreException("unreachable", true, null);
             }
             return request.call();

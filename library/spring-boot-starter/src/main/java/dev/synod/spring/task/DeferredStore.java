@@ -1,9 +1,14 @@
 package dev.synod.spring.task;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
@@ -11,6 +16,7 @@ import dev.synod.patterns.queue.TaskStore;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,6 +39,11 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
     return storeFor(connection).add(connection, tasks);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
+    return storeFor(connection).add(connection, tasks, lane);
   }
 
   @Override
@@ -72,6 +83,41 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   @Override
   public Poll.Response poll(Poll request) {
     return table.store().poll(request);
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch request) {
+    return table.store().dispatch(request);
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    return table.store().outlook(queues);
+  }
+
+  @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return table.store().laneOf(queue, id);
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return table.store().pause(queue, note);
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    return table.store().resume(queue);
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return table.store().pauses();
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return table.store().schedules();
   }
 
   @Override

@@ -1,0 +1,27 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.queue.Lane;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where in its queue a view of {@link Tasks} adds a task.
+ *
+ * @param key the ordering key, or null
+ */
+record Placement(@Nullable String key, Supplier<Duration> delay, Lane lane) {
+  static final Placement DEFAULT = new Placement(null, () -> Duration.ZERO, Lane.DEFAULT);
+
+  Placement withKey(String other) {
+    return new Placement(other, delay, lane);
+  }
+
+  Placement withDelay(Supplier<Duration> other) {
+    return new Placement(key, other, lane);
+  }
+
+  Placement withLane(Lane other) {
+    return new Placement(key, delay, other);
+  }
+}

@@ -1,6 +1,7 @@
 package dev.synod.stores.jdbc;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.stores.jdbc.Dialect.Action;
 import java.util.List;
@@ -35,7 +36,16 @@ public record CommitBarrier(Action<?> write) {
 
   /** Guards a poll, which reports a repeated settlement as lost. */
   public Action<Poll.Response> poll(Action<Poll.Response> call) {
-    return after(call, response -> !response.lost().isEmpty() && response.claimed().isEmpty());
+    return after(call, CommitBarrier::mayHaveWrittenNothing);
+  }
+
+  /** Guards a dispatch in the same way as a poll. */
+  public Action<Dispatch.Result> dispatch(Action<Dispatch.Result> call) {
+    return after(call, result -> mayHaveWrittenNothing(result.response()));
+  }
+
+  private static boolean mayHaveWrittenNothing(Poll.Response response) {
+    return !response.lost().isEmpty() && response.claimed().isEmpty();
   }
 
   /** Guards a call for the results that may rest on another transaction's commit. */

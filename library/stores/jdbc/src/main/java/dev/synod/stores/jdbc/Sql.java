@@ -66,7 +66,8 @@ public final class Sql {
     return row.getBytes(column) == null ? null : text(row, column);
   }
 
-  private static void bind(PreparedStatement statement, @Nullable Object[] parameters)
+  /** Sets the parameters of a statement. */
+  public static void bind(PreparedStatement statement, @Nullable Object[] parameters)
       throws SQLException {
     for (int index = 1; index <= parameters.length; index++) {
       switch (parameters[index - 1]) {

@@ -3,9 +3,14 @@ package dev.synod.stores.postgres;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.SimulationHook;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
@@ -21,6 +26,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -50,9 +56,12 @@ import org.postgresql.PGConnection;
  * transaction use that connection's network timeout, or one minute if it has none.
  */
 public final class PostgresTasks implements TaskStore {
+  private static final System.Logger LOG = System.getLogger(PostgresTasks.class.getPackageName());
+
   private final TaskSession session;
   private final CommitBarrier barrier;
   private final TaskSequences sequences = new TaskSequences();
+  private final TaskUpgrade upgrade;
   private final TaskNotifier notifier;
   private final TaskListener listener;
   private final boolean notifies;
@@ -64,6 +73,7 @@ public final class PostgresTasks implements TaskStore {
       TaskSession session, CommitBarrier barrier, boolean notifies, boolean pooled) {
     this.session = session;
     this.barrier = barrier;
+    this.upgrade = new TaskUpgrade(!barrier.equals(CommitBarrier.NONE));
     this.notifier = new TaskNotifier(session);
     this.listener = new TaskListener(session, notifier);
     this.notifies = notifies;
@@ -95,6 +105,10 @@ public final class PostgresTasks implements TaskStore {
         connection -> {
           // Starting must not depend on a synchronous standby.
           Sql.update(connection, "set local synchronous_commit = off");
+          if (!tasks.upgrade.isUsable(connection)) {
+            String features = "priorities, tenants, pauses, rate limits and recurring tasks";
+            LOG.log(System.Logger.Level.WARNING, TaskUpgrade.missing(features));
+          }
           return tasks.sequences.check(connection);
         });
     return tasks;
@@ -134,11 +148,20 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
-    return session.joined("add a task", connection, barrier.additions(c -> insert(c, tasks)));
+    return add(connection, tasks, Lane.DEFAULT);
   }
 
-  private List<Boolean> insert(Connection connection, List<NewTask> tasks) throws SQLException {
-    List<Long> transactions = TaskRows.add(connection, tasks, sequences);
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
+    return session.joined("add a task", connection, barrier.additions(c -> insert(c, tasks, lane)));
+  }
+
+  private List<Boolean> insert(Connection connection, List<NewTask> tasks, Lane lane)
+      throws SQLException {
+    if (!lane.equals(Lane.DEFAULT)) {
+      upgrade.require(connection, "priorities and tenants");
+    }
+    List<Long> transactions = TaskRows.add(connection, tasks, lane, sequences);
     List<Boolean> added = new ArrayList<>();
     for (int index = 0; index < tasks.size(); index++) {
       added.add(announce(tasks.get(index).queue(), transactions.get(index)));
@@ -234,13 +257,80 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
-    Poll.Response response =
-        session.own("poll for tasks", barrier.poll(new TaskPoll(request)::run));
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch dispatch) {
+    Poll request = dispatch.poll();
+    Dispatch.Result result = session.own("poll for tasks", barrier.dispatch(c -> run(c, dispatch)));
     // A worker that is full or stopping leaves the work that its settlements release to others.
     if (request.limit() == 0 && !request.settlements().isEmpty()) {
       announceNow(request.queue());
     }
-    return response;
+    return result;
+  }
+
+  private Dispatch.Result run(Connection connection, Dispatch dispatch) throws SQLException {
+    if (dispatch.rateLimit().isPresent()) {
+      upgrade.require(connection, "a rate limit");
+    }
+    TaskPoll poll = new TaskPoll(dispatch);
+    return upgrade.wasUsable(connection)
+        ? poll.run(connection)
+        : poll.runWithoutUpgrade(connection);
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    return session.readCommitted(
+        "poll for tasks",
+        c ->
+            upgrade.wasUsable(c)
+                ? TaskControls.outlook(c, queues)
+                : TaskStore.super.outlook(queues));
+  }
+
+  @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return session.readCommitted(
+        "read a task",
+        c ->
+            upgrade.isUsable(c)
+                ? TaskControls.lane(c, queue, id)
+                : TaskRows.find(c, queue, id).map(task -> Lane.DEFAULT));
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return control("pause a queue", c -> TaskControls.pause(c, queue, note));
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    boolean resumed = control("resume a queue", c -> TaskControls.resume(c, queue));
+    announceNow(queue);
+    return resumed;
+  }
+
+  private boolean control(String what, Action<Boolean> change) {
+    return session.own(
+        what,
+        connection -> {
+          upgrade.require(connection, "pauses");
+          return barrier.change(change).run(connection);
+        });
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return session.readCommitted(
+        "list the paused queues", c -> upgrade.isUsable(c) ? TaskControls.pauses(c) : List.of());
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return new PostgresSchedules(session, upgrade, sequences, barrier, this::announceNow);
   }
 
   @Override
@@ -249,11 +339,10 @@ public final class PostgresTasks implements TaskStore {
       throw StoreException.closed();
     }
     if (notifies() && pooled && !toldOfPooler.getAndSet(true)) {
-      System.getLogger(PostgresTasks.class.getPackageName())
-          .log(
-              System.Logger.Level.INFO,
-              "LISTEN is not used behind a connection pooler. Tasks that other processes add start"
-                  + " within the queue's poll interval.");
+      LOG.log(
+          System.Logger.Level.INFO,
+          "LISTEN is not used behind a connection pooler. Tasks that other processes add start"
+              + " within the queue's poll interval.");
     }
     return notifies() && !pooled ? listener.watch(queue, onWork) : Scope.NONE;
   }

@@ -5,8 +5,11 @@ import static dev.synod.stores.jdbc.TaskTable.micros;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.store.Bytes;
@@ -22,10 +25,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A poll as a call of the procedure {@code synod_task_poll}. */
-record TaskPoll(Poll request) {
-  private static final String CALL =
+/** A poll as a call of the procedure {@code synod_task_dispatch}. */
+record TaskPoll(Dispatch dispatch) {
+  private static final String POLL =
       "call synod_task_poll(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?" + ", null".repeat(11) + ")";
+  private static final String DISPATCH =
+      "call synod_task_dispatch(?" + ", ?".repeat(13) + ", null".repeat(13) + ")";
 
   /** A settlement in the terms of {@code synod_task_settle}. */
   private record Change(int kind, Duration delay, @Nullable String note) {
@@ -49,30 +54,70 @@ record TaskPoll(Poll request) {
     }
   }
 
-  Poll.Response run(Connection connection) throws SQLException {
-    List<TaskLease> settled = request.settlements().stream().map(Settlement::lease).toList();
-    List<Change> changes = request.settlements().stream().map(Change::of).toList();
-    try (PreparedStatement call = connection.prepareStatement(CALL)) {
-      call.setString(1, request.queue());
-      setLeases(call, 2, settled);
-      call.setObject(4, changes.stream().mapToInt(Change::kind).toArray());
-      call.setObject(5, changes.stream().mapToLong(Change::delayMicros).toArray());
-      TaskRows.setByteArrays(call, 6, changes.stream().map(Change::noteBytes));
-      setLeases(call, 7, request.renewals());
-      call.setLong(9, micros(request.lease()));
-      call.setInt(10, request.limit());
-      call.setLong(11, request.from());
-      try (ResultSet row = call.executeQuery()) {
-        Session.checkReplicated(call.getWarnings());
-        row.next();
-        List<TaskLease> lost = new ArrayList<>(at(row.getArray("unsettled"), 1, settled));
-        lost.addAll(at(row.getArray("unrenewed"), 1, request.renewals()));
-        List<Settlement> skipped = at(row.getArray("unsettled"), -1, request.settlements());
-        long nextDue = row.getLong("next_due");
-        Optional<Duration> wait = row.wasNull() ? Optional.empty() : Optional.of(duration(nextDue));
-        return new Poll.Response(claimed(row), lost, skipped, row.getLong("reached"), wait);
+  /** Polls with the released procedure, which knows neither lanes, pauses nor rate limits. */
+  Dispatch.Result runWithoutUpgrade(Connection connection) throws SQLException {
+    try (PreparedStatement call = connection.prepareStatement(POLL)) {
+      setPoll(call);
+      try (ResultSet row = execute(call)) {
+        return Dispatch.Result.of(response(row));
       }
     }
+  }
+
+  Dispatch.Result run(Connection connection) throws SQLException {
+    try (PreparedStatement call = connection.prepareStatement(DISPATCH)) {
+      setPoll(call);
+      TaskRows.setByteArrays(
+          call, 12, dispatch.served().stream().map(lane -> lane.stored().getBytes(UTF_8)));
+      call.setLong(13, dispatch.rateLimit().map(RateLimit::spacingMicros).orElse(0L));
+      call.setLong(14, dispatch.rateLimit().map(RateLimit::slackMicros).orElse(0L));
+      try (ResultSet row = execute(call)) {
+        return new Dispatch.Result(response(row), lanes(row), row.getBoolean("paused"));
+      }
+    }
+  }
+
+  private List<TaskLease> settled() {
+    return dispatch.poll().settlements().stream().map(Settlement::lease).toList();
+  }
+
+  private void setPoll(PreparedStatement call) throws SQLException {
+    Poll request = dispatch.poll();
+    List<Change> changes = request.settlements().stream().map(Change::of).toList();
+    call.setString(1, request.queue());
+    setLeases(call, 2, settled());
+    call.setObject(4, changes.stream().mapToInt(Change::kind).toArray());
+    call.setObject(5, changes.stream().mapToLong(Change::delayMicros).toArray());
+    TaskRows.setByteArrays(call, 6, changes.stream().map(Change::noteBytes));
+    setLeases(call, 7, request.renewals());
+    call.setLong(9, micros(request.lease()));
+    call.setInt(10, request.limit());
+    call.setLong(11, request.from());
+  }
+
+  private static ResultSet execute(PreparedStatement call) throws SQLException {
+    ResultSet row = call.executeQuery();
+    Session.checkReplicated(call.getWarnings());
+    row.next();
+    return row;
+  }
+
+  private Poll.Response response(ResultSet row) throws SQLException {
+    Poll request = dispatch.poll();
+    List<TaskLease> lost = new ArrayList<>(at(row.getArray("unsettled"), 1, settled()));
+    lost.addAll(at(row.getArray("unrenewed"), 1, request.renewals()));
+    List<Settlement> skipped = at(row.getArray("unsettled"), -1, request.settlements());
+    Optional<Duration> wait = TaskControls.time(row, "next_due");
+    return new Poll.Response(claimed(row), lost, skipped, row.getLong("reached"), wait);
+  }
+
+  private static List<Lane> lanes(ResultSet row) throws SQLException {
+    Array lanes = row.getArray("lanes");
+    return lanes == null
+        ? List.of()
+        : Stream.of((byte[][]) lanes.getArray())
+            .map(lane -> Lane.ofStored(new String(lane, UTF_8)))
+            .toList();
   }
 
   private static void setLeases(PreparedStatement call, int index, List<TaskLease> leases)

@@ -4,6 +4,7 @@ import static dev.synod.stores.jdbc.TaskTable.duration;
 import static dev.synod.stores.jdbc.TaskTable.micros;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.StoredTask;
@@ -45,15 +46,19 @@ final class TaskRows {
       """;
 
   /** {@link Sql} sends strings as bytes, but a queue name is text. */
-  private static final String QUEUE = "convert_from(?, 'UTF8')";
+  static final String QUEUE = "convert_from(?, 'UTF8')";
 
   private static final String FIND = SELECT + "synod_task_find(" + QUEUE + ", ?)";
   private static final String ON_SERVER = " where " + TaskSequences.SERVER + " = ?";
   private static final String ADD = "select synod_task_add(" + QUEUE + ", ?, ?, ?, ?)" + ON_SERVER;
+  private static final String ADD_TO_LANE =
+      "select synod_task_add_to_lane(" + QUEUE + ", ?, ?, ?, ?, ?)" + ON_SERVER;
+  private static final String BATCH =
+      " from unnest(?::text[], ?, ?, ?, ?) r(q, id, key, payload, delay)";
   private static final String ADD_ALL =
-      "select synod_task_add(q, id, key, payload, delay)"
-          + " from unnest(?::text[], ?, ?, ?, ?) r(q, id, key, payload, delay)"
-          + ON_SERVER;
+      "select synod_task_add(q, id, key, payload, delay)" + BATCH + ON_SERVER;
+  private static final String ADD_ALL_TO_LANE =
+      "select synod_task_add_to_lane(q, id, key, payload, delay, ?)" + BATCH + ON_SERVER;
 
   private static final String CLAIMED = " where queue = " + QUEUE + " and id = ? and token = ?";
   private static final String ANNOTATE =
@@ -67,17 +72,12 @@ final class TaskRows {
   private TaskRows() {}
 
   /** Returns for each task the ID of the transaction that added it, or 0 for a duplicate. */
-  static List<Long> add(Connection connection, List<NewTask> tasks, TaskSequences sequences)
+  static List<Long> add(
+      Connection connection, List<NewTask> tasks, Lane lane, TaskSequences sequences)
       throws SQLException {
     if (tasks.size() == 1) {
-      NewTask task = tasks.getFirst();
-      byte[] payload = task.payload().toArray();
-      long delay = micros(task.delay());
       return sequences.checked(
-          connection,
-          server ->
-              Sql.numbers(
-                  connection, ADD, task.queue(), task.id(), task.key(), payload, delay, server));
+          connection, server -> addOne(connection, tasks.getFirst(), lane, server));
     }
     List<Long> transactions = new ArrayList<>();
     while (transactions.size() < tasks.size()) {
@@ -89,20 +89,45 @@ final class TaskRows {
       }
       List<NewTask> batch = tasks.subList(start, end);
       transactions.addAll(
-          sequences.checked(connection, server -> addBatch(connection, batch, server)));
+          sequences.checked(connection, server -> addBatch(connection, batch, lane, server)));
     }
     return transactions;
   }
 
-  private static List<Long> addBatch(Connection connection, List<NewTask> tasks, long server)
+  private static List<Long> addOne(Connection connection, NewTask task, Lane lane, long server)
       throws SQLException {
-    try (PreparedStatement insert = connection.prepareStatement(ADD_ALL)) {
-      insert.setObject(1, tasks.stream().map(NewTask::queue).toArray(String[]::new));
-      setByteArrays(insert, 2, tasks.stream().map(task -> task.id().getBytes(UTF_8)));
-      setByteArrays(insert, 3, tasks.stream().map(TaskRows::key));
-      setByteArrays(insert, 4, tasks.stream().map(task -> task.payload().toArray()));
-      insert.setObject(5, tasks.stream().mapToLong(task -> micros(task.delay())).toArray());
-      insert.setLong(6, server);
+    String queue = task.queue();
+    byte[] payload = task.payload().toArray();
+    long delay = micros(task.delay());
+    return lane.equals(Lane.DEFAULT)
+        ? Sql.numbers(connection, ADD, queue, task.id(), task.key(), payload, delay, server)
+        : Sql.numbers(
+            connection,
+            ADD_TO_LANE,
+            queue,
+            task.id(),
+            task.key(),
+            payload,
+            delay,
+            lane.stored(),
+            server);
+  }
+
+  private static List<Long> addBatch(
+      Connection connection, List<NewTask> tasks, Lane lane, long server) throws SQLException {
+    boolean plain = lane.equals(Lane.DEFAULT);
+    try (PreparedStatement insert =
+        connection.prepareStatement(plain ? ADD_ALL : ADD_ALL_TO_LANE)) {
+      int index = 1;
+      if (!plain) {
+        insert.setBytes(index++, lane.stored().getBytes(UTF_8));
+      }
+      insert.setObject(index++, tasks.stream().map(NewTask::queue).toArray(String[]::new));
+      setByteArrays(insert, index++, tasks.stream().map(task -> task.id().getBytes(UTF_8)));
+      setByteArrays(insert, index++, tasks.stream().map(TaskRows::key));
+      setByteArrays(insert, index++, tasks.stream().map(task -> task.payload().toArray()));
+      insert.setObject(index++, tasks.stream().mapToLong(task -> micros(task.delay())).toArray());
+      insert.setLong(index, server);
       List<Long> transactions = new ArrayList<>();
       try (ResultSet rows = insert.executeQuery()) {
         while (rows.next()) {
@@ -207,6 +232,22 @@ final class TaskRows {
                 row.getLong("dead"));
     String sql = "select * from synod_task_statistics(" + QUEUE + ")";
     return Sql.query(connection, sql, reader, queue).getFirst();
+  }
+
+  /** Runs a change with auto-commit, and returns the numbers in the first column of its result. */
+  static List<Long> changes(Connection connection, String sql, @Nullable Object... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      Sql.bind(statement, parameters);
+      List<Long> numbers = new ArrayList<>();
+      try (ResultSet rows = statement.executeQuery()) {
+        Session.checkReplicated(statement.getWarnings());
+        while (rows.next()) {
+          numbers.add(rows.getLong(1));
+        }
+      }
+      return numbers;
+    }
   }
 
   static boolean isTrue(Connection connection, String sql, Object... parameters)

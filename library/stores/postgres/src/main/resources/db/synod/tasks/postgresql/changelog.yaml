@@ -15,3 +15,12 @@ databaseChangeLog:
         - sqlFile:
             path: db/synod/tasks/postgresql/afterMigrate__synod_tasks_sequences.sql
             splitStatements: false
+  - changeSet:
+      id: task-dispatch
+      author: synod
+      runAlways: true
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/postgresql/afterMigrate__synod_tasks_dispatch.sql
+            splitStatements: false

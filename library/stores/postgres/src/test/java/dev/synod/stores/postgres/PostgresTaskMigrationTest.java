@@ -62,6 +62,33 @@ class PostgresTaskMigrationTest {
       end $install$;
       """;
 
+  private static final String UPGRADE =
+      """
+      -- Generated from task-dispatch.sql by PostgresTaskMigrationTest. Do not edit.
+      --
+      -- For Flyway, this is a callback, because a migration in its history would fail the validation
+      -- of an earlier release. It runs after every migrate, and locks the table only if its objects
+      -- are missing. The store works without them, so an obstacle does not fail the upgrade.
+      do $install$
+      begin
+      set local lock_timeout = '2s';
+      perform pg_advisory_xact_lock(1398361679, 'synod_task'::regclass::oid::integer);
+      if exists (select from pg_proc p join pg_class c on c.relnamespace = p.pronamespace
+          where c.oid = 'synod_task'::regclass and p.proname = 'synod_task_outlook') then
+        return;
+      end if;
+
+      %s
+      %s
+      exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
+          or undefined_table or object_not_in_prerequisite_state then
+        raise warning 'synod_task was not upgraded: %%', sqlerrm;
+      end $install$;
+      """;
+
+  private static final String BIND =
+      PostgresMigrationTest.BIND.replace("''synod_''", "''synod_task_''");
+
   /** Both are released. An older instance would undo a change of the functions when it starts. */
   @Test
   void theMigrationIsGeneratedFromTheScript() throws IOException {
@@ -70,15 +97,19 @@ class PostgresTaskMigrationTest {
             + "set local lock_timeout = '2s';\n\n"
             + PostgresSchema.withPlainLiterals(PostgresTaskSchema.source())
             + "\n"
-            + PostgresMigrationTest.BIND.replace("''synod_''", "''synod_task_''");
+            + BIND;
     assertThat(Files.readString(MIGRATION)).isEqualTo(text);
   }
 
-  /** After a change of the script, run this test with {@code -Dsynod.write=true}. */
+  /** After a change of a script, run this test with {@code -Dsynod.write=true}. */
   @Test
-  void theMigrationOfTheTriggersIsGeneratedFromTheirScript() throws IOException {
-    Path migration = MIGRATION.resolveSibling("afterMigrate__synod_tasks_sequences.sql");
-    String text = CALLBACK.formatted(PostgresTaskSchema.triggers());
+  void theCallbacksAreGeneratedFromTheirScripts() throws IOException {
+    assertGenerated("sequences", CALLBACK.formatted(PostgresTaskSchema.triggers()));
+    assertGenerated("dispatch", UPGRADE.formatted(PostgresTaskSchema.upgrade(), BIND));
+  }
+
+  private static void assertGenerated(String name, String text) throws IOException {
+    Path migration = MIGRATION.resolveSibling("afterMigrate__synod_tasks_" + name + ".sql");
     if (Boolean.getBoolean("synod.write")) {
       Files.writeString(migration, text);
     }

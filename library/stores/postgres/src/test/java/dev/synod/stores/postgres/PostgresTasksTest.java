@@ -3,6 +3,7 @@ package dev.synod.stores.postgres;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.conformance.TaskDispatchContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 @UsesSharedServer
-class PostgresTasksTest implements TaskStoreContract {
+class PostgresTasksTest implements TaskStoreContract, TaskDispatchContract {
   private final PostgresTasks store = open();
 
   private static PostgresTasks open() {

@@ -2,8 +2,14 @@ package dev.synod.stores.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
@@ -15,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -28,7 +35,8 @@ final class TaskDatabase {
     PostgresTaskSchema.create(SharedEngine.pool(), schema);
     StoreDatabase.execute(
         owner,
-        "delete from synod_task; create table if not exists effect (request varchar(64) not null)");
+        "delete from synod_task; delete from synod_task_control; delete from synod_task_schedule;"
+            + " create table if not exists effect (request varchar(64) not null)");
   }
 
   /** Borrows a connection at READ COMMITTED with auto-commit disabled. */
@@ -51,10 +59,34 @@ final class TaskDatabase {
   static void exercise(DataSource connections, Schema schema) throws Exception {
     try (PostgresTasks store = PostgresTasks.over(connections, schema)) {
       exercise(store, connections, "exercise");
+      exerciseUpgrade(store, "exercise");
     }
   }
 
-  /** Calls every function on a new queue, and leaves that queue empty. */
+  /** Calls every function of the upgrade on a new queue, and leaves that queue empty. */
+  static void exerciseUpgrade(TaskStore store, String queue) throws Exception {
+    Lane lane = new Lane(1, "\u20ac");
+    store.transaction(c -> store.add(c, List.of(task(queue, "a"), task(queue, "b")), lane));
+    ScheduleTable schedules = store.schedules();
+    assertThat(schedules.replace(queue, 0, Bytes.EMPTY, Optional.of(task(queue, "c")))).isTrue();
+    assertThat(schedules.delete(queue, schedules.read().entries().getFirst().revision())).isTrue();
+    assertThat(store.pause(queue, "\u20ac")).isTrue();
+    assertThat(store.pauses()).extracting(Pause::queue).contains(queue);
+    assertThat(poll(store, queue, 9).claimed()).isEmpty();
+    assertThat(store.resume(queue)).isTrue();
+    assertThat(store.outlook(List.of(queue)).get(queue).nextDue()).contains(Duration.ZERO);
+    assertThat(store.laneOf(queue, "a")).contains(lane);
+    Poll request = new Poll(queue, List.of(), List.of(), Duration.ofHours(1), 3, 0);
+    Optional<RateLimit> rate = Optional.of(new RateLimit(10_000, Duration.ofSeconds(1)));
+    Dispatch.Result result = store.dispatch(new Dispatch(request, List.of(), rate));
+    assertThat(result.lanes()).containsExactly(lane, lane, Lane.DEFAULT);
+    for (ClaimedTask task : result.response().claimed()) {
+      poll(store, queue, 0, new Settlement.Completed(task.lease()));
+    }
+    assertThat(store.cleanUp(queue, Duration.ZERO, 9)).isEqualTo(3);
+  }
+
+  /** Calls every released function on a new queue, and leaves that queue empty. */
   static void exercise(TaskStore store, DataSource application, String queue) throws Exception {
     List<NewTask> tasks =
         Stream.of("\ud83d\ude00", "b", "c", "d")

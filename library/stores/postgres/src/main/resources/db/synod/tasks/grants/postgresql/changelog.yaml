@@ -8,3 +8,12 @@ databaseChangeLog:
         - sqlFile:
             path: db/synod/tasks/grants/postgresql/R__synod_tasks_grants.sql
             splitStatements: false
+  - changeSet:
+      id: task-dispatch-grants
+      author: synod
+      runAlways: true
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/grants/postgresql/afterMigrate__synod_tasks_grants.sql
+            splitStatements: false

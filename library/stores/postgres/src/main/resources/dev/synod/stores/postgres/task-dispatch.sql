@@ -1,0 +1,432 @@
+-- Priorities, tenants, pauses, rate limits and schedules. Run this script after the one that
+-- creates the task table, as the table's owner. It can be run again at any time.
+--
+-- Earlier versions keep working, and claim the tasks of all lanes in the order of synod_task_due.
+
+-- Writers wait while the indexes are built, so a large table must be prepared by hand.
+do $$
+declare
+  tasks regclass := (select typrelid from pg_type where oid = pg_typeof(null::synod_task));
+  valid boolean[] := array(select indisvalid from pg_index join pg_class on oid = indexrelid
+    where indrelid = tasks and relname in ('synod_task_lane', 'synod_task_pending'));
+begin
+  if false = any(valid) or (cardinality(valid) < 2 and pg_relation_size(tasks) > 1e9) then
+    raise object_not_in_prerequisite_state using message = 'the table exceeds 1 GB or has an'
+      || ' invalid index; add the columns of the script, and create its two indexes CONCURRENTLY';
+  end if;
+end $$;
+
+--   lane         three digits for 500 minus the priority, followed by the tenant
+--   admitted_at  a task that is due by this time is in the index of the lanes
+-- A poll visits every lane in that index, so a delayed task stays in synod_task_pending until it is
+-- due and a poll admits it. A retry returns there by itself, because it raises due_at. The default
+-- lane needs no admission. A finished task is pending until its key has been released.
+-- NULLS FIRST has no effect but to let an ORDER BY select these indexes.
+alter table synod_task add column if not exists lane bytea not null default '500',
+  add column if not exists admitted_at timestamptz not null default 'epoch';
+create index if not exists synod_task_lane on synod_task (queue, lane, due_at nulls first, seq)
+  where listed and state = 0 and (lane = '500' or due_at <= admitted_at);
+create index if not exists synod_task_pending on synod_task (queue, due_at nulls first)
+  where listed and (state > 0 or (lane <> '500' and due_at > admitted_at));
+
+-- One row for each queue that has been paused or has had a rate limit.
+--   last_permit  the time of the latest permit that was used, in microseconds since 1970
+create table if not exists synod_task_control (
+  queue text collate "C" primary key,
+  paused_at timestamptz,
+  note bytea,
+  last_permit bigint not null default 0
+) with (fillfactor = 50);
+
+create table if not exists synod_task_schedule (
+  name text collate "C" primary key,
+  revision bigint not null,
+  state bytea not null
+) with (fillfactor = 50);
+
+-- Like synod_task_add, for a lane other than the default.
+create or replace function synod_task_add_to_lane(
+  q text, task_id bytea, task_key bytea, content bytea, delay bigint, its_lane bytea) returns xid8
+language plpgsql volatile as $$
+declare
+  added timestamptz := clock_timestamp();
+  due timestamptz := added + delay * interval '1 microsecond';
+  place smallint := case when task_key is not null then 1 end;
+begin
+  if current_setting('transaction_isolation') = 'read committed' then
+    insert into synod_task (token, added_at, ready_at, due_at, attempts, state, turn, listed, queue,
+        id, ordering_key, payload, lane, admitted_at)
+      values (0, added, due, due, 0, 0, place, true, q, task_id, task_key, content, its_lane, added)
+      on conflict do nothing;
+    return case when found then pg_current_xact_id() end;
+  end if;
+  begin
+    insert into synod_task (token, added_at, ready_at, due_at, attempts, state, turn, listed, queue,
+        id, ordering_key, payload, lane, admitted_at)
+      values (0, added, due, due, 0, 0, place, true, q, task_id, task_key, content, its_lane, added);
+    return pg_current_xact_id();
+  exception when unique_violation then
+    perform set_config('synod.duplicate', 'on', true);
+    return null;
+  end;
+end $$;
+
+-- Releases the keys of finished tasks, and admits due tasks to their lanes.
+--   woken  the tasks that were listed again
+--   more   whether pending tasks may be left
+create or replace function synod_task_admit(q text, start bigint, out woken tid[], out more boolean)
+language plpgsql volatile as $$
+declare
+  began timestamptz := clock_timestamp();
+  lowest timestamptz := timestamptz 'epoch' + start * interval '1 microsecond';
+  waiting tid[];
+  finished tid[];
+begin
+  select array_agg(c.place) filter (where c.state = 0),
+      array_agg(c.place) filter (where c.state > 0), count(*) = 1000
+    into waiting, finished, more
+    from (select t.ctid as place, t.state from synod_task t
+      where t.queue = q and t.due_at between lowest and began
+        and t.listed and (t.state > 0 or (t.lane <> '500' and t.due_at > t.admitted_at))
+      order by t.due_at nulls first limit 1000 for no key update skip locked) c;
+  if waiting is not null then
+    update synod_task set admitted_at = due_at where ctid = any(waiting);
+  end if;
+  if finished is not null then
+    perform synod_task_lock_keys(q);
+    select c.woken into woken from synod_task_choose(q, finished, 0, 0) c;
+  end if;
+end $$;
+
+-- Returns the first lane with admitted tasks that is above one bound and not above the other.
+create or replace function synod_task_next_lane(q text, low bytea, high bytea) returns bytea
+language plpgsql volatile as $$
+begin
+  return (select t.lane from synod_task t
+    where t.queue = q and t.lane > low and t.lane <= high
+      and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+    order by t.lane, t.due_at nulls first limit 1);
+end $$;
+
+-- One turn of a lane: leases up to the given number of its tasks. Tasks that are behind others of
+-- their keys are unlisted, but only about a hundred, so that the other lanes need not wait.
+--   more   whether the lane may have further tasks to claim
+--   woke   whether a task of any lane was listed again
+create or replace function synod_task_take(q text, its_lane bytea, lease bigint, wanted integer,
+  began timestamptz, inout bytes bigint,
+  out claimed tid[], out passed integer, out more boolean, out woke boolean)
+language plpgsql volatile as $$
+declare
+  places tid[];
+  chosen tid[];
+  woken tid[];
+  keyed boolean;
+  size bigint;
+  spare boolean := false;
+begin
+  claimed := '{}';
+  passed := 0;
+  woke := false;
+  loop
+    select array_agg(c.place), bool_or(c.keyed), sum(c.size), count(*) = wanted + passed
+      into places, keyed, size, more
+      from (select t.ctid as place, t.ordering_key is not null as keyed,
+          octet_length(t.payload) as size
+        from synod_task t
+        where t.queue = q and t.lane = its_lane and t.due_at <= began
+          and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+          and (t.lease_end is null or t.lease_end <= began)
+        order by t.due_at nulls first, t.seq limit wanted + passed
+        for no key update skip locked) c;
+    exit when places is null;
+    chosen := places;
+    if keyed then
+      perform synod_task_lock_keys(q);
+    end if;
+    if keyed or size > bytes or cardinality(places) > wanted then
+      select c.chosen, c.spare, c.woken into chosen, spare, woken
+        from synod_task_choose(q, places, wanted, bytes) c;
+      woke := woke or coalesce(cardinality(woken), 0) > 0;
+    end if;
+    with changed as (
+      update synod_task set token = default, attempts = attempts + 1,
+          lease_end = clock_timestamp() + lease * interval '1 microsecond',
+          turn = case when ordering_key is not null then 0 end
+        where ctid = any(chosen)
+        returning ctid as place, due_at, seq, octet_length(payload) as length)
+    select claimed || array_agg(place order by due_at, seq), bytes - coalesce(sum(length), 0)
+      into claimed, bytes from changed;
+    wanted := wanted - cardinality(chosen);
+    passed := passed + cardinality(places) - cardinality(chosen);
+    more := more or spare;
+    exit when wanted = 0 or not more or bytes <= 0 or passed >= 100;
+  end loop;
+end $$;
+
+-- Claims by priority and tenant. The lanes of one priority share their first three bytes, and are
+-- served in rounds that begin after the worker's last lane. The first round takes one task from
+-- each lane, and finds out how many lanes there are. Later rounds divide the remaining room among
+-- them. Like synod_task_claim, one call passes about 2,000 tasks and returns about 8 MB.
+--   claimed  in the order in which the lanes were served
+create or replace function synod_task_claim_lanes(
+  q text, lease bigint, room integer, served bytea[], out claimed tid[], out next_due bigint)
+language plpgsql volatile as $$
+declare
+  began timestamptz := clock_timestamp();
+  -- This byte does not occur in UTF-8.
+  above constant bytea := decode('ff', 'hex');
+  bytes bigint := 8000000;
+  passed integer := 0;
+  top bytea := '';
+  first bytea;
+  origin bytea;
+  here bytea;
+  wrapped boolean;
+  share integer;
+  busy integer;
+  turn record;
+begin
+  claimed := '{}';
+  loop
+    first := synod_task_next_lane(q, top, above);
+    exit when first is null;
+    top := substr(first, 1, 3) || above;
+    origin := coalesce((select s from unnest(served) s where s >= first and s < top limit 1), top);
+    share := 1;
+    loop
+      busy := 0;
+      here := origin;
+      wrapped := false;
+      loop
+        here := synod_task_next_lane(q, here, case when wrapped then origin else top end);
+        exit when here is null and wrapped;
+        wrapped := wrapped or here is null;
+        here := coalesce(here, first);
+        select * into turn from synod_task_take(q, here, lease, least(share, room), began, bytes);
+        claimed := claimed || turn.claimed;
+        room := room - cardinality(turn.claimed);
+        bytes := turn.bytes;
+        passed := passed + turn.passed;
+        busy := busy + turn.more::integer;
+        if turn.woke then
+          next_due := 0;
+        end if;
+        if room = 0 or bytes <= 0 or passed >= 2000 then
+          next_due := 0;
+          return;
+        end if;
+      end loop;
+      exit when busy = 0;
+      share := greatest(1, room / busy);
+    end loop;
+  end loop;
+  if next_due is null then
+    select greatest(0, synod_task_micros(t.due_at - clock_timestamp())) into next_due
+      from synod_task t where t.queue = q and t.listed and t.due_at > began
+      order by t.due_at, t.seq limit 1;
+  end if;
+end $$;
+
+-- Claims in the order of the due times while a queue uses only the default lane, which is cheaper
+-- and can continue from a position.
+create or replace function synod_task_claim_next(
+  q text, lease bigint, room integer, start bigint, woken tid[], served bytea[],
+  out claimed tid[], out reached bigint, out next_due bigint)
+language plpgsql volatile as $$
+declare
+  admitted record;
+begin
+  select * into admitted from synod_task_admit(q, start);
+  if synod_task_next_lane(q, '', '499' || decode('ff', 'hex')) is null
+      and synod_task_next_lane(q, '500', decode('ff', 'hex')) is null then
+    select c.claimed, c.reached, c.next_due into claimed, reached, next_due
+      from synod_task_claim(q, lease, room, start,
+        case when start > 0 then woken || admitted.woken end) c;
+    return;
+  end if;
+  reached := 0;
+  -- A pending task may be the most urgent. Free room makes the worker poll again at once.
+  if admitted.more then
+    room := room / 2;
+  end if;
+  if room > 0 then
+    select c.claimed, c.next_due into claimed, next_due
+      from synod_task_claim_lanes(q, lease, room, served) c;
+  end if;
+  if admitted.more then
+    next_due := 0;
+  end if;
+end $$;
+
+-- Claims within a rate limit; the class RateLimit describes the algorithm. The lock on the keys
+-- also guards the permits, because a second lock could be taken in either order.
+create or replace function synod_task_claim_permitted(
+  q text, lease bigint, room integer, start bigint, woken tid[], served bytea[],
+  spacing bigint, slack bigint, out claimed tid[], out reached bigint, out next_due bigint)
+language plpgsql volatile as $$
+declare
+  clock bigint;
+  permit bigint;
+begin
+  perform synod_task_lock_keys(q);
+  clock := synod_task_micros(clock_timestamp() - timestamptz 'epoch');
+  permit := greatest(clock,
+    (select c.last_permit + spacing from synod_task_control c where c.queue = q));
+  reached := 0;
+  next_due := 0;
+  if permit <= clock + slack then
+    select c.claimed, c.reached, c.next_due into claimed, reached, next_due
+      from synod_task_claim_next(q, lease,
+        least(room, (clock + slack - permit) / spacing + 1)::integer, start, woken, served) c;
+  end if;
+  if cardinality(claimed) > 0 then
+    permit := permit + spacing * cardinality(claimed);
+    insert into synod_task_control (queue, last_permit) values (q, permit - spacing)
+      on conflict (queue) do update set last_permit = excluded.last_permit;
+  end if;
+  if next_due is not null then
+    next_due := greatest(next_due, permit - slack / 2 - clock);
+  end if;
+end $$;
+
+-- Like synod_task_exchange, with lanes, pauses and rate limits.
+--   spacing  0 without a rate limit
+create or replace function synod_task_serve(
+  q text, settled_ids bytea[], settled_tokens bigint[], kinds integer[], delays bigint[],
+  notes bytea[], renewed_ids bytea[], renewed_tokens bigint[], lease bigint, room integer,
+  start bigint, served bytea[], spacing bigint, slack bigint,
+  out unsettled integer[], out unrenewed integer[], out reached bigint, out next_due bigint,
+  out ids bytea[], out seqs bigint[], out tokens bigint[], out keys bytea[],
+  out payloads bytea[], out attempt_counts integer[], out ages bigint[], out lanes bytea[],
+  out paused boolean)
+language plpgsql volatile
+  set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
+  set enable_hashjoin = off set enable_mergejoin = off set jit = off
+  set plan_cache_mode = force_generic_plan as $$
+declare
+  woken tid[];
+  claimed tid[];
+  finished timestamptz;
+begin
+  reached := start;
+  if cardinality(settled_ids) > 0 then
+    select s.lost, s.woken into unsettled, woken
+      from synod_task_settle(q, settled_ids, settled_tokens, kinds, delays, notes) s;
+  end if;
+  if cardinality(renewed_ids) > 0 then
+    unrenewed := synod_task_renew(q, renewed_ids, renewed_tokens, lease);
+  end if;
+  if room = 0 then
+    return;
+  end if;
+  select c.paused_at is not null into paused from synod_task_control c where c.queue = q;
+  if paused then
+    reached := 0;
+  elsif spacing > 0 then
+    select c.claimed, c.reached, c.next_due into claimed, reached, next_due
+      from synod_task_claim_permitted(q, lease, room, start, woken, served, spacing, slack) c;
+  else
+    select c.claimed, c.reached, c.next_due into claimed, reached, next_due
+      from synod_task_claim_next(q, lease, room, start, woken, served) c;
+  end if;
+  if cardinality(claimed) > 0 then
+    finished := clock_timestamp();
+    select array_agg(c.id), array_agg(c.seq), array_agg(c.token), array_agg(c.ordering_key),
+        array_agg(c.payload), array_agg(c.attempts),
+        array_agg(greatest(0, synod_task_micros(finished - c.added_at))), array_agg(c.lane)
+      into ids, seqs, tokens, keys, payloads, attempt_counts, ages, lanes
+      from (select * from synod_task t where t.ctid = any(claimed)
+        order by case when reached = 0 then array_position(claimed, t.ctid) end,
+          t.due_at, t.seq) c;
+  end if;
+end $$;
+
+-- Like synod_task_poll, with lanes, pauses and rate limits.
+create or replace procedure synod_task_dispatch(
+  q text, settled_ids bytea[], settled_tokens bigint[], kinds integer[], delays bigint[],
+  notes bytea[], renewed_ids bytea[], renewed_tokens bigint[], lease bigint, room integer,
+  start bigint, served bytea[], spacing bigint, slack bigint,
+  out unsettled integer[], out unrenewed integer[], out reached bigint, out next_due bigint,
+  out ids bytea[], out seqs bigint[], out tokens bigint[], out keys bytea[],
+  out payloads bytea[], out attempt_counts integer[], out ages bigint[], out lanes bytea[],
+  out paused boolean)
+language plpgsql as $$
+begin
+  if current_setting('transaction_isolation') <> 'read committed' then
+    commit;
+    set transaction isolation level read committed;
+  end if;
+  select * into unsettled, unrenewed, reached, next_due, ids, seqs, tokens, keys, payloads,
+      attempt_counts, ages, lanes, paused
+    from synod_task_serve(q, settled_ids, settled_tokens, kinds, delays, notes, renewed_ids,
+      renewed_tokens, lease, room, start, served, spacing, slack);
+  commit;
+end $$;
+
+-- Replaces the state of a schedule, and adds a task unless q is null. Returns 1, or 0 if the
+-- revision has changed. Revisions follow the clock, so that they also rise after a deletion.
+create or replace function synod_task_reschedule(its_name text, seen bigint, new_state bytea,
+  q text, task_id bytea, task_key bytea, content bytea, delay bigint) returns integer
+language plpgsql volatile as $$
+declare
+  clock bigint := synod_task_micros(clock_timestamp() - timestamptz 'epoch');
+begin
+  if seen = 0 then
+    insert into synod_task_schedule values (its_name, clock, new_state) on conflict do nothing;
+  else
+    update synod_task_schedule set revision = greatest(revision + 1, clock), state = new_state
+      where name = its_name and revision = seen;
+  end if;
+  if not found then
+    return 0;
+  elsif q is not null then
+    perform synod_task_add(q, task_id, task_key, content, delay);
+  end if;
+  return 1;
+end $$;
+
+-- For each queue, the time until a poll can find work, and the age of its oldest finished task.
+create or replace function synod_task_outlook(names text[])
+returns table (name text, next_due bigint, finished bigint)
+language plpgsql stable
+  set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
+  set enable_hashjoin = off set enable_mergejoin = off set jit = off
+  set plan_cache_mode = force_generic_plan as $$
+declare
+  asked timestamptz := clock_timestamp();
+begin
+  return query select q,
+      case when (select c.paused_at from synod_task_control c where c.queue = q) is null then
+        (select synod_task_micros(t.due_at - asked) from synod_task t
+          where t.queue = q and t.listed and (t.lease_end is null or t.lease_end <= asked)
+          order by t.due_at, t.seq limit 1) end,
+      (select synod_task_micros(asked - t.due_at) from synod_task t
+        where t.queue = q and t.state > 1 and not t.listed order by t.due_at limit 1)
+    from unnest(names) q;
+end $$;
+
+-- A role that could not read the new tables would ignore pauses, so each role receives the
+-- privileges that it has on the task table and its functions.
+do $$
+declare
+  tasks record;
+  held record;
+begin
+  select c.* into tasks from pg_class c where c.reltype = pg_typeof(null::synod_task);
+  for held in
+    select a.privilege_type, a.grantee, format('table %s, %s',
+        pg_typeof(null::synod_task_control), pg_typeof(null::synod_task_schedule)) as object
+      from aclexplode(coalesce(tasks.relacl, acldefault('r', tasks.relowner))) a
+      where a.privilege_type in ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
+    union
+    select a.privilege_type, a.grantee, format('routine %s', added.oid::regprocedure)
+      from pg_proc released, pg_proc added,
+        aclexplode(coalesce(released.proacl, acldefault('f', released.proowner))) a
+      where released.pronamespace = tasks.relnamespace and released.proname = 'synod_task_exchange'
+        and added.pronamespace = tasks.relnamespace and added.proname ~ ('^' || 'synod_task_'
+          || '(add_to_lane|admit|next_lane|take|claim_.+|serve|dispatch|reschedule|outlook)$')
+  loop
+    execute format('grant %s on %s to %s', held.privilege_type, held.object,
+      case when held.grantee = 0 then 'public' else held.grantee::regrole::text end);
+  end loop;
+end $$;

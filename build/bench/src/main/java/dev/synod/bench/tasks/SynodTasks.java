@@ -5,6 +5,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,15 +19,38 @@ final class SynodTasks implements Contender {
   private final List<PostgresTasks> stores = new ArrayList<>();
   private final TaskQueues workers;
   private final Tasks<Mail> mails;
+  private final Use use;
+
+  /** The features that the tasks use. */
+  enum Use {
+    PLAIN,
+    /** Each of 1,000 ordering keys gets every thousandth task. */
+    KEYS,
+    /** Each of 100 tenants gets every hundredth task, and ten of them have a higher priority. */
+    TENANTS;
+
+    Tasks<Mail> view(Tasks<Mail> mails, int number) {
+      return switch (this) {
+        case PLAIN -> mails;
+        case KEYS -> mails.inOrderOf("customer-" + number % 1_000);
+        case TENANTS -> mails.forTenant("tenant-" + number % 100).withPriority(number % 100 / 90);
+      };
+    }
+  }
 
   /** The payload. */
   public record Mail(int number) {}
 
   SynodTasks(Database database, Ledger ledger) {
-    this(database, ledger, false);
+    this(database, ledger, Use.PLAIN);
   }
 
-  private SynodTasks(Database database, Ledger ledger, boolean remote) {
+  SynodTasks(Database database, Ledger ledger, Use use) {
+    this(database, ledger, use, false);
+  }
+
+  private SynodTasks(Database database, Ledger ledger, Use use, boolean remote) {
+    this.use = use;
     this.database = database;
     this.ledger = ledger;
     PostgresTaskSchema.create(database.pool());
@@ -36,7 +60,7 @@ final class SynodTasks implements Contender {
 
   /** The producer and the workers share nothing but the database and its pool. */
   static SynodTasks remote(Database database, Ledger ledger) {
-    return new SynodTasks(database, ledger, true);
+    return new SynodTasks(database, ledger, Use.PLAIN, true);
   }
 
   private TaskQueues instance() {
@@ -46,6 +70,11 @@ final class SynodTasks implements Contender {
 
   @Override
   public void store(int first, int count) throws Exception {
+    if (use != Use.PLAIN) {
+      database.transaction(
+          connection -> IntStream.range(first, first + count).forEach(n -> add(connection, n)));
+      return;
+    }
     SequencedMap<String, Mail> batch = new LinkedHashMap<>();
     IntStream.range(first, first + count).forEach(n -> batch.put(Integer.toString(n), new Mail(n)));
     database.transaction(connection -> mails.in(connection).addAll(batch));
@@ -65,10 +94,14 @@ final class SynodTasks implements Contender {
     long[] commit = {0};
     database.transaction(connection -> {
       Database.insertOrder(connection, number);
-      mails.in(connection).add(Integer.toString(number), new Mail(number));
+      add(connection, number);
       commit[0] = System.nanoTime();
     });
     return commit[0];
+  }
+
+  private void add(Connection connection, int number) {
+    use.view(mails.in(connection), number).add(Integer.toString(number), new Mail(number));
   }
 
   @Override

@@ -24,6 +24,8 @@ public final class TaskBenchmarks {
   public static void run() {
     Map<String, Row> rows = new LinkedHashMap<>();
     rows.put("throughput", ThroughputBenchmark::run);
+    rows.put("features", ThroughputBenchmark::features);
+    rows.put("idle", IdleBenchmark::run);
     rows.put("latency", LatencyBenchmark::tasks);
     rows.put("backlog", BacklogBenchmark::run);
     rows.put("signal", LatencyBenchmark::signals);

@@ -3,10 +3,13 @@ package dev.synod.bench.tasks;
 import static dev.synod.bench.tasks.TaskBenchmarks.print;
 import static dev.synod.bench.tasks.TaskBenchmarks.quantile;
 
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -23,8 +26,40 @@ final class ThroughputBenchmark {
 
   static void run(Server server, Scale scale) throws Exception {
     List<Contender.Kind> kinds = Contender.all();
+    List<double[]> bare = new ArrayList<>();
+    Turn.Rate[][][] rates =
+        rounds(server, kinds, scale, () -> bare.add(bareInserts(server, scale)));
+    print("Throughput: one order and one task per transaction, or a stored backlog");
+    report(kinds, rates, "Synod/peer", (ours, theirs) -> ours / theirs);
+    print("Goal: twice the fastest peer. JobRunr's task is not part of the order's transaction.");
+    print(
+        "Without a queue (the order and one more row): %,.0f/s with 1 producer, %,.0f/s with 8",
+        median(round -> bare.get(round + 1)[0]), median(round -> bare.get(round + 1)[1]));
+  }
+
+  /**
+   * Compares Synod's tasks that have keys, or tenants and priorities, with those that have none.
+   */
+  static void features(Server server, Scale scale) throws Exception {
+    List<Contender.Kind> kinds =
+        List.of(
+            synod("plain", SynodTasks.Use.PLAIN),
+            synod("1,000 keys", SynodTasks.Use.KEYS),
+            synod("100 tenants", SynodTasks.Use.TENANTS));
+    Turn.Rate[][][] rates = rounds(server, kinds, scale, () -> true);
+    print("Throughput of Synod with ordering keys, and with tenants in two priorities");
+    report(kinds, rates, "to plain", (plain, other) -> other / plain);
+  }
+
+  private static Contender.Kind synod(String name, SynodTasks.Use use) {
+    return new Contender.Kind(name, (database, ledger) -> new SynodTasks(database, ledger, use));
+  }
+
+  /** Returns the rates by contender, round and load. */
+  private static Turn.Rate[][][] rounds(
+      Server server, List<Contender.Kind> kinds, Scale scale, Callable<?> afterRound)
+      throws Exception {
     Turn.Rate[][][] rates = new Turn.Rate[kinds.size()][ROUNDS][];
-    double[][] bare = new double[ROUNDS][];
     for (int round = -1; round < ROUNDS; round++) { // The first round only warms up the JVM.
       for (int kind = 0; kind < kinds.size(); kind++) {
         long began = System.nanoTime();
@@ -37,21 +72,24 @@ final class ThroughputBenchmark {
             kinds.get(kind).name(),
             (System.nanoTime() - began) / 1e9);
       }
-      bare[Math.max(0, round)] = bareInserts(server, scale);
+      afterRound.call();
     }
-    print("Throughput: one order and one task per transaction, or a stored backlog");
+    return rates;
+  }
+
+  private static void report(
+      List<Contender.Kind> kinds,
+      Turn.Rate[][][] rates,
+      String heading,
+      DoubleBinaryOperator ratio) {
     print(
         "%-12s %-20s %9s %12s %11s  %s",
-        "load", "queue", "tasks/s", "CPU us/task", "Synod/peer", "range");
+        "load", "queue", "tasks/s", "CPU us/task", heading, "range");
     for (int load = 0; load < LOADS.size(); load++) {
       for (int kind = 0; kind < kinds.size(); kind++) {
-        report(load, kinds.get(kind).name(), rates[0], rates[kind]);
+        report(load, kinds.get(kind).name(), rates[0], rates[kind], ratio);
       }
     }
-    print("Goal: twice the fastest peer. JobRunr's task is not part of the order's transaction.");
-    print(
-        "Without a queue (the order and one more row): %,.0f/s with 1 producer, %,.0f/s with 8",
-        median(round -> bare[round][0]), median(round -> bare[round][1]));
   }
 
   private static Turn.Rate[] turn(Server server, Contender.Kind kind, Scale scale)
@@ -64,9 +102,10 @@ final class ThroughputBenchmark {
     }
   }
 
-  private static void report(int load, String name, Turn.Rate[][] ours, Turn.Rate[][] theirs) {
+  private static void report(
+      int load, String name, Turn.Rate[][] ours, Turn.Rate[][] theirs, DoubleBinaryOperator of) {
     IntToDoubleFunction ratio =
-        round -> ours[round][load].perSecond() / theirs[round][load].perSecond();
+        round -> of.applyAsDouble(ours[round][load].perSecond(), theirs[round][load].perSecond());
     DoubleSummaryStatistics range =
         IntStream.range(0, ROUNDS).mapToDouble(ratio).summaryStatistics();
     print(

@@ -64,6 +64,7 @@ record KnownProperty(List<String> elements) {
           type);
     }
     add(all, "synod.calls." + ANY, CallAutoConfiguration.Further.class);
+    add(all, "synod.tasks.queues." + ANY + ".rate-limit", String.class);
     return all;
   }
 

@@ -3,21 +3,27 @@ package dev.synod.spring.task;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.task.TaskOptions;
+import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.spring.StartRefusedException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
 
 /** Combines the options in the code with {@code synod.tasks.*}. */
-final class QueueSettings {
+final class QueueSettings implements TaskRuntime.Settings {
 
   private final TaskOptions defaults;
   private final Map<String, TaskProperties.Queue> queues;
+  private final Map<String, RateLimit> rateLimits;
 
-  QueueSettings(TaskProperties set) {
+  QueueSettings(TaskProperties set, Binder binder) {
+    this.rateLimits = RateLimits.read(binder);
     this.queues = set.queues();
     this.defaults =
         validated(
@@ -34,7 +40,8 @@ final class QueueSettings {
                     set.retention()));
   }
 
-  TaskOptions options(String queue, Optional<TaskOptions> declared) {
+  @Override
+  public TaskOptions options(String queue, Optional<TaskOptions> declared) {
     TaskOptions options = declared.orElse(defaults);
     for (Map.Entry<String, TaskProperties.Queue> set : queues.entrySet()) {
       if (selects(set.getKey(), queue)) {
@@ -46,9 +53,18 @@ final class QueueSettings {
     return options;
   }
 
+  @Override
+  public Optional<RateLimit> rateLimit(String queue) {
+    return rateLimits.entrySet().stream()
+        .filter(set -> selects(set.getKey(), queue))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
   /** Returns the names under {@code synod.tasks.queues} that select none of the given queues. */
   List<String> unknown(List<String> declared) {
-    return queues.keySet().stream()
+    return Stream.concat(queues.keySet().stream(), rateLimits.keySet().stream())
+        .distinct()
         .filter(key -> declared.stream().noneMatch(queue -> selects(key, queue)))
         .toList();
   }

@@ -44,8 +44,8 @@ public final class TaskAutoConfiguration {
   }
 
   @Bean
-  QueueSettings synodQueueSettings(TaskProperties properties) {
-    return new QueueSettings(properties);
+  QueueSettings synodQueueSettings(TaskProperties properties, Environment environment) {
+    return new QueueSettings(properties, Binder.get(environment));
   }
 
   /** The workers' bean stops the queues, within the application's shutdown timeout. */
@@ -69,7 +69,7 @@ public final class TaskAutoConfiguration {
             transactions,
             new ApplicationHost(new JvmHost(), loader),
             leases.observer(),
-            settings::options));
+            settings));
   }
 
   @Bean

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.lease.Backoff;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -19,9 +21,30 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class QueueSettingsTest {
 
   private static QueueSettings settings(Map<String, String> properties) {
-    return new QueueSettings(
-        new Binder(new MapConfigurationPropertySource(properties))
-            .bindOrCreate("synod.tasks", TaskProperties.class));
+    Binder binder = new Binder(new MapConfigurationPropertySource(properties));
+    return new QueueSettings(binder.bindOrCreate("synod.tasks", TaskProperties.class), binder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ".mail.rate-limit, 100/1m, mail",
+    ".mail.rateLimit, 100 / m, mail",
+    ".newmail.rate.limit, 100/60s, new-mail",
+    "[saga/a.b].rate-limit, 100/60000ms, saga/a.b"
+  })
+  void aQueueCanHaveARateLimit(String key, String value, String queue) {
+    QueueSettings settings = settings(Map.of("synod.tasks.queues" + key, value));
+
+    assertThat(settings.rateLimit(queue)).contains(new RateLimit(100, Duration.ofMinutes(1)));
+    assertThat(settings.rateLimit("other")).isEmpty();
+    assertThat(settings.unknown(List.of("other"))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"100", "100/60", "0/s", "100/min", "20000/s", "1/99999999999999999999d"})
+  void anInvalidRateLimitIsReportedWithItsProperty(String value) {
+    assertThatThrownBy(() -> settings(Map.of("synod.tasks.queues.mail.rate-limit", value)))
+        .hasMessageContainingAll("synod.tasks.queues.mail.rate-limit", value);
   }
 
   @Test

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.stores.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,7 @@ class PostgresTaskPlanTest {
         // The session switches to cached plans after five executions.
         for (int round = 0; round < 12; round++) {
           exercise(store, pool, QUEUE);
+          TaskDatabase.exerciseUpgrade(store, QUEUE);
         }
         fill(owner, rows);
         long before = rowsRead(pool);
@@ -50,8 +54,35 @@ class PostgresTaskPlanTest {
         exercise(store, pool, QUEUE);
 
         assertThat(rowsRead(pool) - before).isBetween(20L, 1_000L);
+        assertFewRowsAreReadInLanes(store, pool, rows);
       }
     }
+  }
+
+  /** One tenant has a backlog, as have the tasks without one, and many have only delayed tasks. */
+  private static void assertFewRowsAreReadInLanes(PostgresTasks store, DataSource pool, int rows)
+      throws Exception {
+    StoreDatabase.execute(
+        SCHEMA.qualifying(pool),
+        """
+        insert into synod_task (added_at, admitted_at, ready_at, due_at, attempts, state, listed,
+            queue, id, payload, lane)
+          select now(), now(), due, due, 0, 0, true, '%s', int8send(n), '',
+              ('500' || case n %% 3 when 0 then 'large' when 1 then '' else 'idle' || n end)::bytea
+            from generate_series(1, %d) n,
+              lateral (values (now() + n %% 3 / 2 * interval '1 day')) v(due)
+        """
+            .formatted(QUEUE, rows));
+    Lane small = new Lane(0, "small");
+    store.transaction(c -> store.add(c, List.of(TaskDatabase.task(QUEUE, "small")), small));
+    long before = rowsRead(pool);
+
+    assertThat(TaskDatabase.poll(store, QUEUE, 9).claimed())
+        .hasSize(9)
+        .anyMatch(task -> task.lease().id().equals("small"));
+    assertThat(store.outlook(List.of(QUEUE)).get(QUEUE).nextDue()).contains(Duration.ZERO);
+
+    assertThat(rowsRead(pool) - before).isBetween(9L, 300L);
   }
 
   /** Adds delayed tasks with keys, and tasks that finished too recently for the cleanup. */

@@ -1,0 +1,135 @@
+package dev.synod.stores.postgres;
+
+import static dev.synod.stores.postgres.TaskDatabase.exercise;
+import static dev.synod.stores.postgres.TaskDatabase.exerciseUpgrade;
+import static dev.synod.stores.postgres.TaskDatabase.poll;
+import static dev.synod.stores.postgres.TaskDatabase.task;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
+import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.SchemaScript;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The task table before and after {@code task-dispatch.sql}. */
+@UsesSharedServer
+class PostgresTaskUpgradeTest {
+
+  private static PGSimpleDataSource released(String name) {
+    PGSimpleDataSource database = PostgresMigrationTest.newDatabase(name);
+    PostgresSchema.create(database, Schema.DEFAULT, PostgresTaskSchema.source());
+    return database;
+  }
+
+  private static Poll request(int limit, Settlement... settlements) {
+    return new Poll("q", List.of(settlements), List.of(), Duration.ofHours(1), limit, 0);
+  }
+
+  private static void assertNamesTheScript(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .hasMessageContaining("afterMigrate__synod_tasks_dispatch.sql")
+        .isInstanceOfSatisfying(
+            StoreException.class, failure -> assertThat(failure.isTransient()).isFalse());
+  }
+
+  @Test
+  void aRestrictedRoleWorksWithoutTheUpgradeAndReceivesItWithoutARestart() throws Exception {
+    PGSimpleDataSource owner = released("tasks_before_lanes");
+    StoreDatabase.execute(
+        owner,
+        "create role tasks_before_lanes login;"
+            + " grant select, insert, update, delete on synod_task to tasks_before_lanes;"
+            + " alter default privileges revoke execute on functions from public");
+    PGSimpleDataSource application = SharedEngine.engine().dataSource();
+    application.setDatabaseName("tasks_before_lanes");
+    application.setUser("tasks_before_lanes");
+    PostgresTaskSchema.create(application);
+
+    try (PostgresTasks store = PostgresTasks.over(application)) {
+      exercise(store, application, "q");
+      assertThat(store.pauses()).isEmpty();
+      assertThat(store.outlook(List.of("q"))).containsEntry("q", Outlook.UNKNOWN);
+      assertNamesTheScript(() -> store.pause("q", "ann"));
+      assertNamesTheScript(() -> store.schedules().read());
+      Lane lane = new Lane(1, "");
+      assertNamesTheScript(
+          () -> store.transaction(c -> store.add(c, List.of(task("q", "a")), lane)));
+      Optional<RateLimit> rate = Optional.of(new RateLimit(1, Duration.ofSeconds(1)));
+      assertNamesTheScript(() -> store.dispatch(new Dispatch(request(1), List.of(), rate)));
+
+      PostgresTaskSchema.create(owner);
+
+      exerciseUpgrade(store, "q");
+    }
+  }
+
+  @Test
+  void theReleasedPollRunsAllLanesAndIgnoresAPause() throws Exception {
+    DataSource database = released("tasks_mixed_versions");
+    PostgresTaskSchema.create(database);
+    try (PostgresTasks store = PostgresTasks.over(database)) {
+      store.transaction(c -> store.add(c, List.of(task("q", "low")), new Lane(-1, "a")));
+      store.transaction(c -> store.add(c, List.of(task("q", "high")), new Lane(1, "b")));
+      store.pause("q", "ann");
+
+      List<ClaimedTask> claimed = pollAsReleased(database, request(9));
+      assertThat(claimed).extracting(task -> task.lease().id()).containsExactly("low", "high");
+      Settlement[] retries =
+          claimed.stream()
+              .map(task -> new Settlement.Retry(task.lease(), Duration.ZERO, "failed"))
+              .toArray(Settlement[]::new);
+      pollAsReleased(database, request(0, retries));
+      store.resume("q");
+
+      assertThat(poll(store, "q", 9).claimed())
+          .extracting(task -> task.lease().id())
+          .containsExactly("high", "low");
+    }
+  }
+
+  private static List<ClaimedTask> pollAsReleased(DataSource database, Poll request)
+      throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      return new TaskPoll(Dispatch.of(request)).runWithoutUpgrade(connection).response().claimed();
+    }
+  }
+
+  @Test
+  void anIndexThatFailedToBuildStopsTheUpgradeUntilItIsRebuilt() throws Exception {
+    DataSource database = released("tasks_invalid_index");
+    for (String sql : SchemaScript.statements(PostgresTaskSchema.upgrade())) {
+      if (sql.startsWith("alter table") || sql.startsWith("create index")) {
+        StoreDatabase.execute(database, sql.replace("create index", "create index concurrently"));
+      }
+    }
+    StoreDatabase.execute(
+        database,
+        "update pg_index set indisvalid = false where indexrelid = 'synod_task_lane'::regclass");
+
+    PostgresTaskSchema.create(database);
+
+    try (PostgresTasks store = PostgresTasks.over(database)) {
+      assertNamesTheScript(() -> store.pause("q", "ann"));
+      StoreDatabase.execute(database, "reindex index synod_task_lane");
+      PostgresTaskSchema.create(database);
+      exerciseUpgrade(store, "q");
+    }
+  }
+}

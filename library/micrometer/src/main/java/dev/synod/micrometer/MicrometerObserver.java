@@ -3,6 +3,7 @@ package dev.synod.micrometer;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.TransactionEvent.Ending;
@@ -112,6 +113,14 @@ public final class MicrometerObserver implements Observer {
               .counter("synod.commit.doubt", NAME, names.apply(participant), "finding", finding)
               .increment();
     }
+  }
+
+  @Override
+  public void happened(SkippedOccurrences event) {
+    String reason = event.reason().name().toLowerCase(Locale.ROOT);
+    meters
+        .counter("synod.task.skipped", NAME, queues.apply(event.queue()), "reason", reason)
+        .increment((double) event.count());
   }
 
   @Override

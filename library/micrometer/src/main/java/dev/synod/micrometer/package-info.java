@@ -38,6 +38,8 @@
  *     made dead letters</td></tr>
  * <tr><td>synod.task.lease.lost</td><td>counter</td><td>name</td><td>Tasks that another worker took
  *     over from this process</td></tr>
+ * <tr><td>synod.task.skipped</td><td>counter</td><td>name, reason</td><td>Occurrences of recurring
+ *     tasks that this process skipped: missed or overlap</td></tr>
  * <tr><td>synod.task.backlog</td><td>gauge</td><td>name</td><td>Tasks that are due or wait for a
  *     retry or their key</td></tr>
  * <tr><td>synod.task.oldest</td><td>gauge</td><td>name</td><td>Longest time for which a task in the

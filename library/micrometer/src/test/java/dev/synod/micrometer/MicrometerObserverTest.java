@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.TransactionEvent.Ending;
 import dev.synod.patterns.observation.UnresolvedRequests;
@@ -13,6 +14,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -113,6 +115,15 @@ class MicrometerObserverTest {
     observer.happened(new UnresolvedRequests(3, "idempotency/12ab", "timeout"));
 
     assertThat(count("synod.idempotency.reminders")).isEqualTo(1);
+  }
+
+  @Test
+  void skippedOccurrencesAreCountedByQueue() {
+    observer.happened(
+        new SkippedOccurrences(
+            "digest/7", "digest", SkippedOccurrences.Reason.MISSED, 3, Instant.EPOCH, Instant.MAX));
+
+    assertThat(count("synod.task.skipped", "name", "digest", "reason", "missed")).isEqualTo(3);
   }
 
   @Test

@@ -48,6 +48,11 @@ record LoggingObserver(System.Logger log) implements Observer {
   }
 
   @Override
+  public void happened(SkippedOccurrences event) {
+    log.log(Level.WARNING, event.message());
+  }
+
+  @Override
   public Span begin(Activity activity) {
     return switch (activity) {
       case Activity.Leadership leadership -> failure -> failed(leadership, failure);

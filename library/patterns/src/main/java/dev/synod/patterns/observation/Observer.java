@@ -43,6 +43,9 @@ public interface Observer {
   /** Receives an event from a task queue. */
   default void happened(TaskEvent event) {}
 
+  /** Receives the occurrences that a recurring task has skipped. */
+  default void happened(SkippedOccurrences event) {}
+
   /**
    * Starts observing an attempt of a task. The returned span is ended in the same thread.
    *

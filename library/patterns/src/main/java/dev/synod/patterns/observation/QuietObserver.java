@@ -52,6 +52,15 @@ record QuietObserver(Observer observer) implements Observer {
   }
 
   @Override
+  public void happened(SkippedOccurrences event) {
+    try {
+      observer.happened(event);
+    } catch (RuntimeException dropped) {
+      // Exceptions of observers are dropped.
+    }
+  }
+
+  @Override
   public Span beginTask(String queue, String id, int attempt) {
     return begun(() -> observer.beginTask(queue, id, attempt));
   }

@@ -190,6 +190,30 @@ public final class TaskQueues implements AutoCloseable {
     }
   }
 
+  /** Returns the companion of the given type, and adds a new one if there is none. */
+  @Internal
+  public <C extends Companion> C companion(Class<C> type, Supplier<C> factory) {
+    lock.lock();
+    try {
+      for (Companion companion : companions) {
+        if (type.isInstance(companion)) {
+          return type.cast(companion);
+        }
+      }
+      C created = factory.get();
+      accompany(created);
+      return created;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Tells the local worker of a queue about a task that has been committed. */
+  @Internal
+  public void wake(String queue) {
+    new WakeUp(this, queue).run();
+  }
+
   /** Tells the local worker of a queue about work that is due after the given delay. */
   void wakeAfterCommit(String queue, Duration delay) {
     Dispatcher dispatcher = dispatchers.get(queue);

@@ -2,6 +2,7 @@ package dev.synod.spring.observation;
 
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.UnresolvedRequests;
@@ -61,6 +62,11 @@ final class LogObserver implements Observer {
       case TaskEvent.CanceledIdReused reused -> LOG.warn("{}", reused.message());
       default -> {} // ordinary events, which metrics count
     }
+  }
+
+  @Override
+  public void happened(SkippedOccurrences event) {
+    LOG.warn("{}", event.message());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.synod.spring.store;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.observation.UnresolvedRequests;
@@ -23,6 +24,11 @@ record Observers(List<Observer> all) implements Observer {
 
   @Override
   public void happened(TransactionEvent event) {
+    all.forEach(observer -> observer.happened(event));
+  }
+
+  @Override
+  public void happened(SkippedOccurrences event) {
     all.forEach(observer -> observer.happened(event));
   }
 

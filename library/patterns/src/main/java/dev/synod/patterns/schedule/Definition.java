@@ -1,0 +1,36 @@
+package dev.synod.patterns.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * A schedule as plain data. It is stored, so that any process can follow the definition that is in
+ * effect, and it can be shown without the cron library or the zone's rules.
+ *
+ * @param rule a cron expression, or {@link #EVERY} and a duration
+ * @param start the earliest time of an occurrence
+ */
+record Definition(
+    String rule, String zone, Optional<Instant> start, Missed missed, Overlap overlap) {
+  static final String EVERY = "every ";
+
+  /** Throws a runtime exception if this process cannot evaluate the rule. */
+  Recurrence recurrence() {
+    Recurrence all =
+        rule.startsWith(EVERY)
+            ? new Recurrence.Interval(
+                Duration.parse(rule.substring(EVERY.length())), start.orElse(Instant.EPOCH))
+            : Cron.of(CronFields.of(rule), ZoneId.of(zone));
+    return after ->
+        all.next(start.filter(after::isBefore).map(first -> first.minusNanos(1)).orElse(after));
+  }
+
+  /** Identifies this definition of the named schedule in all processes and releases. */
+  long fingerprint(String name) {
+    String from = start.map(Instant::toString).orElse("");
+    return Heartbeat.fingerprint(
+        String.join("\n", name, rule, zone, from, missed.name(), overlap.name()));
+  }
+}

@@ -1,0 +1,51 @@
+package dev.synod.patterns.schedule;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far a schedule has come. Each occurrence up to {@code through} is enqueued, skipped or owed.
+ *
+ * @param next the first occurrence after {@code through}
+ * @param owed the occurrences that are due and not yet enqueued, ascending
+ * @param last the occurrence that was enqueued last
+ * @param skipped the number of occurrences that were skipped
+ */
+record Progress(
+    Instant through,
+    Optional<Instant> next,
+    List<Instant> owed,
+    Optional<Occurrence> last,
+    long skipped,
+    Optional<Instant> lastSkipped) {
+
+  static Progress from(Instant through, Optional<Instant> next) {
+    return new Progress(through, next, List.of(), Optional.empty(), 0, Optional.empty());
+  }
+
+  /** Returns the earliest occurrence that is neither enqueued nor skipped. */
+  Optional<Instant> pending() {
+    return owed.isEmpty() ? next : Optional.of(owed.getFirst());
+  }
+
+  boolean isDue(Instant now) {
+    return pending().filter(time -> !time.isAfter(now)).isPresent();
+  }
+
+  Progress at(Instant time, Optional<Instant> following) {
+    return new Progress(time, following, owed, last, skipped, lastSkipped);
+  }
+
+  Progress owing(List<Instant> times) {
+    return new Progress(through, next, List.copyOf(times), last, skipped, lastSkipped);
+  }
+
+  Progress enqueued(Occurrence occurrence) {
+    return new Progress(through, next, owed, Optional.of(occurrence), skipped, lastSkipped);
+  }
+
+  Progress skipping(Instant time) {
+    return new Progress(through, next, owed, last, skipped + 1, Optional.of(time));
+  }
+}

@@ -1,0 +1,144 @@
+package dev.synod.patterns.schedule;
+
+import dev.synod.patterns.store.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** The stored form of schedules and heartbeats. Times are milliseconds since the epoch. */
+final class StateFormat {
+  private static final int FORMAT = 1;
+  private static final long NO_TIME = Long.MIN_VALUE;
+
+  private interface Writer {
+    void write(DataOutputStream out) throws IOException;
+  }
+
+  private interface Reader<T> {
+    T read(DataInputStream in) throws IOException;
+  }
+
+  private StateFormat() {}
+
+  static Bytes encode(Heartbeat heartbeat) {
+    return write(out -> {
+      out.writeLong(heartbeat.at().toEpochMilli());
+      writeLongs(out, heartbeat.fingerprints());
+    });
+  }
+
+  static Optional<Heartbeat> heartbeat(Bytes stored) {
+    return read(
+        stored,
+        in -> new Heartbeat(Instant.ofEpochMilli(in.readLong()), new TreeSet<>(readLongs(in))));
+  }
+
+  static Bytes encode(ScheduleState state) {
+    return write(out -> {
+      out.writeUTF(state.queue());
+      Bytes payload = state.payload().orElse(Bytes.EMPTY);
+      out.writeShort(payload.size());
+      out.write(payload.toArray());
+      Definition definition = state.definition();
+      out.writeUTF(definition.rule());
+      out.writeUTF(definition.zone());
+      writeTime(out, definition.start());
+      out.writeUTF(definition.missed().name());
+      out.writeUTF(definition.overlap().name());
+      writeLongs(out, state.former());
+      Progress progress = state.progress();
+      out.writeLong(progress.through().toEpochMilli());
+      writeTime(out, progress.next());
+      writeLongs(out, progress.owed().stream().map(Instant::toEpochMilli).toList());
+      out.writeBoolean(progress.last().filter(Occurrence::manual).isPresent());
+      writeTime(out, progress.last().map(Occurrence::scheduledAt));
+      out.writeLong(progress.skipped());
+      writeTime(out, progress.lastSkipped());
+    });
+  }
+
+  static Optional<ScheduleState> schedule(String name, Bytes stored) {
+    return read(
+        stored,
+        in -> {
+          String queue = in.readUTF();
+          Bytes bytes = Bytes.of(in.readNBytes(in.readUnsignedShort()));
+          Optional<Bytes> payload = bytes.size() == 0 ? Optional.empty() : Optional.of(bytes);
+          Definition definition =
+              new Definition(
+                  in.readUTF(),
+                  in.readUTF(),
+                  readTime(in),
+                  Missed.valueOf(in.readUTF()),
+                  Overlap.valueOf(in.readUTF()));
+          return new ScheduleState(
+              name, queue, payload, definition, readLongs(in), readProgress(name, in));
+        });
+  }
+
+  private static Progress readProgress(String name, DataInputStream in) throws IOException {
+    Instant through = Instant.ofEpochMilli(in.readLong());
+    Optional<Instant> next = readTime(in);
+    List<Instant> owed = readLongs(in).stream().map(Instant::ofEpochMilli).toList();
+    boolean manual = in.readBoolean();
+    Optional<Occurrence> last = readTime(in).map(time -> new Occurrence(name, time, manual));
+    return new Progress(through, next, owed, last, in.readLong(), readTime(in));
+  }
+
+  private static Bytes write(Writer writer) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeByte(FORMAT);
+      writer.write(out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("unexpected I/O error on a byte array", impossible);
+    }
+    return Bytes.of(bytes.toByteArray());
+  }
+
+  /** Returns empty if the state is corrupt, or if a later release has written it. */
+  private static <T> Optional<T> read(Bytes stored, Reader<T> reader) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(stored.toArray()))) {
+      if (in.readUnsignedByte() != FORMAT) {
+        return Optional.empty();
+      }
+      T value = reader.read(in);
+      return in.available() == 0 ? Optional.of(value) : Optional.empty();
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private static void writeTime(DataOutputStream out, Optional<Instant> time) throws IOException {
+    out.writeLong(time.map(Instant::toEpochMilli).orElse(NO_TIME));
+  }
+
+  private static Optional<Instant> readTime(DataInputStream in) throws IOException {
+    long millis = in.readLong();
+    return millis == NO_TIME ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+  }
+
+  private static void writeLongs(DataOutputStream out, Collection<Long> values) throws IOException {
+    out.writeShort(values.size());
+    for (long value : values) {
+      out.writeLong(value);
+    }
+  }
+
+  private static List<Long> readLongs(DataInputStream in) throws IOException {
+    List<Long> values = new ArrayList<>();
+    for (int left = in.readUnsignedShort(); left > 0; left--) {
+      values.add(in.readLong());
+    }
+    return values;
+  }
+}

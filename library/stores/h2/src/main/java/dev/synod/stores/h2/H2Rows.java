@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class H2Rows {
 
-  private static final int NOT_ENOUGH_RIGHTS = 90096;
+  static final int NOT_ENOUGH_RIGHTS = 90096;
   private static final int READ_ONLY = 90097;
 
   /** The database's clock at the start of the transaction. */

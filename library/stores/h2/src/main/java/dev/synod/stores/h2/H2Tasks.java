@@ -1,9 +1,14 @@
 package dev.synod.stores.h2;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
@@ -12,16 +17,19 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
+import dev.synod.stores.jdbc.JdbcSchedules;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.jdbc.TaskCalls;
+import dev.synod.stores.jdbc.TaskControl;
 import dev.synod.stores.jdbc.TaskTable;
+import dev.synod.stores.jdbc.TaskUpgrade;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -44,18 +52,6 @@ public final class H2Tasks implements TaskStore {
 
   private static final String BY_ID = "where task_id = ? and queue = ?";
 
-  /**
-   * The condition spares most duplicates an error, which H2 would write to its trace file. The
-   * statement is rolled back if the new number is not above the given one.
-   */
-  private static final String ADD =
-      "set @synod_added = (select case when seq > ?6 then seq else signal('SYNSQ', '') end"
-          + " from final table (insert into synod_task"
-          + " (task_id, queue, task_key, line_key, payload, note, added_at, since,"
-          + " due_at, wake_at) select ?1, ?2, ?3, ?3, ?4, X'', @synod_now, @synod_now + ?5,"
-          + " @synod_now + ?5, @synod_now + ?5"
-          + " where not exists (select 1 from synod_task where task_id = ?1 and queue = ?2)))";
-
   /** An uncommitted row of a transaction. No queue has a name that starts with a zero byte. */
   private static final String MARK = "merge into synod_task_queue (queue, token) values (?, 0)";
 
@@ -64,12 +60,16 @@ public final class H2Tasks implements TaskStore {
   private static final String TABLES = "select 1 from synod_task t, synod_task_queue q where false";
 
   private final TaskCalls calls;
-  private final Schema schema;
   private final CommitBarrier barrier;
+  private final H2Additions additions;
+  private final TaskUpgrade upgrade;
+  private final TaskControl control;
 
   private H2Tasks(DataSource connections, Schema schema, CommitBarrier barrier) {
-    this.schema = schema;
     this.barrier = barrier;
+    this.additions = new H2Additions(schema);
+    this.upgrade = new TaskUpgrade(H2Upgrade.ENGINE, session -> H2Upgrade.probe(session, schema));
+    this.control = new TaskControl(H2Poll.TABLE, upgrade);
     this.calls =
         new TaskCalls(connections, schema, H2Dialect.ERRORS, BorrowedSessions::isInTransaction);
   }
@@ -124,56 +124,36 @@ public final class H2Tasks implements TaskStore {
   }
 
   /**
-   * Creates the given schema and the task tables. If they exist, this method runs no DDL.
+   * Creates the given schema and the task tables, or upgrades them. If they are up to date, this
+   * method runs no DDL. An upgrade that lacks a lock or a privilege is logged, and left out.
    *
    * @throws StoreException if they cannot be created
    */
   public static void createSchema(DataSource connections, Schema schema) {
     String script = SchemaScript.beside(H2Tasks.class, "/db/synod/tasks/h2/R__synod_tasks.sql");
     new H2Tasks(connections, schema, CommitBarrier.NONE)
-        .own("create the task tables", connection -> H2Schema.create(connection, schema, script));
+        .own(
+            "create the task tables",
+            connection ->
+                H2Schema.create(connection, schema, script) && H2Upgrade.run(connection, schema));
   }
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return add(connection, tasks, Lane.DEFAULT);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
     return joined(
         "add tasks",
         connection,
         barrier.additions(session -> {
-          long highest = Sql.numbers(session, "select max(seq) from synod_task").getFirst();
-          List<Boolean> added = new ArrayList<>();
-          for (NewTask task : tasks) {
-            added.add(add(session, task, highest));
+          if (!lane.equals(Lane.DEFAULT)) {
+            upgrade.require(session, "Priorities and tenants");
           }
-          return added;
+          return additions.add(session, tasks, lane);
         }));
-  }
-
-  private boolean add(Connection connection, NewTask task, long highest) throws SQLException {
-    byte[] payload = task.payload().toArray();
-    long delay = TaskTable.micros(task.delay());
-    try {
-      Sql.update(connection, ADD, task.id(), task.queue(), task.key(), payload, delay, highest);
-      return Sql.numbers(connection, "select @synod_added").getFirst() > 0;
-    } catch (SQLException failure) {
-      // H2 does not advance an identity for imported rows. Only the message names the violated key.
-      if ("SYNSQ".equals(failure.getSQLState())
-          || (isDuplicate(failure)
-              && String.valueOf(failure.getMessage()).contains("PRIMARY KEY ON"))) {
-        String table = schema.name().map(name -> '"' + name + "\".").orElse("") + "synod_task";
-        throw new StoreException(
-            ("The identity of %1$s is behind its rows, as it is after an import, so new tasks would"
-                 + " run before earlier tasks of their keys. As the table's owner, run: alter table"
-                 + " %1$s alter column seq restart with (select max(seq) + 1 from %1$s)")
-                .formatted(table),
-            false,
-            null);
-      }
-      if (isDuplicate(failure)) {
-        return false;
-      }
-      throw failure;
-    }
   }
 
   static boolean isDuplicate(SQLException failure) {
@@ -214,6 +194,15 @@ public final class H2Tasks implements TaskStore {
   @Override
   public Optional<StoredTask> find(String queue, String id) {
     return own("read a task", lookUp(H2Poll.TABLE, queue, id));
+  }
+
+  @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return own(
+        "read a task",
+        barrier.after(
+            session -> TaskTable.laneOf(session, upgrade.isPresentNow(session), BY_ID, id, queue),
+            Optional::isPresent));
   }
 
   private Action<Optional<StoredTask>> lookUp(TaskTable table, String queue, String id) {
@@ -275,14 +264,46 @@ public final class H2Tasks implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch request) {
     return own(
         "poll for tasks",
-        barrier.poll(session -> new H2Poll(session, request.queue()).poll(request)));
+        barrier.dispatch(
+            session -> H2Poll.dispatch(session, control.isUpgradedFor(session, request), request)));
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    return own("look for tasks", session -> control.outlook(session, queues));
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return own("pause a queue", barrier.change(session -> control.pause(session, queue, note)));
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    return own("resume a queue", barrier.change(session -> control.resume(session, queue)));
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return own("list the paused queues", control::pauses);
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return new JdbcSchedules(
+        this::own, session -> true, additions::replaceSchedule, control, barrier);
   }
 
   @Override
   public int cleanUp(String queue, Duration retention, int limit) {
-    return own("delete tasks", session -> new H2Poll(session, queue).cleanUp(retention, limit));
+    return own("delete tasks", session -> H2Poll.cleanUp(session, queue, retention, limit));
   }
 
   @Override

@@ -9,3 +9,14 @@ databaseChangeLog:
             path: db/synod/tasks/h2/R__synod_tasks.sql
             splitStatements: false
             stripComments: false
+  # The store works without this upgrade. If it fails, Liquibase tries it again at its next run.
+  - changeSet:
+      id: dispatch
+      author: synod
+      runOnChange: true
+      failOnError: false
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/h2/afterMigrate__synod_tasks_dispatch.sql
+            splitStatements: false
+            stripComments: false

@@ -3,6 +3,7 @@ package dev.synod.stores.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.conformance.TaskDispatchContract;
 import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class H2TasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
+class H2TasksTest
+    implements TaskStoreContract, TaskDispatchContract, TaskPollContract, TaskHandlerContract {
   private JdbcConnectionPool pool;
   private H2Tasks store;
 

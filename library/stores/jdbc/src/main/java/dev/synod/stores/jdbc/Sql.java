@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,18 @@ public final class Sql {
   public static List<Long> numbers(
       Connection connection, String sql, @Nullable Object... parameters) throws SQLException {
     return query(connection, sql, row -> row.getLong(1), parameters);
+  }
+
+  /** Runs an insert unless a query finds its row, or another session inserts the row first. */
+  static void insertIfAbsent(Connection connection, String query, String insert, String key)
+      throws SQLException {
+    try {
+      if (numbers(connection, query, key).isEmpty()) {
+        update(connection, insert, key);
+      }
+    } catch (SQLIntegrityConstraintViolationException duplicate) {
+      // The row exists, which is all that the caller needs.
+    }
   }
 
   /** Decodes a column that is not null. */

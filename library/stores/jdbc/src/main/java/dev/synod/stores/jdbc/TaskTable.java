@@ -2,6 +2,7 @@ package dev.synod.stores.jdbc;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +35,14 @@ import java.util.concurrent.TimeUnit;
  * of the line is not parked. A task that commits late has a {@code wake_at}, and sorts after the
  * head. A poll takes and releases the lock within one call to the server, and skips rows that
  * others have locked.
+ *
+ * <p>After the {@linkplain TaskUpgrade upgrade}, a row also has a {@code lane} and a {@code slot}.
+ * The slot is the lane while the task is due, and otherwise empty, so a poll can jump through the
+ * index from lane to lane without meeting those that have only delayed tasks. A poll first
+ * <i>promotes</i> the due rows of the empty slot to their lanes. Rows of the default lane always
+ * keep their slot. The slot is only a hint: a claim rests on {@code wake_at} alone, which earlier
+ * versions maintain as well. A row that they or a cancellation leave in a lane's slot is
+ * <i>demoted</i> by the first poll that finds nothing due in that slot.
  *
  * @param now an expression for the database's clock, in microseconds
  * @param payload an expression for the payload of the row {@code t}
@@ -76,9 +86,13 @@ public record TaskTable(String now, String payload, String hint, String bySequen
 
   /** Returns the query of {@link #select}. */
   public String selection(String clause) {
-    return ("select seq, queue, task_id, task_key, line_key, state, attempts, token, note,"
+    return selection("", clause);
+  }
+
+  private String selection(String moreColumns, String clause) {
+    return ("select %sseq, queue, task_id, task_key, line_key, state, attempts, token, note,"
             + " added_at, due_at, %s as payload, %s as now_micros from synod_task t %s")
-        .formatted(payload, now, clause);
+        .formatted(moreColumns, payload, now, clause);
   }
 
   /** Converts a row of a {@link #selection}. */
@@ -105,6 +119,40 @@ public record TaskTable(String now, String payload, String hint, String bySequen
   public static ClaimedTask claimed(StoredTask task) {
     TaskLease lease = new TaskLease(task.id(), task.sequence(), task.token());
     return new ClaimedTask(lease, task.key(), task.payload(), task.attempts(), task.age());
+  }
+
+  /** A task that has just been leased, and its lane. */
+  public record Claim(ClaimedTask task, Lane lane) {}
+
+  /**
+   * Returns the claims on the leased tasks that a clause selects.
+   *
+   * @param upgraded whether the table has lanes
+   */
+  public List<Claim> claims(
+      Connection connection, boolean upgraded, String clause, Object... parameters)
+      throws SQLException {
+    Sql.Reader<Claim> reader =
+        row -> new Claim(claimed(stored(row)), upgraded ? lane(row) : Lane.DEFAULT);
+    return Sql.query(connection, selection(upgraded ? "lane, " : "", clause), reader, parameters);
+  }
+
+  /**
+   * Returns the lane of the task that a clause selects.
+   *
+   * @param upgraded whether the table has lanes
+   */
+  public static Optional<Lane> laneOf(
+      Connection connection, boolean upgraded, String clause, Object... parameters)
+      throws SQLException {
+    String sql = "select %s from synod_task %s".formatted(upgraded ? "lane" : "1", clause);
+    return Sql.query(connection, sql, row -> upgraded ? lane(row) : Lane.DEFAULT, parameters)
+        .stream()
+        .findFirst();
+  }
+
+  private static Lane lane(ResultSet row) throws SQLException {
+    return Lane.ofStored(Sql.text(row, "lane"));
   }
 
   /** Lists a page of the tasks in one state. */

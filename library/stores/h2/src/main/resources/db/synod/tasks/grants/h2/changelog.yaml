@@ -8,3 +8,11 @@ databaseChangeLog:
         - sqlFile:
             path: db/synod/tasks/grants/h2/R__synod_tasks_grants.sql
             splitStatements: false
+  - changeSet:
+      id: dispatch-grants
+      author: synod
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/grants/h2/afterMigrate__synod_tasks_grants.sql
+            splitStatements: false

@@ -1,0 +1,3 @@
+-- The privileges on the objects of afterMigrate__synod_tasks_dispatch.sql, for the application's
+-- user, which the placeholder synod_user names.
+grant select, insert, update on synod_task_control, synod_task_schedule to ${synod_user};

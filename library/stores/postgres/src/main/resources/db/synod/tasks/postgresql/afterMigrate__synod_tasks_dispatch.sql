@@ -112,75 +112,97 @@ begin
   end if;
 end $$;
 
--- Returns the first lane with admitted tasks that is above one bound and not above the other.
-create or replace function synod_task_next_lane(q text, low bytea, high bytea) returns bytea
-language plpgsql volatile as $$
+-- Returns the first lanes with admitted tasks that are above one bound and not above the other.
+create or replace function synod_task_lanes(q text, low bytea, high bytea, most integer)
+returns bytea[] language plpgsql volatile as $$
 begin
-  return (select t.lane from synod_task t
-    where t.queue = q and t.lane > low and t.lane <= high
-      and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
-    order by t.lane, t.due_at nulls first limit 1);
+  return array(
+    with recursive seen(lane, n) as (
+      select low, 0
+      union all
+      select (select t.lane from synod_task t
+          where t.queue = q and t.lane > s.lane and t.lane <= high
+            and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+          order by t.lane, t.due_at nulls first limit 1), s.n + 1
+        from seen s where s.lane is not null and s.n < most)
+    select lane from seen where n > 0 and lane is not null);
 end $$;
 
--- One turn of a lane: leases up to the given number of its tasks. Tasks that are behind others of
--- their keys are unlisted, but only about a hundred, so that the other lanes need not wait.
---   more   whether the lane may have further tasks to claim
---   woke   whether a task of any lane was listed again
-create or replace function synod_task_take(q text, its_lane bytea, lease bigint, wanted integer,
-  began timestamptz, inout bytes bigint,
-  out claimed tid[], out passed integer, out more boolean, out woke boolean)
+-- One turn of each of the given lanes: leases up to a share of its tasks. A task that is behind
+-- another of its key is unlisted, and its lane is searched again with a larger batch. A lane passes
+-- only about a hundred tasks, so that the others need not wait.
+--   claimed  in the order of the lanes
+--   busy     the lanes that may have further tasks to claim
+--   woke     whether a task of any lane was listed again
+create or replace function synod_task_take(q text, lanes bytea[], share integer,
+  lease bigint, began timestamptz, inout bytes bigint,
+  out claimed tid[], out passed integer, out busy bytea[], out woke boolean)
 language plpgsql volatile as $$
 declare
+  searched bytea[] := lanes;
+  extra integer := 0;
   places tid[];
-  chosen tid[];
+  chosen tid[] := '{}';
   woken tid[];
-  keyed boolean;
-  size bigint;
-  spare boolean := false;
+  keyed boolean := false;
 begin
-  claimed := '{}';
   passed := 0;
   woke := false;
   loop
-    select array_agg(c.place), bool_or(c.keyed), sum(c.size), count(*) = wanted + passed
-      into places, keyed, size, more
-      from (select t.ctid as place, t.ordering_key is not null as keyed,
-          octet_length(t.payload) as size
-        from synod_task t
-        where t.queue = q and t.lane = its_lane and t.due_at <= began
-          and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
-          and (t.lease_end is null or t.lease_end <= began)
-        order by t.due_at nulls first, t.seq limit wanted + passed
-        for no key update skip locked) c;
-    exit when places is null;
+    -- The earlier choices are decided again, because a task that has just committed can precede one
+    -- of them in its key.
+    select chosen || array_agg(c.place) filter (where c.place <> all(chosen)),
+        keyed or bool_or(c.has_key)
+      into places, keyed
+      from unnest(searched) l(name), lateral (
+        select t.ctid as place, t.ordering_key is not null as has_key from synod_task t
+          where t.queue = q and t.lane = l.name and t.due_at <= began
+            and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+            and (t.lease_end is null or t.lease_end <= began)
+          order by t.due_at nulls first, t.seq limit share + extra
+          for no key update skip locked) c;
     chosen := places;
     if keyed then
       perform synod_task_lock_keys(q);
-    end if;
-    if keyed or size > bytes or cardinality(places) > wanted then
-      select c.chosen, c.spare, c.woken into chosen, spare, woken
-        from synod_task_choose(q, places, wanted, bytes) c;
+      select c.chosen, c.woken into chosen, woken
+        from synod_task_choose(q, places, cardinality(places), 9e18::bigint) c;
       woke := woke or coalesce(cardinality(woken), 0) > 0;
+      passed := passed + cardinality(places) - cardinality(chosen);
     end if;
-    with changed as (
-      update synod_task set token = default, attempts = attempts + 1,
-          lease_end = clock_timestamp() + lease * interval '1 microsecond',
-          turn = case when ordering_key is not null then 0 end
-        where ctid = any(chosen)
-        returning ctid as place, due_at, seq, octet_length(payload) as length)
-    select claimed || array_agg(place order by due_at, seq), bytes - coalesce(sum(length), 0)
-      into claimed, bytes from changed;
-    wanted := wanted - cardinality(chosen);
-    passed := passed + cardinality(places) - cardinality(chosen);
-    more := more or spare;
-    exit when wanted = 0 or not more or bytes <= 0 or passed >= 100;
+    exit when cardinality(chosen) = cardinality(places);
+    searched := array(select name from unnest(searched) l(name) except
+      select t.lane from synod_task t where t.ctid = any(chosen)
+        group by t.lane having count(*) >= share);
+    exit when extra > 50 or passed >= 2000;
+    extra := 4 * extra + 4;
   end loop;
+  with ranked as materialized (
+    select t.ctid as place, t.lane, array_position(lanes, t.lane) as position,
+        row_number() over (partition by t.lane order by t.due_at, t.seq) as rank,
+        octet_length(t.payload) as size
+      from synod_task t where t.ctid = any(chosen)),
+  fitting as materialized (
+    select *, sum(size) over (order by position, rank) - size < bytes as fits
+      from ranked where rank <= share),
+  changed as (
+    update synod_task set token = default, attempts = attempts + 1,
+        lease_end = clock_timestamp() + lease * interval '1 microsecond',
+        turn = case when ordering_key is not null then 0 end
+      where ctid = any(array(select place from fitting where fits))
+      returning ctid as place, lane, due_at, seq)
+  select array(select place from changed order by array_position(lanes, lane), due_at, seq),
+      bytes - (select coalesce(sum(size), 0) from fitting where fits),
+      array(select lane from fitting where rank = share order by position)
+    into claimed, bytes, busy;
+  if cardinality(chosen) < cardinality(places) then
+    busy := array(select name from unnest(lanes) l(name) where name = any(busy || searched));
+  end if;
 end $$;
 
--- Claims by priority and tenant. The lanes of one priority share their first three bytes, and are
--- served in rounds that begin after the worker's last lane. The first round takes one task from
--- each lane, and finds out how many lanes there are. Later rounds divide the remaining room among
--- them. Like synod_task_claim, one call passes about 2,000 tasks and returns about 8 MB.
+-- Claims by priority and tenant. The lanes of one priority share their first three bytes. They are
+-- visited once in a circle that begins after the worker's last lane, in groups among which the
+-- remaining room is divided. What is left then goes to the lanes that used their whole share. Like
+-- synod_task_claim, one call passes about 2,000 tasks and returns about 8 MB.
 --   claimed  in the order in which the lanes were served
 create or replace function synod_task_claim_lanes(
   q text, lease bigint, room integer, served bytea[], out claimed tid[], out next_due bigint)
@@ -192,46 +214,50 @@ declare
   bytes bigint := 8000000;
   passed integer := 0;
   top bytea := '';
-  first bytea;
+  level bytea;
   origin bytea;
-  here bytea;
-  wrapped boolean;
-  share integer;
-  busy integer;
+  ahead bytea;
+  behind bytea;
+  lanes bytea[];
+  more bytea[];
+  busy bytea[];
   turn record;
 begin
   claimed := '{}';
   loop
-    first := synod_task_next_lane(q, top, above);
-    exit when first is null;
-    top := substr(first, 1, 3) || above;
-    origin := coalesce((select s from unnest(served) s where s >= first and s < top limit 1), top);
-    share := 1;
+    level := substr((synod_task_lanes(q, top, above, 1))[1], 1, 3);
+    exit when level is null;
+    -- The lane of the tasks without a tenant equals the level, so the search begins below it.
+    behind := top;
+    top := level || above;
+    origin := coalesce((select s from unnest(served) s where s >= level and s < top limit 1), top);
+    ahead := origin;
+    busy := '{}';
     loop
-      busy := 0;
-      here := origin;
-      wrapped := false;
-      loop
-        here := synod_task_next_lane(q, here, case when wrapped then origin else top end);
-        exit when here is null and wrapped;
-        wrapped := wrapped or here is null;
-        here := coalesce(here, first);
-        select * into turn from synod_task_take(q, here, lease, least(share, room), began, bytes);
-        claimed := claimed || turn.claimed;
-        room := room - cardinality(turn.claimed);
-        bytes := turn.bytes;
-        passed := passed + turn.passed;
-        busy := busy + turn.more::integer;
-        if turn.woke then
-          next_due := 0;
-        end if;
-        if room = 0 or bytes <= 0 or passed >= 2000 then
-          next_due := 0;
-          return;
-        end if;
-      end loop;
-      exit when busy = 0;
-      share := greatest(1, room / busy);
+      lanes := synod_task_lanes(q, ahead, top, room);
+      ahead := case when cardinality(lanes) = room then lanes[room] else top end;
+      more := synod_task_lanes(q, behind, origin, room - cardinality(lanes));
+      behind := coalesce(more[cardinality(more)], behind);
+      lanes := lanes || more;
+      if cardinality(lanes) = 0 then
+        lanes := busy[1:room];
+        busy := busy[room + 1:];
+      end if;
+      exit when cardinality(lanes) = 0;
+      select * into turn
+        from synod_task_take(q, lanes, room / cardinality(lanes), lease, began, bytes);
+      claimed := claimed || turn.claimed;
+      room := room - cardinality(turn.claimed);
+      bytes := turn.bytes;
+      passed := passed + turn.passed;
+      busy := busy || turn.busy;
+      if turn.woke then
+        next_due := 0;
+      end if;
+      if room = 0 or bytes <= 0 or passed >= 2000 then
+        next_due := 0;
+        return;
+      end if;
     end loop;
   end loop;
   if next_due is null then
@@ -251,8 +277,12 @@ declare
   admitted record;
 begin
   select * into admitted from synod_task_admit(q, start);
-  if synod_task_next_lane(q, '', '499' || decode('ff', 'hex')) is null
-      and synod_task_next_lane(q, '500', decode('ff', 'hex')) is null then
+  if (select t.lane from synod_task t where t.queue = q and t.lane < '500'
+        and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+        order by t.lane, t.due_at nulls first limit 1) is null
+      and (select t.lane from synod_task t where t.queue = q and t.lane > '500'
+        and t.listed and t.state = 0 and (t.lane = '500' or t.due_at <= t.admitted_at)
+        order by t.lane, t.due_at nulls first limit 1) is null then
     select c.claimed, c.reached, c.next_due into claimed, reached, next_due
       from synod_task_claim(q, lease, room, start,
         case when start > 0 then woken || admitted.woken end) c;
@@ -438,7 +468,7 @@ begin
         aclexplode(coalesce(released.proacl, acldefault('f', released.proowner))) a
       where released.pronamespace = tasks.relnamespace and released.proname = 'synod_task_exchange'
         and added.pronamespace = tasks.relnamespace and added.proname ~ ('^' || 'synod_task_'
-          || '(add_to_lane|admit|next_lane|take|claim_.+|serve|dispatch|reschedule|outlook)$')
+          || '(add_to_lane|admit|lanes|take|claim_.+|serve|dispatch|reschedule|outlook)$')
   loop
     execute format('grant %s on %s to %s', held.privilege_type, held.object,
       case when held.grantee = 0 then 'public' else held.grantee::regrole::text end);

@@ -1,5 +1,6 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.queue.Lane;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,21 +33,36 @@ public final class TaskOperator {
   /** The maximum number of tasks that one call to {@link #list} examines. */
   public static final int MAX_SCAN = 5_000;
 
-  /** The store returns tasks with their payloads of up to 1 MiB, so batches are small. */
-  private static final int BATCH = 50;
-
   private final TaskStore store;
   private final Host host;
+  private final Paging paging;
 
   /** Creates an operator that measures time with the given host. */
   public TaskOperator(TaskStore store, Host host) {
+    this(store, host, Paging.DEFAULT);
+  }
+
+  private TaskOperator(TaskStore store, Host host, Paging paging) {
     this.store = store;
     this.host = host;
+    this.paging = paging;
   }
 
   /** Creates an operator for the tasks in a store. */
   public static TaskOperator over(TaskStore store) {
     return new TaskOperator(store, new JvmHost());
+  }
+
+  /**
+   * Returns an operator that reads larger pages from the store while the payloads are small.
+   *
+   * @param tasks the size of such a page, at least 50. The heap must have room for it even if each
+   *     task has the largest payload.
+   * @param onRead receives the number of tasks on each page that is read
+   */
+  @Internal
+  public TaskOperator withPages(int tasks, IntConsumer onRead) {
+    return new TaskOperator(store, host, new Paging(Math.max(Paging.SMALL, tasks), onRead));
   }
 
   /**
@@ -142,8 +159,10 @@ public final class TaskOperator {
     }
     List<Case> cases = new ArrayList<>();
     long cursor = after;
-    for (int examined = 0; examined < MAX_SCAN; examined += BATCH) {
-      List<StoredTask> batch = store.list(filter.queue(), filter.state(), cursor, BATCH);
+    int size = Paging.SMALL;
+    for (int examined = 0; examined < MAX_SCAN; ) {
+      List<StoredTask> batch = store.list(filter.queue(), filter.state(), cursor, size);
+      int following = paging.sizeAfter(batch);
       for (StoredTask task : batch) {
         if (filter.matches(task)) {
           if (cases.size() == most) {
@@ -153,9 +172,11 @@ public final class TaskOperator {
         }
         cursor = task.sequence();
       }
-      if (batch.size() < BATCH) {
+      if (batch.size() < size) {
         return new Page(cases, OptionalLong.empty());
       }
+      examined += size;
+      size = Math.min(following, MAX_SCAN - examined);
     }
     return new Page(cases, OptionalLong.of(cursor));
   }
@@ -269,12 +290,19 @@ public final class TaskOperator {
    * @see #retry
    */
   public Tally retryAll(TaskFilter filter, long most, String who) {
-    return resolveAll(filter, most, Resolution.RETRY, who);
+    return begin(filter, Resolution.RETRY, who).run(most);
   }
 
   /** Cancels the tasks that match a filter, in the same way as {@link #retryAll}. */
   public Tally cancelAll(TaskFilter filter, long most, String who) {
-    return resolveAll(filter, most, Resolution.CANCEL, who);
+    return begin(filter, Resolution.CANCEL, who).run(most);
+  }
+
+  /** Prepares {@link #retryAll} or {@link #cancelAll} for a caller that runs the steps itself. */
+  @Internal
+  public BulkAction begin(TaskFilter filter, Resolution resolution, String who) {
+    check(filter.state(), resolution, who);
+    return new BulkAction(store, host, paging, filter, resolution, who);
   }
 
   private boolean resolve(Case task, Resolution resolution, String who) {
@@ -282,35 +310,8 @@ public final class TaskOperator {
     return store
         .find(task.queue(), task.id())
         .filter(stored -> Case.of(stored).version().equals(task.version()))
-        .map(stored -> apply(stored, resolution, who))
+        .map(stored -> store.resolve(stored, resolution, note(stored, resolution, who)))
         .orElse(false);
-  }
-
-  private Tally resolveAll(TaskFilter filter, long most, Resolution resolution, String who) {
-    check(filter.state(), resolution, who);
-    long began = host.nanoTime();
-    long applied = 0;
-    long changed = 0;
-    long cursor = 0;
-    while (true) {
-      Duration elapsed = Duration.ofNanos(host.nanoTime() - began);
-      List<StoredTask> batch = store.list(filter.queue(), filter.state(), cursor, BATCH);
-      // A task that is younger than this call was not meant, and producers could add them forever.
-      List<StoredTask> older = batch.stream().filter(t -> t.age().compareTo(elapsed) >= 0).toList();
-      for (StoredTask task : older.stream().filter(filter::matches).toList()) {
-        if (applied + changed >= most) {
-          return new Tally(applied, changed, false);
-        } else if (apply(task, resolution, who)) {
-          applied++;
-        } else {
-          changed++;
-        }
-      }
-      if (batch.size() < BATCH || older.isEmpty()) {
-        return new Tally(applied, changed, true);
-      }
-      cursor = batch.getLast().sequence();
-    }
   }
 
   private static void check(TaskState state, Resolution resolution, String who) {
@@ -326,10 +327,9 @@ public final class TaskOperator {
     }
   }
 
-  private boolean apply(StoredTask task, Resolution resolution, String who) {
+  static String note(StoredTask task, Resolution resolution, String who) {
     String earlier = task.note().isEmpty() ? "" : "; earlier: " + task.note();
-    String note = word(resolution) + " by " + who.strip() + earlier;
-    return store.resolve(task, resolution, Delivery.storable(note));
+    return Delivery.storable(word(resolution) + " by " + who.strip() + earlier);
   }
 
   private static String word(Enum<?> constant) {

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
@@ -13,12 +14,15 @@ import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskStore.Resolution;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOperator.Case;
 import dev.synod.patterns.task.TaskOperator.Page;
 import dev.synod.patterns.task.TaskOperator.Tally;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -190,6 +194,42 @@ class TaskOperatorTest {
 
     assertThat(tally).isEqualTo(new Tally(59, 1, true));
     assertThat(operator.statistics("mail").backlog()).isEqualTo(added.get());
+  }
+
+  @Test
+  void largePagesAreReadOnlyWhileThePayloadsAreSmall() throws Exception {
+    for (int id = 0; id < 420; id++) {
+      add("task-" + id, null, Bytes.of(new byte[id >= 50 && id < 150 ? 20_000 : 10]));
+    }
+    List<Integer> pages = new ArrayList<>();
+    TaskOperator paged = operator.withPages(100, pages::add);
+
+    assertThat(paged.list(WAITING, 0, 1_000).cases()).hasSize(420);
+    assertThat(paged.cancelAll(WAITING, 1_000, "ann")).isEqualTo(new Tally(420, 0, true));
+    assertThat(pages).containsExactly(50, 100, 50, 100, 100, 20, 50, 100, 50, 100, 100, 20);
+  }
+
+  @Test
+  void aRepeatedStepCountsAChangeWhoseResponseWasLost() throws Exception {
+    add("17", null);
+    Change losesSuccess =
+        resolved -> {
+          if (resolved.equals(true)) {
+            throw new StoreException("connection reset", true, null);
+          }
+          return resolved;
+        };
+    BulkAction action =
+        new TaskOperator(intercepted(TaskStore.class, store, "resolve", losesSuccess), host)
+            .begin(WAITING, Resolution.CANCEL, "ann");
+
+    action.step();
+    assertThatThrownBy(action::step).isInstanceOf(StoreException.class);
+    assertThat(action.isInDoubt()).isTrue();
+    action.step();
+
+    assertThat(action.tally()).isEqualTo(new Tally(1, 0, true));
+    assertThat(action.isInDoubt()).isFalse();
   }
 
   @Test

@@ -103,7 +103,7 @@ public final class Main {
     all.put("quorum", () -> new QuorumCommand(terminal));
     all.put("request", () -> new RequestCommand(terminal, System.getenv()));
     all.put("saga", () -> new SagaCommand(terminal, interrupt, System.getenv()));
-    all.put("task", () -> new TaskCommand(terminal, System.getenv()));
+    all.put("task", () -> new TaskCommand(terminal, interrupt, System.getenv()));
     all.put(
         "transaction",
         () -> new TransactionCommand(terminal, System.getenv(), TransactionCommand::database));

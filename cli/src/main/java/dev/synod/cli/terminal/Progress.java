@@ -3,6 +3,7 @@ package dev.synod.cli.terminal;
 import dev.synod.report.html.Words;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reports progress on standard error: as a bar on a terminal, otherwise as a line every ten
@@ -53,6 +54,13 @@ public final class Progress {
     }
   }
 
+  /** Shows the progress of work whose size is not known, unless it was shown a moment ago. */
+  public void showWithoutTotal(Supplier<String> status) {
+    if (isDue() && terminal.listener() == null) {
+      print("%s (%.0f s elapsed)".formatted(status.get(), seconds()), "");
+    }
+  }
+
   /** Shows the time spent of the time limit. */
   public void showTime(String what, long mostSeconds) {
     if (isDue() && !notifyListener(what, (long) seconds(), mostSeconds)) {
@@ -87,8 +95,12 @@ public final class Progress {
   }
 
   private void print(String text, long done, long of) {
+    print(text, bar(done, of) + " ");
+  }
+
+  private void print(String text, String bar) {
     if (terminal.redrawing()) {
-      String line = terminal.columns() < MIN_COLUMNS_FOR_BAR ? text : bar(done, of) + " " + text;
+      String line = terminal.columns() < MIN_COLUMNS_FOR_BAR ? text : bar + text;
       terminal
           .err()
           .print(

@@ -18,7 +18,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -28,36 +27,42 @@ import org.mariadb.jdbc.MariaDbDataSource;
  *
  * @param timeout the timeout of a call to MariaDB or MySQL, or zero for that of the connection
  */
-record ListedDatabase(DataSource database, Schema schema, Duration timeout) {
+record ListedDatabase(ReusedConnections database, Schema schema, Duration timeout) {
 
   private static final int CHECK_TIMEOUT_MILLIS = 30_000;
   private static final String LAG = ", so the result may lag behind the primary.";
 
   CoordinationStore entries() {
-    return switch (database) {
-      case JdbcDataSource h2 -> H2Store.over(h2, Durability.POWER_LOSS, schema);
-      case MariaDbDataSource mariadb -> MariadbStore.forListing(mariadb, schema, timeout);
+    return switch (database.driver()) {
+      case JdbcDataSource h2 -> H2Store.over(database, Durability.POWER_LOSS, schema);
+      case MariaDbDataSource mariadb -> MariadbStore.forListing(database, schema, timeout);
       default -> PostgresStore.forListing(database, PostgresOptions.DEFAULT, schema);
     };
   }
 
   TaskStore tasks() {
-    return switch (database) {
-      case JdbcDataSource h2 -> H2Tasks.forListing(h2, schema);
-      case MariaDbDataSource mariadb -> MariadbTasks.forListing(mariadb, schema, timeout);
+    return switch (database.driver()) {
+      case JdbcDataSource h2 -> H2Tasks.forListing(database, schema);
+      case MariaDbDataSource mariadb -> MariadbTasks.forListing(database, schema, timeout);
       default -> PostgresTasks.forListing(database, schema);
     };
   }
 
   /** Returns a note for the user if the server is, or looks like, a replica. */
   Optional<String> lag() {
-    if (database instanceof JdbcDataSource) {
+    if (database.driver() instanceof JdbcDataSource) {
       return Optional.empty();
     }
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
+      int former = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, CHECK_TIMEOUT_MILLIS);
-      return database instanceof MariaDbDataSource ? ofMariadb(statement) : ofPostgres(statement);
+      Optional<String> note =
+          database.driver() instanceof MariaDbDataSource
+              ? ofMariadb(statement)
+              : ofPostgres(statement);
+      connection.setNetworkTimeout(Runnable::run, former);
+      return note;
     } catch (SQLException failure) {
       throw new StoreException(String.valueOf(failure.getMessage()), true, failure);
     }

@@ -74,10 +74,9 @@ public final class RequestCommand implements Callable<Integer> {
     if (verb == Verb.FREE && request == null) {
       throw new BadInputException("request free: missing REQUEST");
     }
-    try (CoordinationStore opened =
-        verb == Verb.LIST
-            ? store.read("request", environment, terminal, ListedDatabase::entries)
-            : store.open("request", environment)) {
+    try (StoreDatabase database = store.database("request", environment, terminal);
+        CoordinationStore opened =
+            verb == Verb.LIST ? database.read(ListedDatabase::entries) : database.entries()) {
       Reconciliation requests = new Reconciliation(Leases.over(opened), IdempotencyOptions.DEFAULT);
       if (request == null) {
         list(requests);
@@ -86,7 +85,7 @@ public final class RequestCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInputException("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + StoreUrl.reason(failure));
     }
   }
 

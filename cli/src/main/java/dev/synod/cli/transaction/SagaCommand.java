@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Without SAGA, the action applies to every saga that matches --name, --step, --reason, --open"
           + " and --waiting. Preview it with --dry-run. On a terminal, skip, force and cancel ask"
-          + " for confirmation if --waiting or --open selects the sagas.",
+          + " for confirmation if --waiting or --open selects the sagas. In a script, they print a"
+          + " warning unless --name or --yes is given.",
       "",
       "Examples:",
       "  ./synod saga list --store jdbc:postgresql://db/shop",
@@ -101,7 +102,9 @@ public final class SagaCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Show what the action would do, and change nothing.")
   private boolean dryRun;
 
-  @Option(names = "--yes", description = "Do not ask for confirmation on a terminal.")
+  @Option(
+      names = "--yes",
+      description = "Do not ask for confirmation, or warn of a wide selection.")
   private boolean yes;
 
   @Option(
@@ -122,24 +125,20 @@ public final class SagaCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     checkArguments();
-    try (CoordinationStore opened =
-        verb == Verb.LIST || dryRun
-            ? store.read("saga", environment, terminal, ListedDatabase::entries)
-            : store.open("saga", environment)) {
+    try (StoreDatabase database = store.database("saga", environment, terminal);
+        CoordinationStore opened =
+            verb == Verb.LIST || dryRun
+                ? database.read(ListedDatabase::entries)
+                : database.entries()) {
       SagaOperator operator = SagaOperator.over(opened);
       if (who == null) {
-        List<StrandedSagas> stranded =
-            operator.stranded().stream()
-                .filter(each -> selection.includesName(each.saga()))
-                .toList();
-        new SagaOutput(terminal)
-            .list(selection.read(operator), stranded, json, selection.nothing());
+        list(operator, database);
       } else {
-        act(dryRun ? operator.dryRun() : operator, who);
+        act(dryRun ? operator.dryRun() : operator, database, who);
       }
       return interrupt.requested() ? ExitStatus.INTERRUPTED : ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInputException("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + StoreUrl.reason(failure));
     }
   }
 
@@ -172,11 +171,21 @@ public final class SagaCommand implements Callable<Integer> {
     }
   }
 
-  private void act(SagaOperator plain, String by) throws InterruptedException {
-    try (TaskStore tasks = dryRun ? null : tasks()) {
+  private void list(SagaOperator operator, StoreDatabase database) {
+    List<StrandedSagas> stranded =
+        operator.stranded().stream().filter(each -> selection.includesName(each.saga())).toList();
+    SagaOutput.Selection sagas = selection.read(operator, database.operation(interrupt));
+    if (!interrupt.requested()) {
+      new SagaOutput(terminal).list(sagas, stranded, json, selection.nothing());
+    }
+  }
+
+  private void act(SagaOperator plain, StoreDatabase database, String by)
+      throws InterruptedException {
+    try (TaskStore tasks = dryRun ? null : tasks(database)) {
       SagaOperator operator = tasks == null ? plain : plain.withQueues(TaskQueues.over(tasks));
       if (saga == null) {
-        decideAll(operator, by);
+        decideAll(operator, database, by);
       } else if (signal == null) {
         decide(operator, saga, by);
       } else {
@@ -189,9 +198,9 @@ public final class SagaCommand implements Callable<Integer> {
   }
 
   /** Only a signal needs the task table. Other actions use it to remove a saga's timer early. */
-  private @Nullable TaskStore tasks() {
+  private @Nullable TaskStore tasks(StoreDatabase database) {
     try {
-      return store.openTasks("saga", environment);
+      return database.tasks();
     } catch (BadInputException unavailable) {
       if (verb == Verb.SIGNAL) {
         throw unavailable;
@@ -259,11 +268,19 @@ public final class SagaCommand implements Callable<Integer> {
     }
   }
 
+  /** Scripts cannot answer a question, and released ones must keep working, so they are warned. */
   private void confirm(List<Case> selected) {
-    boolean risky = selection.includesHealthy() && verb != Verb.RETRY && !selected.isEmpty();
-    Optional<Confirmation> user =
-        risky && !yes && !dryRun ? Confirmation.at(terminal) : Optional.empty();
-    if (user.isPresent()) {
+    if (!selection.includesHealthy() || verb == Verb.RETRY || selected.isEmpty() || yes || dryRun) {
+      return;
+    }
+    Optional<Confirmation> user = Confirmation.at(terminal);
+    if (user.isEmpty() && !selection.isByName()) {
+      terminal.error(
+          Terminal.printable(
+              "Warning: without --name, '%s' applies to the sagas of every definition: %s."
+                      .formatted(Words.of(verb), SagaOutput.describeCounts(selected))
+                  + " Pass --name to select one, or --yes to omit this warning."));
+    } else if (user.isPresent()) {
       new SagaOutput(terminal).counts(selected);
       String question =
           "Apply '%s' to these sagas? This cannot be undone.".formatted(Words.of(verb));
@@ -275,33 +292,52 @@ public final class SagaCommand implements Callable<Integer> {
   }
 
   /** Decides about all selected sagas. One that cannot be decided does not stop the others. */
-  private void decideAll(SagaOperator operator, String by) throws InterruptedException {
-    List<Case> selected = selection.read(operator).cases();
-    if (selected.isEmpty() && selection.isByName()) {
-      terminal.error("No sagas match. Run 'saga list --open' to see the names in use.");
+  private void decideAll(SagaOperator operator, StoreDatabase database, String by)
+      throws InterruptedException {
+    List<Case> selected = selection.read(operator, database.operation(interrupt)).cases();
+    if (interrupt.requested()) {
+      return;
+    } else if (selected.isEmpty()) {
+      terminal.error("No sagas match. Run 'saga list --open' to see the names and steps in use.");
     }
     confirm(selected);
     int decided = 0;
-    for (Case each : selected) {
-      if (interrupt.requested()) {
-        break;
+    try (LongOperation action = database.operation(interrupt)) {
+      for (int done = 0; done < selected.size() && !action.isInterrupted(); done++) {
+        action.report(dryRun ? "sagas checked" : "sagas processed", done, selected.size());
+        decided += decideAndReport(operator, selected.get(done), by, action) ? 1 : 0;
       }
-      try {
-        if (!decide(operator, each, by)) {
-          terminal.line(each.key() + " was skipped because it has changed since it was read");
-          continue;
-        }
-        decided++;
-        if (dryRun) {
-          terminal.line(each.key() + " " + result("was"));
-        }
-      } catch (BadInputException refused) {
-        terminal.line(String.valueOf(refused.getMessage()));
-      }
+    } catch (StoreException failure) {
+      throw new BadInputException(
+          "--store: %s (stopped when %s)"
+              .formatted(StoreUrl.reason(failure), progressOf(decided, selected.size())));
     }
     terminal.line(
         "%s%d of %d sagas %s"
             .formatted(dryRun ? "Dry run: " : "", decided, selected.size(), result("were")));
     warnIfStranded(operator, selected);
+  }
+
+  private String progressOf(int decided, int selected) {
+    return dryRun
+        ? "%d of %d sagas had been checked".formatted(decided, selected)
+        : "the action had been recorded for %d of %d sagas, and possibly one more"
+            .formatted(decided, selected);
+  }
+
+  private boolean decideAndReport(SagaOperator operator, Case each, String by, LongOperation action)
+      throws InterruptedException {
+    try {
+      if (!decide(operator, each, by)) {
+        action.line(each.key() + " was skipped because it has changed since it was read");
+        return false;
+      } else if (dryRun) {
+        action.line(each.key() + " " + result("was"));
+      }
+      return true;
+    } catch (BadInputException refused) {
+      action.line(String.valueOf(refused.getMessage()));
+      return false;
+    }
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,6 +64,12 @@ record SagaOutput(Terminal terminal) {
     Map<String, Integer> counts = new TreeMap<>();
     sagas.forEach(saga -> counts.merge(saga.key().split("/", 3)[1], 1, Integer::sum));
     return counts;
+  }
+
+  static String describeCounts(List<Case> sagas) {
+    return countByName(sagas).entrySet().stream()
+        .map(count -> "%s (%d)".formatted(count.getKey(), count.getValue()))
+        .collect(Collectors.joining(", "));
   }
 
   void counts(List<Case> sagas) {

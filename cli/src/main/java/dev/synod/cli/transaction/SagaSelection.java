@@ -5,9 +5,11 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOperator.Case;
 import dev.synod.patterns.saga.SagaOperator.Page;
+import dev.synod.patterns.saga.SagaWait;
 import dev.synod.patterns.store.Limits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -95,27 +97,34 @@ final class SagaSelection {
     return name == null ? SagaNames.PREFIX : SagaNames.PREFIX + name + "/";
   }
 
-  SagaOutput.Selection read(SagaOperator operator) {
+  /** Reads the selected sagas, or after an interrupt only the first of them. */
+  SagaOutput.Selection read(SagaOperator operator, LongOperation scan) {
     SagaOutput.Selection all =
         new SagaOutput.Selection(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
     Optional<String> after = Optional.of(prefix());
-    while (after.isPresent()) {
-      Page page;
-      if (open || waiting) {
-        SagaOperator.Overview overview =
-            open ? operator.overview(after.get(), PAGE) : operator.listWaiting(after.get(), PAGE);
-        all.waits().putAll(overview.waits());
-        page = overview.summary().page();
-      } else {
-        page = operator.list(after.get(), PAGE);
+    try (scan) {
+      while (after.isPresent() && !scan.isInterrupted()) {
+        String cursor = after.get();
+        Page page = scan.step(() -> page(operator, cursor, all.waits()));
+        page.cases().stream().filter(this::isSelected).forEach(all.cases()::add);
+        if (step == null && because == null) {
+          page.unreadable().stream().filter(this::hasName).forEach(all.unreadable()::add);
+        }
+        after = page.next().filter(this::hasName);
+        scan.report(() -> "Reading sagas: %,d selected".formatted(all.cases().size()));
       }
-      page.cases().stream().filter(this::isSelected).forEach(all.cases()::add);
-      if (step == null && because == null) {
-        page.unreadable().stream().filter(this::hasName).forEach(all.unreadable()::add);
-      }
-      after = page.next().filter(this::hasName);
     }
     return all;
+  }
+
+  private Page page(SagaOperator operator, String after, Map<String, SagaWait> waits) {
+    if (!open && !waiting) {
+      return operator.list(after, PAGE);
+    }
+    SagaOperator.Overview overview =
+        open ? operator.overview(after, PAGE) : operator.listWaiting(after, PAGE);
+    waits.putAll(overview.waits());
+    return overview.summary().page();
   }
 
   private boolean hasName(String key) {

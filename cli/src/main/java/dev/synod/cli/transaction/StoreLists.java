@@ -139,14 +139,15 @@ public record StoreLists(NamedServer server, Schema schema) {
   /** Lists the queues with their statistics. */
   public Page queues(String after, int limit) {
     return withTasks(operator -> {
+      Queues known = Queues.read(operator);
       List<String> names =
-          operator.queues().stream().filter(name -> name.compareTo(after) > 0).sorted().toList();
-      List<TaskOutput.Queue> queues =
+          known.names().stream().filter(name -> name.compareTo(after) > 0).toList();
+      List<QueueOutput.Queue> queues =
           names.stream()
               .limit(limit)
-              .map(name -> new TaskOutput.Queue(name, operator.statistics(name)))
+              .map(name -> QueueOutput.Queue.read(operator, known, name))
               .toList();
-      ObjectNode content = Json.object().set("queues", Json.array(queues, TaskOutput::write));
+      ObjectNode content = Json.object().set("queues", Json.array(queues, QueueOutput::write));
       content
           .putArray("notes")
           .add("Delayed tasks are not counted. To list them, pass a queue and the state waiting.");
@@ -190,8 +191,8 @@ public record StoreLists(NamedServer server, Schema schema) {
   }
 
   private Page withDatabase(Function<ListedDatabase, Page> reader) {
-    try {
-      ListedDatabase database = new ListedDatabase(server.dataSource(), schema, TIMEOUT);
+    try (ReusedConnections connections = new ReusedConnections(server.dataSource())) {
+      ListedDatabase database = new ListedDatabase(connections, schema, TIMEOUT);
       Page page = reader.apply(database);
       database.lag().ifPresent(page::note);
       return page;

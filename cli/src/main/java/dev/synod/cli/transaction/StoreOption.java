@@ -2,12 +2,8 @@ package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.patterns.queue.TaskStore;
-import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.stores.jdbc.Schema;
-import java.time.Duration;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,35 +25,20 @@ final class StoreOption {
       description = "Schema that contains Synod's tables. Defaults to that of the connection.")
   private @Nullable String schema;
 
-  /** As {@link StoreUrl#open}. */
-  CoordinationStore open(String command, Map<String, String> environment) {
-    return StoreUrl.open(command, url, schema(), environment);
-  }
-
-  /** As {@link StoreUrl#openTasks}. */
-  TaskStore openTasks(String command, Map<String, String> environment) {
-    return StoreUrl.openTasks(command, url, schema(), environment);
-  }
-
   /**
-   * Opens a store for reading only. A note about a replica goes to standard error, which keeps JSON
-   * output intact.
+   * Returns the database at the given URL, or else at the one in the environment.
+   *
+   * @param command the name for messages
    */
-  <S> S read(
-      String command,
-      Map<String, String> environment,
-      Terminal terminal,
-      Function<ListedDatabase, S> store) {
-    Schema schema = schema();
-    return StoreUrl.open(
-        command,
-        url,
-        environment,
-        database -> {
-          ListedDatabase listed = new ListedDatabase(database, schema, Duration.ZERO);
-          listed.lag().ifPresent(note -> terminal.error("Note: " + note));
-          return store.apply(listed);
-        });
+  StoreDatabase database(String command, Map<String, String> environment, Terminal terminal) {
+    Schema named = schema();
+    String given = url != null ? url : environment.get(StoreUrl.VARIABLE);
+    if (given == null) {
+      throw new BadInputException(
+          "%s: no coordination store specified. Pass --store URL or set %s."
+              .formatted(command, StoreUrl.VARIABLE));
+    }
+    return new StoreDatabase(given, named, terminal);
   }
 
   private Schema schema() {

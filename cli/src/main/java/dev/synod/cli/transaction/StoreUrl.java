@@ -1,26 +1,10 @@
 package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.BadInputException;
-import dev.synod.patterns.queue.TaskStore;
-import dev.synod.patterns.store.Capabilities.Durability;
-import dev.synod.patterns.store.CoordinationStore;
-import dev.synod.patterns.store.StoreException;
-import dev.synod.stores.h2.H2Store;
-import dev.synod.stores.h2.H2Tasks;
-import dev.synod.stores.jdbc.Schema;
-import dev.synod.stores.mariadb.MariadbStore;
-import dev.synod.stores.mariadb.MariadbTasks;
-import dev.synod.stores.postgres.PostgresOptions;
-import dev.synod.stores.postgres.PostgresStore;
-import dev.synod.stores.postgres.PostgresTasks;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
-import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -31,59 +15,11 @@ final class StoreUrl {
 
   private StoreUrl() {}
 
-  /**
-   * Opens the coordination store at the given URL, or else at the one in the environment.
-   *
-   * @param command the name for messages
-   */
-  static CoordinationStore open(
-      String command, @Nullable String option, Schema schema, Map<String, String> environment) {
-    return open(
-        command,
-        option,
-        environment,
-        database ->
-            switch (database) {
-              case JdbcDataSource h2 -> H2Store.over(h2, Durability.POWER_LOSS, schema);
-              case MariaDbDataSource mariadb -> MariadbStore.over(mariadb, schema, Duration.ZERO);
-              default -> PostgresStore.over(database, PostgresOptions.DEFAULT, schema);
-            });
-  }
-
-  /** Opens the task table in the same way. A missing table is an error, and is not created. */
-  static TaskStore openTasks(
-      String command, @Nullable String option, Schema schema, Map<String, String> environment) {
-    return open(
-        command,
-        option,
-        environment,
-        database ->
-            switch (database) {
-              case JdbcDataSource h2 -> H2Tasks.over(h2, schema);
-              case MariaDbDataSource mariadb -> MariadbTasks.over(mariadb, schema);
-              default -> PostgresTasks.over(database, schema);
-            });
-  }
-
-  /** Opens whichever store the function returns for the database. */
-  static <S> S open(
-      String command,
-      @Nullable String option,
-      Map<String, String> environment,
-      Function<DataSource, S> store) {
-    String url = option != null ? option : environment.get(VARIABLE);
-    if (url == null) {
-      throw new BadInputException(
-          command + ": no coordination store specified. Pass --store URL or set " + VARIABLE + ".");
-    }
-    try {
-      return store.apply(
-          url.startsWith("jdbc:h2:")
-              ? h2(url)
-              : server("--store", url, ", jdbc:mysql: or jdbc:h2:"));
-    } catch (StoreException | IllegalArgumentException failure) {
-      throw failed("--store", url, failure);
-    }
+  /** A data source for the value of {@code --store}. */
+  static DataSource store(String url) {
+    return url.startsWith("jdbc:h2:")
+        ? h2(url)
+        : server("--store", url, ", jdbc:mysql: or jdbc:h2:");
   }
 
   /**
@@ -110,9 +46,14 @@ final class StoreUrl {
             .formatted(option, withoutSecrets(url), others));
   }
 
-  private static BadInputException failed(String option, String url, Exception failure) {
+  static BadInputException failed(String option, String url, Exception failure) {
     return new BadInputException(
-        "%s: %s: %s".formatted(option, withoutSecrets(url), failure.getMessage()));
+        "%s: %s: %s".formatted(option, withoutSecrets(url), reason(failure)));
+  }
+
+  /** Drivers put details on further lines, and an error message has only one. */
+  static String reason(Exception failure) {
+    return String.valueOf(failure.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
   }
 
   /** Opens an H2 database. H2 accepts user and password outside of the URL only. */

@@ -2,15 +2,17 @@ package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskStore.Resolution;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskFilter;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.TaskOperator.Case;
-import dev.synod.patterns.task.TaskOperator.Page;
 import dev.synod.patterns.task.TaskOperator.Tally;
 import dev.synod.report.html.Words;
 import java.util.ArrayList;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** The {@code task} command. */
 @Command(
     name = "task",
-    description = "Lists task queues and dead letters, and retries or cancels tasks.",
+    description = "Lists and pauses task queues, and retries or cancels tasks.",
     footer = {
       "",
       "Actions:",
@@ -41,6 +42,9 @@ import picocli.CommandLine.Spec;
       "  retry    Runs a dead letter or a waiting task now, with a new set of attempts.",
       "  cancel   Cancels a dead letter, a waiting task, or a running task whose lease",
       "           has expired, which unblocks its key.",
+      "  pause    Stops all workers from claiming the tasks of a queue. Running tasks",
+      "           finish. Instances of earlier Synod releases ignore a pause.",
+      "  resume   Resumes a paused queue.",
       "",
       "Without ID, retry and cancel apply to every task that matches --key, --reason, --blocking"
           + " and --state. Run list with the same options to preview the selection.",
@@ -51,6 +55,7 @@ import picocli.CommandLine.Spec;
       "  ./synod task show mail order-17 --payload",
       "  ./synod task retry mail --reason timeout --by \"ann: outage over\"",
       "  ./synod task cancel mail order-17 --by \"ann: no such address\"",
+      "  ./synod task pause mail --by \"ann: mail server maintenance\"",
     })
 public final class TaskCommand implements Callable<Integer> {
 
@@ -58,6 +63,7 @@ public final class TaskCommand implements Callable<Integer> {
   private static final String FILTERS = "--state --key --reason --blocking";
 
   private final Terminal terminal;
+  private final Interrupt interrupt;
   private final Map<String, String> environment;
 
   /** The actions. */
@@ -65,7 +71,9 @@ public final class TaskCommand implements Callable<Integer> {
     LIST,
     SHOW,
     RETRY,
-    CANCEL
+    CANCEL,
+    PAUSE,
+    RESUME
   }
 
   @Spec private @Nullable CommandSpec spec;
@@ -73,7 +81,7 @@ public final class TaskCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "ACTION",
       index = "0",
-      description = "Action to perform: list, show, retry or cancel.")
+      description = "Action to perform: list, show, retry, cancel, pause or resume.")
   private Verb verb = Verb.LIST;
 
   @Parameters(paramLabel = "QUEUE", arity = "0..1", index = "1", description = "Queue name.")
@@ -88,7 +96,8 @@ public final class TaskCommand implements Callable<Integer> {
       names = "--by",
       paramLabel = "WHO",
       description =
-          "Operator name and reason, stored with the task. Required for retry and cancel.")
+          "Operator name and reason, stored with the task or the pause. Required for retry,"
+              + " cancel and pause.")
   private String who = "";
 
   @Option(
@@ -120,6 +129,12 @@ public final class TaskCommand implements Callable<Integer> {
           "Reject the action if the task has changed since show or list --json printed this token.")
   private @Nullable String token;
 
+  @Option(
+      names = "--allow-empty",
+      description =
+          "Pause or resume a queue that has no tasks, which is otherwise taken for a typo.")
+  private boolean allowEmpty;
+
   @Option(names = "--limit", paramLabel = "N", description = "List at most N tasks (default: 100).")
   private int limit = 100;
 
@@ -132,46 +147,68 @@ public final class TaskCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
-  public TaskCommand(Terminal terminal, Map<String, String> environment) {
+  public TaskCommand(Terminal terminal, Interrupt interrupt, Map<String, String> environment) {
     this.terminal = terminal;
+    this.interrupt = interrupt;
     this.environment = environment;
   }
 
   @Override
   public Integer call() {
     checkArguments();
-    try (TaskStore opened =
-        verb == Verb.LIST || verb == Verb.SHOW
-            ? store.read("task", environment, terminal, ListedDatabase::tasks)
-            : store.openTasks("task", environment)) {
+    try (StoreDatabase database = store.database("task", environment, terminal);
+        TaskStore opened =
+            verb == Verb.LIST || verb == Verb.SHOW
+                ? database.read(ListedDatabase::tasks)
+                : database.tasks()) {
       TaskOperator operator = TaskOperator.over(opened);
-      TaskOutput output = new TaskOutput(terminal, json);
       if (queue == null) {
-        output.queues(operator);
-      } else if (verb == Verb.LIST) {
-        TaskFilter filter = filter(queue);
-        output.tasks(filter, list(operator, filter), operator.queues().contains(queue));
-      } else if (id == null) {
-        output.tally(decideAll(operator, filter(queue)), outcome());
-      } else if (verb == Verb.SHOW) {
-        Case task = find(operator, queue, id);
-        output.task(
-            task, operator.blockerOf(task), payload ? operator.payload(task) : Optional.empty());
+        listQueues(operator, database.operation(interrupt));
       } else {
-        decide(operator, find(operator, queue, id));
-        output.decided(id, outcome());
+        run(operator, queue, new TaskScans(operator, database.operation(interrupt)));
       }
       return ExitStatus.DONE;
     } catch (IllegalArgumentException invalid) {
       throw invalid(String.valueOf(invalid.getMessage()));
     } catch (StoreException failure) {
-      throw new BadInputException("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + StoreUrl.reason(failure));
+    }
+  }
+
+  private void run(TaskOperator operator, String name, TaskScans scans) {
+    NewTask.checkQueue(name);
+    Queues known = Queues.read(operator);
+    TaskOutput output = new TaskOutput(terminal, json);
+    if (verb == Verb.PAUSE || verb == Verb.RESUME) {
+      pauseOrResume(operator, name, known);
+    } else if (verb == Verb.LIST) {
+      output.tasks(filter(name), scans.list(filter(name), after, limit), known);
+    } else if (id == null) {
+      protectSagas(name, state);
+      Tally tally = scans.decide(filter(name), resolution(), who);
+      output.tally(tally, TaskScans.outcome(resolution()));
+      // A queue has no tasks once they are cleaned up, and that must not fail a periodic script.
+      known.hintFor(name).ifPresent(hint -> terminal.error("Warning: " + hint));
+      warnIfPaused(known, name, tally.applied());
+    } else if (verb == Verb.SHOW) {
+      Case task = find(operator, name, id, known);
+      output.task(
+          new TaskOutput.Details(
+              task,
+              operator.laneOf(task),
+              known.pauseOf(name),
+              scans.blockerOf(task),
+              payload ? operator.payload(task) : Optional.empty()));
+    } else {
+      decide(operator, find(operator, name, id, known));
+      output.decided(id, TaskScans.outcome(resolution()));
+      warnIfPaused(known, name, 1);
     }
   }
 
   private void checkArguments() {
     boolean acts = verb == Verb.RETRY || verb == Verb.CANCEL;
-    if (verb == Verb.LIST && id != null) {
+    if (verb != Verb.SHOW && !acts && id != null) {
       throw invalid("unexpected argument " + id);
     } else if (verb != Verb.LIST && queue == null) {
       throw invalid("missing QUEUE");
@@ -179,7 +216,7 @@ public final class TaskCommand implements Callable<Integer> {
       throw invalid("missing ID");
     } else if (acts && id == null && !all && key == null && reason.isEmpty() && !blocking) {
       throw invalid("missing ID. To select many tasks, pass --key, --reason, --blocking or --all.");
-    } else if (acts && who.isBlank()) {
+    } else if ((acts || verb == Verb.PAUSE) && who.isBlank()) {
       throw invalid("missing --by");
     } else if (limit < 1 || limit > MAX_LIMIT) {
       throw invalid("--limit: found %d, expected 1 to %d".formatted(limit, MAX_LIMIT));
@@ -196,16 +233,24 @@ public final class TaskCommand implements Callable<Integer> {
           case LIST -> queue == null ? "" : FILTERS + " --limit --after";
           case SHOW -> "--payload";
           case RETRY, CANCEL -> id == null ? FILTERS + " --all --by" : "--token --by";
+          case PAUSE -> "--by --allow-empty";
+          case RESUME -> "--allow-empty";
         };
     List<String> allowed = List.of(("--store --schema --json " + own).split(" ", -1));
     for (OptionSpec given :
         Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {
-        String form = queue == null ? "without QUEUE" : id == null ? "without ID" : "with ID";
         throw invalid(
-            "%s does not apply to %s %s".formatted(given.longestName(), Words.of(verb), form));
+            "%s does not apply to %s%s".formatted(given.longestName(), Words.of(verb), form()));
       }
     }
+  }
+
+  private String form() {
+    if (verb == Verb.PAUSE || verb == Verb.RESUME) {
+      return "";
+    }
+    return queue == null ? " without QUEUE" : id == null ? " without ID" : " with ID";
   }
 
   private BadInputException invalid(String message) {
@@ -216,22 +261,45 @@ public final class TaskCommand implements Callable<Integer> {
     return new TaskFilter(name, state, key, reason, blocking);
   }
 
-  private Page list(TaskOperator operator, TaskFilter filter) {
-    List<Case> cases = new ArrayList<>();
-    OptionalLong next = OptionalLong.of(after);
-    while (next.isPresent() && cases.size() < limit) {
-      int most = Math.min(limit - cases.size(), TaskOperator.MAX_SCAN);
-      Page page = operator.list(filter, next.getAsLong(), most);
-      cases.addAll(page.cases());
-      next = page.next();
+  private void listQueues(TaskOperator operator, LongOperation scan) {
+    Queues known = Queues.read(operator);
+    List<QueueOutput.Queue> queues = new ArrayList<>();
+    try (scan) {
+      for (String name : known.names()) {
+        scan.report("queues read", queues.size(), known.names().size());
+        queues.add(scan.step(() -> QueueOutput.Queue.read(operator, known, name)));
+      }
     }
-    return new Page(cases, next);
+    new QueueOutput(terminal, json).list(queues);
   }
 
-  private Case find(TaskOperator operator, String name, String taskId) {
+  private void pauseOrResume(TaskOperator operator, String name, Queues known) {
+    Optional<String> hint = allowEmpty ? Optional.empty() : known.hintFor(name);
+    if (hint.isPresent()) {
+      throw invalid(
+          "nothing was changed. %s If the name is right, pass --allow-empty."
+              .formatted(hint.get()));
+    }
+    QueueOutput output = new QueueOutput(terminal, json);
+    if (verb == Verb.RESUME) {
+      output.resumed(name, operator.resume(name));
+    } else {
+      output.paused(name, operator.pause(name, who), Queues.read(operator).pauseOf(name));
+    }
+  }
+
+  private void warnIfPaused(Queues known, String name, long tasks) {
+    if (verb == Verb.RETRY && tasks > 0 && known.pauseOf(name).isPresent()) {
+      terminal.error("Note: The queue is paused, so retried tasks run after 'task resume'.");
+    }
+  }
+
+  private Case find(TaskOperator operator, String name, String taskId, Queues known) {
+    String hint = known.hintFor(name).map(text -> ". " + text).orElse("");
     return operator
         .find(name, taskId)
-        .orElseThrow(() -> invalid("\"%s\" not found in queue \"%s\"".formatted(taskId, name)));
+        .orElseThrow(
+            () -> invalid("\"%s\" not found in queue \"%s\"%s".formatted(taskId, name, hint)));
   }
 
   private void decide(TaskOperator operator, Case task) {
@@ -244,13 +312,6 @@ public final class TaskCommand implements Callable<Integer> {
     }
   }
 
-  private Tally decideAll(TaskOperator operator, TaskFilter filter) {
-    protectSagas(filter.queue(), filter.state());
-    return verb == Verb.RETRY
-        ? operator.retryAll(filter, Long.MAX_VALUE, who)
-        : operator.cancelAll(filter, Long.MAX_VALUE, who);
-  }
-
   private void protectSagas(String name, TaskState selected) {
     if (name.startsWith(SagaNames.PREFIX)
         && (selected == TaskState.WAITING || selected == TaskState.RUNNING)) {
@@ -261,7 +322,7 @@ public final class TaskCommand implements Callable<Integer> {
     }
   }
 
-  private String outcome() {
-    return verb == Verb.RETRY ? "retried" : "canceled";
+  private Resolution resolution() {
+    return verb == Verb.RETRY ? Resolution.RETRY : Resolution.CANCEL;
   }
 }

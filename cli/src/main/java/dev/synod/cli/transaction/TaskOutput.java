@@ -2,10 +2,10 @@ package dev.synod.cli.transaction;
 
 import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.Lane;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.task.TaskFilter;
-import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.TaskOperator.Case;
 import dev.synod.patterns.task.TaskOperator.Page;
 import dev.synod.patterns.task.TaskOperator.Tally;
@@ -16,49 +16,41 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints the results of the {@code task} command, as text or as JSON. */
+/** Prints what the {@code task} command reports about tasks, as text or as JSON. */
 record TaskOutput(Terminal terminal, boolean json) {
 
-  record Queue(String name, QueueStatistics statistics) {}
+  /**
+   * What {@code show} knows of a task.
+   *
+   * @param lane empty if the task has just been deleted
+   */
+  record Details(
+      Case task,
+      Optional<Lane> lane,
+      Optional<Pause> pause,
+      Optional<Case> blocker,
+      Optional<String> payload) {}
 
-  void queues(TaskOperator operator) {
-    List<Queue> queues =
-        operator.queues().stream().map(name -> new Queue(name, operator.statistics(name))).toList();
-    if (json) {
-      print(Json.object().set("queues", Json.array(queues, TaskOutput::write)));
-    } else if (queues.isEmpty()) {
-      terminal.line("No tasks are stored.");
-    } else {
-      terminal.tableKeepingWhole(
-          Table.onlyPrinted(queues)
-              .names("Queue", Queue::name)
-              .numbers("Backlog", queue -> queue.statistics.backlog())
-              .numbers("Oldest", queue -> time(queue.statistics.oldest()))
-              .numbers("Running", queue -> queue.statistics.running())
-              .numbers("Dead letters", queue -> queue.statistics.dead()),
-          "Queue");
-      terminal.line("Delayed tasks are not counted. Run 'task list QUEUE --state waiting'.");
-    }
-  }
-
-  void tasks(TaskFilter filter, Page page, boolean queueHasTasks) {
+  void tasks(TaskFilter filter, Page page, Queues known) {
+    Optional<String> hint = known.hintFor(filter.queue());
+    Optional<Pause> pause = known.pauseOf(filter.queue());
     if (json) {
       ObjectNode result = Json.object();
       result.set("tasks", Json.array(page.cases(), TaskOutput::write));
       page.next().ifPresent(next -> result.put("next", next));
-      print(result);
-    } else if (!queueHasTasks) {
-      terminal.line(
-          "No tasks are stored in queue \"%s\". Run 'task list' to see the queues."
-              .formatted(filter.queue()));
-    } else if (page.cases().isEmpty()) {
-      terminal.line("No %s tasks match.".formatted(Words.of(filter.state())));
-    } else {
+      print(QueueOutput.write(pause, result));
+      hint.ifPresent(text -> terminal.error("Warning: " + text));
+      return;
+    } else if (!page.cases().isEmpty()) {
       terminal.tableKeepingWhole(table(filter.state(), page.cases()), "Task", "Key");
-      page.next()
-          .ifPresent(next ->
-              terminal.line("The list is truncated. Pass --after " + next + " to continue."));
+    } else if (page.next().isEmpty()) {
+      terminal.line(hint.orElse("No %s tasks match.".formatted(Words.of(filter.state()))));
     }
+    page.next()
+        .ifPresent(
+            next -> terminal.line("The list is truncated. Pass --after " + next + " to continue."));
+    pause.ifPresent(
+        found -> terminal.line("The queue was paused " + QueueOutput.sinceAndBy(found)));
   }
 
   private static Table<Case> table(TaskState state, List<Case> cases) {
@@ -74,18 +66,37 @@ record TaskOutput(Terminal terminal, boolean json) {
     return table.words("Reason", Case::note);
   }
 
-  void task(Case task, Optional<Case> blocker, Optional<String> payload) {
-    if (json) {
-      ObjectNode result = Json.object();
-      write(task, result);
-      blocker.ifPresent(dead -> result.put("blockedBy", dead.id()));
-      payload.ifPresent(text -> result.put("payload", text));
-      print(result);
+  void task(Details details) {
+    Case task = details.task();
+    if (!json) {
+      fields(task, details);
       return;
     }
+    ObjectNode result = Json.object();
+    write(task, result);
+    details
+        .lane()
+        .ifPresent(lane ->
+            result
+                .put("priority", lane.priority())
+                .put("tenant", lane.tenant().isEmpty() ? null : lane.tenant()));
+    details.blocker().ifPresent(dead -> result.put("blockedBy", dead.id()));
+    QueueOutput.write(details.pause(), result);
+    details.payload().ifPresent(text -> result.put("payload", text));
+    print(result);
+  }
+
+  private void fields(Case task, Details details) {
+    Optional<Case> blocker = details.blocker();
     field("Task", task.id());
     field("Queue", task.queue());
+    details
+        .pause()
+        .ifPresent(
+            pause -> field("Paused", "The queue was paused " + QueueOutput.sinceAndBy(pause)));
     field("Key", key(task));
+    details.lane().ifPresent(lane -> field("Priority", Integer.toString(lane.priority())));
+    details.lane().ifPresent(lane -> field("Tenant", lane.tenant()));
     field("State", Words.of(task.state()));
     blocker.ifPresent(dead -> field("Blocked by", "dead letter " + dead.id()));
     if (blocker.isEmpty() && task.state() == TaskState.WAITING && task.key() != null) {
@@ -102,7 +113,7 @@ record TaskOutput(Terminal terminal, boolean json) {
     }
     field("Reason", task.note());
     field("Token", task.version());
-    payload.ifPresent(text -> field("Payload", text.isEmpty() ? "(empty)" : text));
+    details.payload().ifPresent(text -> field("Payload", text.isEmpty() ? "(empty)" : text));
   }
 
   private void field(String name, String value) {
@@ -121,7 +132,9 @@ record TaskOutput(Terminal terminal, boolean json) {
 
   void tally(Tally tally, String outcome) {
     if (json) {
-      print(Json.object().put("applied", tally.applied()).put("changed", tally.changed()));
+      ObjectNode result =
+          Json.object().put("applied", tally.applied()).put("changed", tally.changed());
+      print(tally.isComplete() ? result : result.put("interrupted", true));
       return;
     }
     long selected = tally.applied() + tally.changed();
@@ -131,18 +144,13 @@ record TaskOutput(Terminal terminal, boolean json) {
           "The others were skipped because they changed after they were read, or are still"
               + " leased.");
     }
+    if (!tally.isComplete()) {
+      terminal.line("The action was interrupted, and more tasks may match.");
+    }
   }
 
   private void print(ObjectNode result) {
     terminal.finish(true, () -> result);
-  }
-
-  static void write(Queue queue, ObjectNode node) {
-    node.put("name", queue.name())
-        .put("backlog", queue.statistics().backlog())
-        .put("oldestMillis", queue.statistics().oldest().toMillis())
-        .put("running", queue.statistics().running())
-        .put("dead", queue.statistics().dead());
   }
 
   static void write(Case task, ObjectNode node) {
@@ -162,7 +170,7 @@ record TaskOutput(Terminal terminal, boolean json) {
     return task.key() == null ? "" : task.key() + (task.blocksKey() ? " (blocked)" : "");
   }
 
-  private static String time(Duration time) {
+  static String time(Duration time) {
     if (time.toMinutes() < 2) {
       return time.toSeconds() + " s";
     }

@@ -112,7 +112,8 @@ public final class TransactionCommand implements Callable<Integer> {
   public Integer call() {
     VerbArguments.check("transaction", verb, "TRANSACTION", transaction, who);
     Participant<?>[] all = participants();
-    try (CoordinationStore opened = store.open("transaction", environment)) {
+    try (StoreDatabase database = store.database("transaction", environment, terminal);
+        CoordinationStore opened = database.entries()) {
       TwoPhaseCommit commit = TwoPhaseCommit.over(opened);
       Recovery recovery = commit.recovery(all);
       if (transaction == null || who == null) {
@@ -122,9 +123,9 @@ public final class TransactionCommand implements Callable<Integer> {
       }
       return ExitStatus.DONE;
     } catch (StoreException failure) {
-      throw new BadInputException("--store: " + failure.getMessage());
+      throw new BadInputException("--store: " + StoreUrl.reason(failure));
     } catch (ParticipantException failure) {
-      throw new BadInputException("--database: " + failure.getMessage());
+      throw new BadInputException("--database: " + StoreUrl.reason(failure));
     }
   }
 

@@ -16,7 +16,9 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -148,6 +150,37 @@ class SagaSignalTest {
     assertThat(saga("list --waiting").out())
         .contains("order-mail/1", "orders/1")
         .doesNotContain(KEY);
+  }
+
+  @Test
+  void aScriptIsWarnedThatWaitingSelectsEveryDefinition() throws InterruptedException {
+    sleeping("mail").run("1", new Order(""));
+    assertThat(saga("cancel --waiting --dry-run").err()).isEmpty();
+    assertThat(saga("cancel --waiting --name mail --by ann").err()).isEmpty();
+    assertThat(saga("cancel --waiting --step rest --yes --by ann").err()).isEmpty();
+    assertThat(saga("cancel --waiting --step rset --by ann").err()).contains("No sagas match");
+
+    Synod.Outcome all = saga("skip --waiting --by ann");
+
+    assertThat(all.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(all.err()).contains("every definition: mail (1), order (1). Pass --name");
+    assertThat(all.out()).startsWith("2 of 2 sagas");
+  }
+
+  @Test
+  void bothStoresShareOneSession() throws Exception {
+    try (Connection own = database.getConnection()) {
+      Sql.update(own, "create table sessions (opened boolean)");
+      String url =
+          database.getURL().replaceFirst(";.*", ";INIT=insert into sessions values (true)");
+
+      Synod.Outcome outcome =
+          Synod.run(
+              "saga", "cancel", "--waiting", "--by", "ann", "--schema", "shop", "--store", url);
+
+      assertThat(outcome.out()).startsWith("1 of 1 sagas");
+      assertThat(Sql.numbers(own, "select count(*) from sessions")).containsExactly(1L);
+    }
   }
 
   @Test

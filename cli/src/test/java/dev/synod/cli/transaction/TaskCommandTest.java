@@ -14,10 +14,12 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
 import dev.synod.testing.RequiresTool;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -182,6 +184,44 @@ class TaskCommandTest {
   }
 
   @Test
+  void aCommandOpensOneSession() throws Exception {
+    DataSource database = h2();
+    fill(create(database));
+    try (Connection own = database.getConnection()) {
+      Sql.update(own, "create table sessions (opened boolean)");
+      url += ";INIT=insert into sessions values (true)";
+
+      out("list");
+      out("show", "mail", "second", "--payload");
+      out("retry", "mail", "--all", "--by", "ann");
+
+      assertThat(Sql.numbers(own, "select count(*) from sessions")).containsExactly(3L);
+    }
+  }
+
+  @Test
+  void everyActionOnAMisspelledQueueGivesAHint() throws Exception {
+    fill(create(h2()));
+    String hint = "No tasks are stored in queue \"mial\". Did you mean \"mail\"?";
+
+    for (String line :
+        List.of(
+            "retry mial --all --by ann",
+            "cancel mial --key a --by ann --json",
+            "list mial --json")) {
+      Synod.Outcome outcome = task(line.split(" ", -1));
+      assertThat(outcome.status()).isEqualTo(ExitStatus.DONE);
+      assertThat(outcome.err()).startsWith("Warning: " + hint);
+    }
+    for (String line :
+        List.of(
+            "show mial first", "retry mial first --by ann", "pause mial --by ann", "resume mial")) {
+      assertThat(error(line.split(" ", -1))).contains(hint);
+    }
+    assertThat(task("retry", "mail", "--all", "--by", "ann").err()).isEmpty();
+  }
+
+  @Test
   void anActionIsRejectedIfTheTaskHasChangedOrEnded() throws Exception {
     fill(create(h2()));
     String token = json("show", "mail", "first").get("token").asString();
@@ -210,6 +250,11 @@ class TaskCommandTest {
         "cancel mail 17 --key ann --by ann | task cancel: --key does not apply to cancel with ID",
         "cancel mail --all --limit 5 --by ann | task cancel: --limit does not apply",
         "list --blocking | task list: --blocking does not apply to list without QUEUE",
+        "pause --by ann | task pause: missing QUEUE",
+        "pause mail | task pause: missing --by",
+        "pause mail 17 --by ann | task pause: unexpected argument 17",
+        "pause mail --key ann --by ann | task pause: --key does not apply to pause",
+        "resume mail --all | task resume: --all does not apply to resume",
         "list mail 17 | task list: unexpected argument 17",
         "list mail --limit 0 | task list: --limit: found 0, expected 1 to",
         "list mail --blocking --state waiting | task list: --blocking selects dead letters",

@@ -187,6 +187,7 @@ final class MemoryQueue {
     row.head = row.task.key() != null;
     row.time = leaseEnd;
     row.token = token;
+    row.claimedAt = now;
     row.attempts++;
     return new ClaimedTask(
         new TaskLease(row.task.id(), row.sequence, token),

@@ -17,6 +17,7 @@ final class MemoryTask {
 
   int attempts;
   long token;
+  long claimedAt;
   boolean head;
   String note = "";
 

@@ -292,6 +292,11 @@ public final class MemoryTaskStore implements TaskStore {
   }
 
   @Override
+  public TaskSurvey survey() {
+    return ListedRows.survey(this, new MemoryTimes(this));
+  }
+
+  @Override
   public List<String> queues() {
     return locked(() ->
         queues.keySet().stream()
@@ -333,7 +338,7 @@ public final class MemoryTaskStore implements TaskStore {
     closed = true;
   }
 
-  private MemoryQueue queue(String name) {
+  MemoryQueue queue(String name) {
     return queues.computeIfAbsent(name, absent -> new MemoryQueue());
   }
 

@@ -164,6 +164,14 @@ public interface TaskStore extends AutoCloseable {
    */
   int cleanUp(String queue, Duration retention, int limit);
 
+  /**
+   * Returns the queries for operators. The default uses {@link #list}, so it reads payloads, needs
+   * many transactions, and does not know when a task was claimed.
+   */
+  default TaskSurvey survey() {
+    return ListedRows.survey(this, ListedRows.Times.UNKNOWN);
+  }
+
   /** Returns the names of the queues that have stored tasks, in ascending order. */
   List<String> queues();
 

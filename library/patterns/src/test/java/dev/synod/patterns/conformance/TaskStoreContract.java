@@ -7,5 +7,6 @@ public interface TaskStoreContract
         TaskOrderContract,
         TaskTransactionContract,
         TaskOperationContract,
+        TaskSurveyContract,
         TaskWorkerContract,
         TaskSagaContract {}

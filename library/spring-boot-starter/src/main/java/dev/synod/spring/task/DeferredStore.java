@@ -13,6 +13,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -128,6 +129,11 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   @Override
   public int cleanUp(String queue, Duration retention, int limit) {
     return table.store().cleanUp(queue, retention, limit);
+  }
+
+  @Override
+  public TaskSurvey survey() {
+    return table.store().survey();
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
@@ -21,6 +22,7 @@ import dev.synod.stores.jdbc.JdbcSchedules;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.SurveyTable;
 import dev.synod.stores.jdbc.TaskCalls;
 import dev.synod.stores.jdbc.TaskControl;
 import dev.synod.stores.jdbc.TaskTable;
@@ -304,6 +306,12 @@ public final class H2Tasks implements TaskStore {
   @Override
   public int cleanUp(String queue, Duration retention, int limit) {
     return own("delete tasks", session -> H2Poll.cleanUp(session, queue, retention, limit));
+  }
+
+  @Override
+  public TaskSurvey survey() {
+    String clauses = "from synod_task where task_id = ?2 and queue = ?1";
+    return new SurveyTable(H2Poll.TABLE, clauses, false).survey(this::own);
   }
 
   @Override

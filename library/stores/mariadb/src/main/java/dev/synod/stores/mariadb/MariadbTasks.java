@@ -8,12 +8,14 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.SurveyTable;
 import dev.synod.stores.jdbc.TaskCalls;
 import dev.synod.stores.jdbc.TaskTable;
 import java.sql.Connection;
@@ -282,6 +284,13 @@ public final class MariadbTasks implements TaskStore {
   @Override
   public int cleanUp(String queue, Duration retention, int limit) {
     return own("delete tasks", session -> MariadbPoll.cleanUp(session, queue, retention, limit));
+  }
+
+  @Override
+  public TaskSurvey survey() {
+    String sequence = "select seq from synod_task_payload where queue = ? and task_id = ?";
+    return new SurveyTable(TABLE, "from synod_task where seq = (" + sequence + ")", true)
+        .survey(this::committed);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.synod.stores.postgres;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -72,5 +73,20 @@ public final class PostgresTaskSchema {
       System.getLogger(PostgresTaskSchema.class.getPackageName())
           .log(System.Logger.Level.INFO, otherwise + ": " + cause.getMessage());
     }
+  }
+
+  /** Checks that the table exists, and returns whether the connection goes through a pooler. */
+  static boolean check(Connection connection, Schema schema) throws SQLException {
+    String installed = "select to_regprocedure('synod_task_queues()') is not null";
+    if (!Session.unprepared(connection, c -> TaskRows.isTrue(c, installed))) {
+      throw new SQLException(
+          "synod_task is missing or incomplete; call PostgresTaskSchema.create, or run the"
+              + " migrations in db/synod/tasks/postgresql",
+          "42P01");
+    }
+    if (schema.name().isPresent()) {
+      Catalog.check(connection, schema, "synod_task_add", "R__synod_tasks.sql");
+    }
+    return TaskSession.isPooled(connection);
   }
 }

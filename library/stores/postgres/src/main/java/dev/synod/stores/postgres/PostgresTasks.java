@@ -15,6 +15,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
@@ -123,27 +124,12 @@ public final class PostgresTasks implements TaskStore {
   private static PostgresTasks open(
       DataSource connections, PostgresOptions options, Schema schema, CommitBarrier barrier) {
     TaskSession session = new TaskSession(connections, schema, options.callTimeout());
-    boolean pooled = session.own("check the task table", connection -> check(connection, schema));
+    boolean pooled = session.own("check the task table", c -> PostgresTaskSchema.check(c, schema));
     return new PostgresTasks(
         pooled ? session.withoutPreparedStatements() : session,
         barrier,
         options.notifications(),
         pooled);
-  }
-
-  /** Returns whether the connection goes through a pooler. */
-  private static boolean check(Connection connection, Schema schema) throws SQLException {
-    String installed = "select to_regprocedure('synod_task_queues()') is not null";
-    if (!Session.unprepared(connection, c -> TaskRows.isTrue(c, installed))) {
-      throw new SQLException(
-          "synod_task is missing or incomplete; call PostgresTaskSchema.create, or run the"
-              + " migrations in db/synod/tasks/postgresql",
-          "42P01");
-    }
-    if (schema.name().isPresent()) {
-      Catalog.check(connection, schema, "synod_task_add", "R__synod_tasks.sql");
-    }
-    return TaskSession.isPooled(connection);
   }
 
   @Override
@@ -356,6 +342,11 @@ public final class PostgresTasks implements TaskStore {
   public int cleanUp(String queue, Duration retention, int limit) {
     return session.readCommitted(
         "delete finished tasks", c -> TaskRows.cleanUp(c, queue, retention, limit));
+  }
+
+  @Override
+  public TaskSurvey survey() {
+    return PostgresSurvey.over(session);
   }
 
   @Override

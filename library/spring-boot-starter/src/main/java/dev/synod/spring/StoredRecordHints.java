@@ -1,6 +1,7 @@
 package dev.synod.spring;
 
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.schedule.QueueSchedules;
 import dev.synod.patterns.task.Tasks;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -20,7 +21,7 @@ final class StoredRecordHints implements BeanRegistrationAotProcessor {
   @Override
   public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
     Type[] records =
-        Stream.of(Sagas.class, Tasks.class)
+        Stream.of(Sagas.class, Tasks.class, QueueSchedules.class)
             .map(holder -> bean.getBeanType().as(holder).getGeneric(0).resolve())
             .filter(Objects::nonNull)
             .toArray(Type[]::new);

@@ -31,6 +31,7 @@ class GuideTest {
         GuideCode.of(
             GUIDE,
             "docs/libraries/from-shedlock.md",
+            "docs/libraries/recurring-tasks.md",
             "docs/libraries/spring-operations.md",
             "docs/libraries/spring-idempotency.md",
             "docs/libraries/spring-storage.md",

@@ -1,5 +1,7 @@
 package dev.synod.spring.task;
 
+import dev.synod.patterns.schedule.QueueSchedules;
+import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import java.lang.reflect.Executable;
@@ -35,7 +37,8 @@ record EagerHandlers(ConfigurableListableBeanFactory beans)
         || Stream.of(ReflectionUtils.getAllDeclaredMethods(bean))
             .anyMatch(EagerHandlers::receivesQueue)
         || ReflectionUtils.findField(bean, null, TaskQueues.class) != null
-        || ReflectionUtils.findField(bean, null, Tasks.class) != null;
+        || ReflectionUtils.findField(bean, null, Tasks.class) != null
+        || ReflectionUtils.findField(bean, null, RecurringTasks.class) != null;
   }
 
   private static boolean receivesQueue(Executable executable) {
@@ -43,6 +46,9 @@ record EagerHandlers(ConfigurableListableBeanFactory beans)
   }
 
   private static boolean isQueue(Class<?> type) {
-    return type == TaskQueues.class || type == Tasks.class;
+    return type == TaskQueues.class
+        || type == Tasks.class
+        || type == RecurringTasks.class
+        || type == QueueSchedules.class;
   }
 }

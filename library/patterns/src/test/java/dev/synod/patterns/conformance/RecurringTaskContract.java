@@ -1,0 +1,60 @@
+package dev.synod.patterns.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.patterns.schedule.Missed;
+import dev.synod.patterns.schedule.Overlap;
+import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.Schedule;
+import dev.synod.patterns.schedule.ScheduleOperator;
+import dev.synod.patterns.task.TaskOptions;
+import dev.synod.patterns.task.TaskQueues;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Recurring tasks on a store, with real threads. */
+public interface RecurringTaskContract extends TaskStoreUnderTest {
+
+  /** The occurrences are in the past, so the processes race for all of them without a wait. */
+  @Test
+  default void processesThatRaceRunEachOccurrenceOnce() throws InterruptedException {
+    int count = 12;
+    Duration day = Duration.ofDays(1);
+    Instant now = store().schedules().read().now().truncatedTo(ChronoUnit.SECONDS);
+    Instant start = now.minus(day.multipliedBy(count - 1));
+    Schedule schedule =
+        Schedule.every(day).startingAt(start).withMissed(Missed.ALL).withOverlap(Overlap.ALLOW);
+    List<Instant> ran = new CopyOnWriteArrayList<>();
+    CountDownLatch all = new CountDownLatch(count);
+    List<TaskQueues> processes = new ArrayList<>();
+    try {
+      for (int index = 0; index < 3; index++) {
+        processes.add(TaskQueues.over(store()));
+        RecurringTasks.of(processes.getLast())
+            .declare("report", schedule)
+            .handle(
+                TaskOptions.DEFAULT.withPollInterval(Duration.ofMillis(50)),
+                (occurrence, task) -> {
+                  ran.add(occurrence.scheduledAt());
+                  all.countDown();
+                });
+      }
+      assertThat(all.await(1, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      processes.forEach(TaskQueues::close);
+    }
+
+    assertThat(ran)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.iterate(start, time -> time.plus(day)).limit(count).toList());
+    assertThat(ScheduleOperator.over(store()).list().getFirst().next()).contains(now.plus(day));
+  }
+}

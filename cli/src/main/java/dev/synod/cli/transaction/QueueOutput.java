@@ -7,26 +7,41 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.SagaNames;
-import dev.synod.patterns.task.TaskOperator;
+import dev.synod.patterns.queue.TaskSurvey.Load;
 import dev.synod.report.html.Table;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints what the {@code task} command reports about whole queues, as text or as JSON. */
 record QueueOutput(Terminal terminal, boolean json) {
 
-  record Queue(String name, QueueStatistics statistics, Optional<Pause> pause) {
+  record Queue(String name, Load load) {
 
-    static Queue read(TaskOperator operator, Queues known, String name) {
-      return new Queue(name, operator.statistics(name), known.pauseOf(name));
+    private static final Load EMPTY =
+        new Load(new QueueStatistics(0, Duration.ZERO, 0, 0), 0, true);
+
+    static Queue of(String name, Map<String, Load> loads) {
+      return new Queue(name, loads.getOrDefault(name, EMPTY));
+    }
+
+    QueueStatistics statistics() {
+      return load.statistics();
     }
   }
 
-  void list(List<Queue> queues) {
+  void list(Queues known, Map<String, Load> loads) {
+    List<Queue> queues = known.names().stream().map(name -> Queue.of(name, loads)).toList();
     if (json) {
-      print(Json.object().set("queues", Json.array(queues, QueueOutput::write)));
+      ObjectNode result = Json.object();
+      result.set("queues", Json.array(queues, (queue, node) -> write(queue, known, node)));
+      if (known.notUpgraded().isEmpty()) {
+        result.set("recurring", Json.array(known.schedules(), RecurringOutput::write));
+      }
+      print(result);
       return;
     } else if (queues.isEmpty()) {
       terminal.line("No tasks are stored.");
@@ -34,14 +49,31 @@ record QueueOutput(Terminal terminal, boolean json) {
       terminal.tableKeepingWhole(
           Table.onlyPrinted(queues)
               .names("Queue", Queue::name)
-              .numbers("Backlog", queue -> queue.statistics.backlog())
-              .numbers("Oldest", queue -> time(queue.statistics.oldest()))
-              .numbers("Running", queue -> queue.statistics.running())
-              .numbers("Dead letters", queue -> queue.statistics.dead()),
+              .numbers("Backlog", queue -> queue.statistics().backlog())
+              .numbers("Oldest", queue -> time(queue.statistics().oldest()))
+              .numbers("Running", queue -> queue.statistics().running())
+              .numbers("Dead letters", queue -> queue.statistics().dead()),
           "Queue");
       terminal.line("Delayed tasks are not counted. Run 'task list QUEUE --state waiting'.");
     }
-    pauses(queues.stream().flatMap(queue -> queue.pause().stream()).toList());
+    failing(queues.stream().filter(queue -> queue.load().failing() > 0).toList());
+    pauses(known.pauses());
+    new RecurringOutput(terminal).list(known.schedules());
+  }
+
+  private void failing(List<Queue> queues) {
+    if (!queues.isEmpty()) {
+      String counts =
+          queues.stream()
+              .map(queue ->
+                  "%s (%s%d)"
+                      .formatted(
+                          queue.name(),
+                          queue.load().isComplete() ? "" : "at least ",
+                          queue.load().failing()))
+              .collect(Collectors.joining(", "));
+      terminal.entry("Failing tasks: %s. Run 'task list --failing'.".formatted(counts));
+    }
   }
 
   private void pauses(List<Pause> pauses) {
@@ -56,12 +88,8 @@ record QueueOutput(Terminal terminal, boolean json) {
     }
   }
 
-  /**
-   * Prints the result of a pause.
-   *
-   * @param current empty if another operator has just resumed the queue
-   */
-  void paused(String queue, boolean changed, Optional<Pause> current) {
+  /** Prints the result of a pause, given the state after it. */
+  void paused(String queue, boolean changed, Queues known) {
     List<String> notes = new ArrayList<>();
     notes.add("Tasks that workers have already claimed finish, and tasks can still be added.");
     notes.add("Instances of earlier Synod releases ignore a pause, and continue to run tasks.");
@@ -70,7 +98,7 @@ record QueueOutput(Terminal terminal, boolean json) {
     }
     if (json) {
       ObjectNode result = Json.object().put("queue", queue).put("changed", changed);
-      write(current, result).put("paused", true).set("notes", Json.of(notes));
+      known.writePause(queue, result).set("notes", Json.of(notes));
       print(result);
       return;
     }
@@ -78,7 +106,8 @@ record QueueOutput(Terminal terminal, boolean json) {
         changed
             ? "Queue \"%s\" is paused. Run 'task resume %1$s' to resume it.".formatted(queue)
             : "Queue \"%s\" was already paused%s"
-                .formatted(queue, current.map(pause -> " " + sinceAndBy(pause)).orElse(".")));
+                .formatted(
+                    queue, known.pauseOf(queue).map(pause -> " " + sinceAndBy(pause)).orElse(".")));
     notes.forEach(terminal::line);
   }
 
@@ -102,19 +131,14 @@ record QueueOutput(Terminal terminal, boolean json) {
     terminal.finish(true, () -> result);
   }
 
-  static void write(Queue queue, ObjectNode node) {
+  static void write(Queue queue, Queues known, ObjectNode node) {
     node.put("name", queue.name())
         .put("backlog", queue.statistics().backlog())
         .put("oldestMillis", queue.statistics().oldest().toMillis())
         .put("running", queue.statistics().running())
-        .put("dead", queue.statistics().dead());
-    write(queue.pause(), node);
-  }
-
-  static ObjectNode write(Optional<Pause> pause, ObjectNode node) {
-    node.put("paused", pause.isPresent());
-    pause.ifPresent(
-        found -> node.put("pausedBy", found.note()).put("pausedMillis", found.age().toMillis()));
-    return node;
+        .put("dead", queue.statistics().dead())
+        .put("failing", queue.load().failing())
+        .put("failingIsExact", queue.load().isComplete());
+    known.writePause(queue.name(), node);
   }
 }

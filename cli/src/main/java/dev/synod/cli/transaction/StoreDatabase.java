@@ -18,6 +18,8 @@ import dev.synod.stores.postgres.PostgresTasks;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.h2.jdbcx.JdbcDataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -49,14 +51,24 @@ final class StoreDatabase implements AutoCloseable {
         });
   }
 
-  /** Opens the task store. */
+  /**
+   * Opens the task store. Its startup warnings about missing upgrades are meant for an application.
+   * A command that needs an upgrade fails with its own error.
+   */
   TaskStore tasks() {
-    return open(() ->
-        switch (connections.driver()) {
-          case JdbcDataSource h2 -> H2Tasks.over(connections, schema);
-          case MariaDbDataSource mariadb -> MariadbTasks.over(connections, schema);
-          default -> PostgresTasks.over(connections, schema);
-        });
+    Logger log = Logger.getLogger(PostgresTasks.class.getPackageName());
+    Level former = log.getLevel();
+    log.setLevel(Level.SEVERE);
+    try {
+      return open(() ->
+          switch (connections.driver()) {
+            case JdbcDataSource h2 -> H2Tasks.over(connections, schema);
+            case MariaDbDataSource mariadb -> MariadbTasks.over(connections, schema);
+            default -> PostgresTasks.over(connections, schema);
+          });
+    } finally {
+      log.setLevel(former);
+    }
   }
 
   /**

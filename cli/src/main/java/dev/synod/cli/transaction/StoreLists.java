@@ -8,6 +8,7 @@ import dev.synod.patterns.idempotency.Reconciliation;
 import dev.synod.patterns.idempotency.RequestDescription;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey.Load;
 import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
@@ -17,6 +18,7 @@ import dev.synod.stores.jdbc.Schema;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -138,19 +140,22 @@ public record StoreLists(NamedServer server, Schema schema) {
 
   /** Lists the queues with their statistics. */
   public Page queues(String after, int limit) {
-    return withTasks(operator -> {
-      Queues known = Queues.read(operator);
+    return withTasks(store -> {
+      Queues known = Queues.read(store);
+      Map<String, Load> loads = store.survey().loads();
       List<String> names =
           known.names().stream().filter(name -> name.compareTo(after) > 0).toList();
       List<QueueOutput.Queue> queues =
-          names.stream()
-              .limit(limit)
-              .map(name -> QueueOutput.Queue.read(operator, known, name))
-              .toList();
-      ObjectNode content = Json.object().set("queues", Json.array(queues, QueueOutput::write));
+          names.stream().limit(limit).map(name -> QueueOutput.Queue.of(name, loads)).toList();
+      ObjectNode content =
+          Json.object()
+              .set(
+                  "queues",
+                  Json.array(queues, (queue, node) -> QueueOutput.write(queue, known, node)));
       content
           .putArray("notes")
           .add("Delayed tasks are not counted. To list them, pass a queue and the state waiting.");
+      known.omission().ifPresent(content.withArray("notes")::add);
       return new Page(
           content, names.size() > limit ? Optional.of(names.get(limit - 1)) : Optional.empty());
     });
@@ -161,7 +166,8 @@ public record StoreLists(NamedServer server, Schema schema) {
     if (!after.matches("\\d{0,18}")) {
       throw new BadInputException("after: the cursor does not belong to a list of tasks");
     }
-    return withTasks(operator -> {
+    return withTasks(store -> {
+      TaskOperator operator = TaskOperator.over(store);
       TaskOperator.Page page =
           operator.list(filter, after.isEmpty() ? 0 : Long.parseLong(after), limit);
       ObjectNode content = Json.object().set("tasks", Json.array(page.cases(), TaskOutput::write));
@@ -182,10 +188,10 @@ public record StoreLists(NamedServer server, Schema schema) {
     });
   }
 
-  private Page withTasks(Function<TaskOperator, Page> reader) {
+  private Page withTasks(Function<TaskStore, Page> reader) {
     return withDatabase(database -> {
       try (TaskStore store = database.tasks()) {
-        return reader.apply(TaskOperator.over(store));
+        return reader.apply(store);
       }
     });
   }

@@ -9,13 +9,13 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskStore.Resolution;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskFilter;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.TaskOperator.Case;
 import dev.synod.patterns.task.TaskOperator.Tally;
 import dev.synod.report.html.Words;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +37,9 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Actions:",
-      "  list     Lists the queues or, with QUEUE, its dead letters.",
-      "  show     Shows one task, and the dead letter that blocks it.",
+      "  list     Lists the queues, pauses and recurring tasks or, with QUEUE, its dead",
+      "           letters.",
+      "  show     Shows one task, and the task that holds it back.",
       "  retry    Runs a dead letter or a waiting task now, with a new set of attempts.",
       "  cancel   Cancels a dead letter, a waiting task, or a running task whose lease",
       "           has expired, which unblocks its key.",
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  ./synod task list --store jdbc:postgresql://db/shop",
+      "  ./synod task list --failing",
       "  ./synod task list mail --blocking",
       "  ./synod task show mail order-17 --payload",
       "  ./synod task retry mail --reason timeout --by \"ann: outage over\"",
@@ -119,6 +121,12 @@ public final class TaskCommand implements Callable<Integer> {
   @Option(names = "--blocking", description = "Select only dead letters that block their keys.")
   private boolean blocking;
 
+  @Option(
+      names = "--failing",
+      description =
+          "List the tasks that have failed and are still being retried, with their errors.")
+  private boolean failing;
+
   @Option(names = "--all", description = "Retry or cancel all tasks in the selected state.")
   private boolean all;
 
@@ -161,11 +169,21 @@ public final class TaskCommand implements Callable<Integer> {
             verb == Verb.LIST || verb == Verb.SHOW
                 ? database.read(ListedDatabase::tasks)
                 : database.tasks()) {
-      TaskOperator operator = TaskOperator.over(opened);
-      if (queue == null) {
-        listQueues(operator, database.operation(interrupt));
+      if (queue != null) {
+        NewTask.checkQueue(queue);
+      }
+      Queues known = Queues.read(opened);
+      if (failing) {
+        listFailing(opened, known);
+      } else if (queue == null) {
+        new QueueOutput(terminal, json).list(known, opened.survey().loads());
+        known.omission().ifPresent(note -> terminal.error("Note: " + note));
+      } else if (verb == Verb.PAUSE || verb == Verb.RESUME) {
+        pauseOrResume(opened, queue, known);
+      } else if (verb == Verb.SHOW) {
+        show(opened, queue, known);
       } else {
-        run(operator, queue, new TaskScans(operator, database.operation(interrupt)));
+        run(TaskOperator.over(opened), queue, known, database.operation(interrupt));
       }
       return ExitStatus.DONE;
     } catch (IllegalArgumentException invalid) {
@@ -175,13 +193,10 @@ public final class TaskCommand implements Callable<Integer> {
     }
   }
 
-  private void run(TaskOperator operator, String name, TaskScans scans) {
-    NewTask.checkQueue(name);
-    Queues known = Queues.read(operator);
+  private void run(TaskOperator operator, String name, Queues known, LongOperation operation) {
+    TaskScans scans = new TaskScans(operator, operation);
     TaskOutput output = new TaskOutput(terminal, json);
-    if (verb == Verb.PAUSE || verb == Verb.RESUME) {
-      pauseOrResume(operator, name, known);
-    } else if (verb == Verb.LIST) {
+    if (verb == Verb.LIST) {
       output.tasks(filter(name), scans.list(filter(name), after, limit), known);
     } else if (id == null) {
       protectSagas(name, state);
@@ -190,15 +205,6 @@ public final class TaskCommand implements Callable<Integer> {
       // A queue has no tasks once they are cleaned up, and that must not fail a periodic script.
       known.hintFor(name).ifPresent(hint -> terminal.error("Warning: " + hint));
       warnIfPaused(known, name, tally.applied());
-    } else if (verb == Verb.SHOW) {
-      Case task = find(operator, name, id, known);
-      output.task(
-          new TaskOutput.Details(
-              task,
-              operator.laneOf(task),
-              known.pauseOf(name),
-              scans.blockerOf(task),
-              payload ? operator.payload(task) : Optional.empty()));
     } else {
       decide(operator, find(operator, name, id, known));
       output.decided(id, TaskScans.outcome(resolution()));
@@ -230,7 +236,8 @@ public final class TaskCommand implements Callable<Integer> {
   private void checkOptions() {
     String own =
         switch (verb) {
-          case LIST -> queue == null ? "" : FILTERS + " --limit --after";
+          case LIST ->
+              failing ? "--failing --limit" : queue == null ? "" : FILTERS + " --limit --after";
           case SHOW -> "--payload";
           case RETRY, CANCEL -> id == null ? FILTERS + " --all --by" : "--token --by";
           case PAUSE -> "--by --allow-empty";
@@ -249,6 +256,8 @@ public final class TaskCommand implements Callable<Integer> {
   private String form() {
     if (verb == Verb.PAUSE || verb == Verb.RESUME) {
       return "";
+    } else if (verb == Verb.LIST && failing) {
+      return " with --failing";
     }
     return queue == null ? " without QUEUE" : id == null ? " without ID" : " with ID";
   }
@@ -261,30 +270,45 @@ public final class TaskCommand implements Callable<Integer> {
     return new TaskFilter(name, state, key, reason, blocking);
   }
 
-  private void listQueues(TaskOperator operator, LongOperation scan) {
-    Queues known = Queues.read(operator);
-    List<QueueOutput.Queue> queues = new ArrayList<>();
-    try (scan) {
-      for (String name : known.names()) {
-        scan.report("queues read", queues.size(), known.names().size());
-        queues.add(scan.step(() -> QueueOutput.Queue.read(operator, known, name)));
-      }
-    }
-    new QueueOutput(terminal, json).list(queues);
+  private void listFailing(TaskStore opened, Queues known) {
+    List<String> names = queue == null ? known.names() : List.of(queue);
+    int most = Math.min(limit, TaskSurvey.MAX_EXAMINED);
+    new FailingOutput(terminal, json).list(opened.survey().examine(names, most), limit);
+    Optional.ofNullable(queue)
+        .flatMap(known::hintFor)
+        .ifPresent(hint -> terminal.error("Warning: " + hint));
   }
 
-  private void pauseOrResume(TaskOperator operator, String name, Queues known) {
-    Optional<String> hint = allowEmpty ? Optional.empty() : known.hintFor(name);
+  private void show(TaskStore opened, String name, Queues known) {
+    TaskOperator operator = TaskOperator.over(opened);
+    Case task = find(operator, name, Objects.requireNonNull(id), known);
+    TaskOutput.Details details =
+        new TaskOutput.Details(
+            task,
+            known.notUpgraded().isEmpty() ? operator.laneOf(task) : Optional.empty(),
+            opened.survey().find(List.of(name), task.id()).stream()
+                .findFirst()
+                .flatMap(TaskSurvey.Match::behind),
+            payload ? operator.payload(task) : Optional.empty());
+    new TaskOutput(terminal, json).task(details, known);
+    known.omission().ifPresent(note -> terminal.error("Note: " + note));
+  }
+
+  private void pauseOrResume(TaskStore opened, String name, Queues known) {
+    // Without the upgrade, the store's error is the one that matters.
+    Optional<String> hint =
+        allowEmpty || known.notUpgraded().isPresent() ? Optional.empty() : known.hintFor(name);
     if (hint.isPresent()) {
       throw invalid(
           "nothing was changed. %s If the name is right, pass --allow-empty."
               .formatted(hint.get()));
     }
+    TaskOperator operator = TaskOperator.over(opened);
     QueueOutput output = new QueueOutput(terminal, json);
     if (verb == Verb.RESUME) {
       output.resumed(name, operator.resume(name));
     } else {
-      output.paused(name, operator.pause(name, who), Queues.read(operator).pauseOf(name));
+      output.paused(name, operator.pause(name, who), Queues.read(opened));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.Pause;
+import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.task.TaskFilter;
 import dev.synod.patterns.task.TaskOperator.Case;
@@ -22,14 +23,11 @@ record TaskOutput(Terminal terminal, boolean json) {
   /**
    * What {@code show} knows of a task.
    *
-   * @param lane empty if the task has just been deleted
+   * @param lane empty if it cannot be read
+   * @param head the first task of its key, if this one waits for it
    */
   record Details(
-      Case task,
-      Optional<Lane> lane,
-      Optional<Pause> pause,
-      Optional<Case> blocker,
-      Optional<String> payload) {}
+      Case task, Optional<Lane> lane, Optional<SurveyedTask> head, Optional<String> payload) {}
 
   void tasks(TaskFilter filter, Page page, Queues known) {
     Optional<String> hint = known.hintFor(filter.queue());
@@ -38,7 +36,7 @@ record TaskOutput(Terminal terminal, boolean json) {
       ObjectNode result = Json.object();
       result.set("tasks", Json.array(page.cases(), TaskOutput::write));
       page.next().ifPresent(next -> result.put("next", next));
-      print(QueueOutput.write(pause, result));
+      print(known.writePause(filter.queue(), result));
       hint.ifPresent(text -> terminal.error("Warning: " + text));
       return;
     } else if (!page.cases().isEmpty()) {
@@ -66,10 +64,10 @@ record TaskOutput(Terminal terminal, boolean json) {
     return table.words("Reason", Case::note);
   }
 
-  void task(Details details) {
+  void task(Details details, Queues known) {
     Case task = details.task();
     if (!json) {
-      fields(task, details);
+      fields(task, details, known);
       return;
     }
     ObjectNode result = Json.object();
@@ -80,32 +78,27 @@ record TaskOutput(Terminal terminal, boolean json) {
             result
                 .put("priority", lane.priority())
                 .put("tenant", lane.tenant().isEmpty() ? null : lane.tenant()));
-    details.blocker().ifPresent(dead -> result.put("blockedBy", dead.id()));
-    QueueOutput.write(details.pause(), result);
+    details
+        .head()
+        .ifPresent(
+            head -> result.put(head.state() == TaskState.DEAD ? "blockedBy" : "behind", head.id()));
+    known.writePause(task.queue(), result);
     details.payload().ifPresent(text -> result.put("payload", text));
     print(result);
   }
 
-  private void fields(Case task, Details details) {
-    Optional<Case> blocker = details.blocker();
+  private void fields(Case task, Details details, Queues known) {
     field("Task", task.id());
     field("Queue", task.queue());
-    details
-        .pause()
+    known
+        .pauseOf(task.queue())
         .ifPresent(
             pause -> field("Paused", "The queue was paused " + QueueOutput.sinceAndBy(pause)));
     field("Key", key(task));
     details.lane().ifPresent(lane -> field("Priority", Integer.toString(lane.priority())));
     details.lane().ifPresent(lane -> field("Tenant", lane.tenant()));
     field("State", Words.of(task.state()));
-    blocker.ifPresent(dead -> field("Blocked by", "dead letter " + dead.id()));
-    if (blocker.isEmpty() && task.state() == TaskState.WAITING && task.key() != null) {
-      // Finding the head of the key would take a scan of the queue's waiting tasks.
-      field(
-          "Order",
-          "Earlier tasks of its key may hold it back. To list them, run\n"
-              + "'task list QUEUE --key KEY' with --state running or --state waiting.");
-    }
+    details.head().ifPresent(this::head);
     field("Attempts", Integer.toString(task.attempts()));
     field("Age", time(task.age()));
     if (task.state() == TaskState.WAITING || task.state() == TaskState.RUNNING) {
@@ -114,6 +107,16 @@ record TaskOutput(Terminal terminal, boolean json) {
     field("Reason", task.note());
     field("Token", task.version());
     details.payload().ifPresent(text -> field("Payload", text.isEmpty() ? "(empty)" : text));
+  }
+
+  private void head(SurveyedTask head) {
+    if (head.state() == TaskState.DEAD) {
+      field("Blocked by", "dead letter " + head.id());
+    } else {
+      field(
+          "Behind",
+          "%s task %s, the first of its key".formatted(Words.of(head.state()), head.id()));
+    }
   }
 
   private void field(String name, String value) {

@@ -12,7 +12,6 @@ import dev.synod.patterns.task.TaskOperator.Page;
 import dev.synod.patterns.task.TaskOperator.Tally;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The parts of the {@code task} command that can read a whole queue. */
@@ -59,12 +58,6 @@ final class TaskScans {
       }
     }
     return new Page(cases, next);
-  }
-
-  Optional<Case> blockerOf(Case task) {
-    try (operation) {
-      return operation.step(() -> operator.blockerOf(task));
-    }
   }
 
   /** Retries or cancels the matching tasks, until an interrupt. */

@@ -164,8 +164,8 @@ class TaskCommandTest {
     }
 
     assertThat(out("list")).contains("Delayed tasks are not counted", "--state waiting");
-    assertThat(out("show", "mail", "behind")).contains("Earlier tasks of its key may hold it back");
-    assertThat(out("show", "mail", "unordered")).doesNotContain("Earlier tasks");
+    assertThat(out("show", "mail", "behind")).contains("Behind:     waiting task delayed");
+    assertThat(out("show", "mail", "unordered")).doesNotContain("Behind");
     assertThat(out("list", "mail", "--key", "ann", "--state", "waiting")).contains("delayed");
   }
 
@@ -255,6 +255,8 @@ class TaskCommandTest {
         "pause mail 17 --by ann | task pause: unexpected argument 17",
         "pause mail --key ann --by ann | task pause: --key does not apply to pause",
         "resume mail --all | task resume: --all does not apply to resume",
+        "list mail --failing --key ann | task list: --key does not apply to list with --failing",
+        "retry mail --all --failing --by ann | task retry: --failing does not apply",
         "list mail 17 | task list: unexpected argument 17",
         "list mail --limit 0 | task list: --limit: found 0, expected 1 to",
         "list mail --blocking --state waiting | task list: --blocking selects dead letters",

@@ -32,6 +32,7 @@ class GuideTest {
             GUIDE,
             "docs/libraries/from-shedlock.md",
             "docs/libraries/recurring-tasks.md",
+            "docs/libraries/library-tests.md",
             "docs/libraries/spring-operations.md",
             "docs/libraries/spring-idempotency.md",
             "docs/libraries/spring-storage.md",
@@ -51,7 +52,7 @@ class GuideTest {
   void theCodeIsThatOfTheOrderServiceOrOfATest(GuideCode block) throws IOException {
     List<String> sources = new ArrayList<>();
     for (String folder :
-        List.of("examples/order-service/src/main", "library/spring-boot-starter/src/test")) {
+        List.of("examples/order-service/src", "library/spring-boot-starter/src/test")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(folder))) {
         for (Path file : files.filter(file -> file.toString().endsWith(".java")).toList()) {
           sources.add(stripped(Files.readString(file)));

@@ -36,16 +36,12 @@ class OrderServiceTest {
 
   @BeforeAll
   static void start() {
-    application = shop("orders", "30m");
-  }
-
-  private static ConfigurableApplicationContext shop(String database, String paymentTimeout) {
-    return new SpringApplication(OrderService.class)
-        .run(
-            "--server.port=0",
-            "--server.address=127.0.0.1",
-            "--spring.datasource.url=jdbc:h2:mem:" + database,
-            "--shop.payment-timeout=" + paymentTimeout);
+    application =
+        new SpringApplication(OrderService.class)
+            .run(
+                "--server.port=0",
+                "--server.address=127.0.0.1",
+                "--spring.datasource.url=jdbc:h2:mem:orders");
   }
 
   @AfterAll
@@ -136,22 +132,6 @@ class OrderServiceTest {
 
     assertThat(books()).isEqualTo(before);
     assertThat(pay("unknown")).isEqualTo(404);
-  }
-
-  @Test
-  void anUnpaidOrderIsCanceledAndItsPaymentIsThenRejected() throws Exception {
-    ConfigurableApplicationContext shared = application;
-    try (ConfigurableApplicationContext impatient = shop("impatient", "1ms")) {
-      application = impatient;
-      List<Long> before = books();
-      place("7", 2, "7 Hat Lane");
-
-      assertThat(result("7")).startsWith("canceled: payment");
-      assertThat(pay("7")).isEqualTo(410);
-      assertThat(books()).isEqualTo(before);
-    } finally {
-      application = shared;
-    }
   }
 
   @Test

@@ -64,7 +64,7 @@ final class MemoryQueue {
     Poll request = dispatch.poll();
     long leaseEnd = now + request.lease().toNanos();
     List<MemoryTask> left = claimable();
-    left.removeIf(row -> position(row) < request.from());
+    left.removeIf(row -> request.from() != 0 && position(row) < request.from());
     int room = dispatch.rateLimit().map(rate -> permits(rate, now)).orElse(Poll.MAX_TASKS);
     Turns<MemoryTask> due = new Turns<>(dispatch.served());
     left.stream().filter(row -> position(row) <= now).forEach(row -> due.add(row.lane, row));

@@ -8,7 +8,7 @@ final class MemoryTask {
   final NewTask task;
   final Lane lane;
   final long sequence;
-  final long addedAt;
+  long addedAt;
 
   TaskState state = TaskState.WAITING;
 

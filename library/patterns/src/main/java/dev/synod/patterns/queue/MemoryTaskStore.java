@@ -334,6 +334,11 @@ public final class MemoryTaskStore implements TaskStore {
   }
 
   @Override
+  public TaskEditor editor() {
+    return new MemoryEditor(this, this::queue);
+  }
+
+  @Override
   public void close() {
     closed = true;
   }

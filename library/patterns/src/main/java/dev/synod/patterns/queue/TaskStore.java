@@ -1,5 +1,6 @@
 package dev.synod.patterns.queue;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.store.StoreException;
 import java.sql.Connection;
@@ -140,6 +141,12 @@ public interface TaskStore extends AutoCloseable {
   /** Returns the states of the recurring tasks. */
   default ScheduleTable schedules() {
     throw unsupported("recurring tasks");
+  }
+
+  /** Returns the changes that only tests make. */
+  @Internal
+  default TaskEditor editor() {
+    throw unsupported("tests that advance time");
   }
 
   private StoreException unsupported(String what) {

@@ -236,7 +236,7 @@ public final class SagaOperator {
         .map(progress -> {
           SagaMessage.Signal signal = saga.signal(progress, fields, who);
           return queue.committed(tasks ->
-              SagaQueue.signal(tasks, signal, progress.waits(), leases.host().timeOfDay()));
+              SagaQueue.signal(tasks, signal, progress.waits(), queue.timeOfDay(leases.host())));
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -9,6 +10,7 @@ import dev.synod.patterns.saga.SagaMessage.Start;
 import dev.synod.patterns.saga.SagaMessage.Timer;
 import dev.synod.patterns.saga.StoredWaits.Waiting;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.task.ManualTime;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import java.time.Duration;
@@ -34,6 +36,7 @@ final class SagaQueue {
   private final TaskQueues queues;
   private final TaskStore store;
   private final Tasks<SagaMessage> tasks;
+  private volatile Optional<ManualSagas> manual = Optional.empty();
 
   SagaQueue(TaskQueues queues, String saga) {
     this.queues = queues;
@@ -44,6 +47,26 @@ final class SagaQueue {
   /** Returns the queue as seen from the transaction of the application's framework. */
   Tasks<SagaMessage> tasks() {
     return tasks;
+  }
+
+  /** Lets a test that advances time control the sagas, if these are the queues of such a test. */
+  void joinTest(SagaRunner<?> runner) {
+    queues
+        .manualTime()
+        .ifPresent(time -> {
+          ManualSagas sagas = new ManualSagas(runner, time);
+          time.join(sagas);
+          manual = Optional.of(sagas);
+        });
+  }
+
+  Optional<ManualSagas> manual() {
+    return manual;
+  }
+
+  /** Returns the host's time of day, unless a test advances time. */
+  Optional<Instant> timeOfDay(Host host) {
+    return queues.manualTime().map(ManualTime::now).or(host::timeOfDay);
   }
 
   private static String startId(String id) {

@@ -198,6 +198,9 @@ public final class SagaRecovery implements AutoCloseable {
 
   /** Runs a pass after each pause. */
   void keep(Duration pause) {
+    if (sagas.queue().flatMap(SagaQueue::manual).isPresent()) {
+      return; // A test that advances time must not take over the sagas of other processes.
+    }
     int failures = 0;
     try {
       while (!closed) {

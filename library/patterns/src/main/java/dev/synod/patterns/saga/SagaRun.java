@@ -45,6 +45,7 @@ final class SagaRun<T> {
   private final String id;
   private final Claim claim;
   private final SagaEvents events;
+  private final Optional<ManualSagas> manual;
   private final boolean takenOver;
   private Progress progress;
   private T data;
@@ -77,6 +78,7 @@ final class SagaRun<T> {
     this.id = id;
     this.claim = lease.claim();
     this.events = new SagaEvents(leases, saga.name());
+    this.manual = runner.queue().flatMap(SagaQueue::manual);
     this.progress = progress;
     this.data = data;
     this.takenOver = takenOver;
@@ -286,6 +288,9 @@ final class SagaRun<T> {
     int attempt = progress.attempt().number();
     int most =
         first.isPermanent() ? Math.min(MOST_REFUSALS, options.attempts()) : options.attempts();
+    failures.stream()
+        .filter(failure -> alone && !(turnsBack && failure.isRefusal()))
+        .forEach(failure -> manual.ifPresent(test -> test.failed(id, attempt, failure)));
     Progress kept = reached.fitting(limits());
     if (turnsBack) {
       write(reached.undoing(lastToUndo(step), reason));
@@ -320,11 +325,16 @@ final class SagaRun<T> {
     if (pause > options.lease().toNanos()) {
       Progress later = failed.postponed();
       release(later, Duration.ofNanos(pause));
-      runner.resumeIn(pause, entry.key());
+      manual.ifPresentOrElse(
+          test -> test.resumeIn(pause, entry), () -> runner.resumeIn(pause, entry.key()));
       throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
-    host.signal().awaitUntil(host.nanoTime() + pause);
+    if (alone && manual.isPresent()) {
+      manual.get().sleep(pause);
+    } else {
+      host.signal().awaitUntil(host.nanoTime() + pause);
+    }
   }
 
   private void release(Progress next, Duration dueIn) throws RunStoppedException {

@@ -134,6 +134,7 @@ final class SagaRunner<T> {
     while (true) {
       switch (leases.claim(claim(id, begin, guard), leases.deadline())) {
         case ClaimResult.Granted(Lease lease) -> {
+          queue().flatMap(SagaQueue::manual).ifPresent(test -> test.begun(id));
           return new Begun<>(
               new SagaRun<>(this, first.saga(), id, lease, begin, first.data(), false));
         }

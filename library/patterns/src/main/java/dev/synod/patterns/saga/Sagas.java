@@ -120,6 +120,7 @@ public final class Sagas<T> {
     if (runner.queue().isEmpty()) {
       SagaQueue queue = new SagaQueue(queues, name());
       SagaWorker<T> worker = new SagaWorker<>(runner, queue);
+      queue.joinTest(runner);
       runner.use(queue);
       queue.tasks().handle(worker.options(), worker);
     }

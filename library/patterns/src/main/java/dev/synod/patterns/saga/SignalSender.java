@@ -33,8 +33,9 @@ final class SignalSender {
   }
 
   SignalResult send(Tasks<SagaMessage> transaction, Signal signal) {
+    SagaQueue queue = runner.queue().orElseThrow();
     return look(signal.id())
-        .map(waits -> SagaQueue.signal(transaction, signal, waits, host.timeOfDay()))
+        .map(waits -> SagaQueue.signal(transaction, signal, waits, queue.timeOfDay(host)))
         .orElseGet(() -> SagaQueue.signal(transaction, signal));
   }
 

@@ -59,6 +59,7 @@ record WaitAttempt<T>(
     } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError broken) {
       StepFailure failure = new StepFailure(step.name(), broken);
       new SagaEvents(leases, saga.name()).failed(failure, false);
+      queue.manual().ifPresent(test -> test.failed(id, 1, failure));
       return progress
           .because(step.name() + ": " + failure.reason())
           .at(Phase.PARKED_FORWARD, progress.index());
@@ -79,9 +80,10 @@ record WaitAttempt<T>(
       return orWaiting(() -> received(early.get()), () -> deferred(decided.orElseThrow()));
     }
     if (decided.map(queue::message).filter(SagaMessage.Closed.class::isInstance).isPresent()) {
-      return orWaiting(this::timedOut, () -> waiting(Duration.ZERO, leases.host().timeOfDay()));
+      return orWaiting(
+          this::timedOut, () -> waiting(Duration.ZERO, queue.timeOfDay(leases.host())));
     }
-    Optional<Instant> now = leases.host().timeOfDay();
+    Optional<Instant> now = queue.timeOfDay(leases.host());
     Duration delay = step.until().delay(data(), now);
     saga.waits().checkWindow(saga.compensationWindow(), step, delay);
     return delay.isZero()
@@ -100,7 +102,7 @@ record WaitAttempt<T>(
 
   private Progress deferred(StoredTask signal) {
     queue.makeDue(signal);
-    Optional<Instant> now = leases.host().timeOfDay();
+    Optional<Instant> now = queue.timeOfDay(leases.host());
     return waiting(step.until().delay(data(), now), now);
   }
 

@@ -69,6 +69,11 @@ final class Scheduler implements TaskQueues.Companion {
     return thread == null || thread.joinUntil(deadline);
   }
 
+  @Override
+  public Optional<Duration> runDue() {
+    return enqueueDue();
+  }
+
   /** Runs rounds in the calling thread until nothing more can be enqueued. */
   Optional<Duration> enqueueDue() {
     while (hasDeclarations()) {

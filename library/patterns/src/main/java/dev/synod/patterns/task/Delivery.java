@@ -58,8 +58,10 @@ record Delivery<T>(
       envelope = Envelope.decode(claimed.payload());
       payload = envelope.open(codec);
     } catch (Envelope.CorruptException corrupt) {
+      held.failure = corrupt;
       return Optional.of(dead(claimed.lease(), "unreadable payload: " + Failure.describe(corrupt)));
     } catch (Throwable unreadable) { // A codec in Kotlin can throw checked exceptions too.
+      held.failure = unreadable;
       return Optional.of(leaveToOthers(held, unreadable));
     }
     Scope context = DiagnosticContext.INSTALLED.restoreForTask(queue, envelope.context());
@@ -199,6 +201,7 @@ record Delivery<T>(
   }
 
   Settlement failed(HeldTask held, Throwable failure) {
+    held.failure = failure;
     TaskLease lease = held.task().lease();
     int attempt = held.task().attempt();
     runtime

@@ -38,6 +38,9 @@ final class HeldTask {
   volatile AttemptHistory history = AttemptHistory.NONE;
   volatile @Nullable OpenTransaction transaction;
 
+  /** Why the attempt failed, for {@link TestTasks}. */
+  volatile @Nullable Throwable failure;
+
   /** The handler's thread, or null if the task has not started. */
   volatile Host.@Nullable Task thread;
 

@@ -9,8 +9,10 @@ import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,7 @@ public final class TaskQueues implements AutoCloseable {
   private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
 
   private final TaskRuntime runtime;
+  private final Optional<ManualTime> manualTime;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Delivery<?>> deliveries = new TreeMap<>();
   private final Map<String, Dispatcher> dispatchers = new ConcurrentHashMap<>();
@@ -49,12 +52,26 @@ public final class TaskQueues implements AutoCloseable {
     default List<TaskProblem> problems() {
       return List.of();
     }
+
+    /**
+     * Does what is due in a test that advances time, where {@link #start} is never called.
+     *
+     * @return the time until the next call is needed, or empty if the work depends only on tasks
+     */
+    default Optional<Duration> runDue() {
+      return Optional.empty();
+    }
   }
 
   /** Creates queues whose handlers do not run before {@link #start}. */
   @Internal
   public TaskQueues(TaskRuntime runtime) {
+    this(runtime, Optional.empty());
+  }
+
+  TaskQueues(TaskRuntime runtime, Optional<ManualTime> manualTime) {
     this.runtime = runtime;
+    this.manualTime = manualTime;
   }
 
   /** Creates queues whose handlers run as soon as they are registered. Failures are logged. */
@@ -154,6 +171,29 @@ public final class TaskQueues implements AutoCloseable {
     }
   }
 
+  /** Returns the time of the {@link TestTasks} that runs these queues instead of workers. */
+  @Internal
+  public Optional<ManualTime> manualTime() {
+    return manualTime;
+  }
+
+  List<Delivery<?>> deliveries() {
+    return copyOf(deliveries.values());
+  }
+
+  List<Companion> companions() {
+    return copyOf(companions);
+  }
+
+  private <E> List<E> copyOf(Collection<E> guarded) {
+    lock.lock();
+    try {
+      return List.copyOf(guarded);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   void register(Delivery<?> delivery) {
     lock.lock();
     try {
@@ -238,6 +278,9 @@ public final class TaskQueues implements AutoCloseable {
     lock.lock();
     try {
       running = true;
+      if (manualTime.isPresent()) {
+        return;
+      }
       deliveries.forEach((queue, delivery) -> {
         if (!dispatchers.containsKey(queue)) {
           dispatchers.put(queue, Dispatcher.start(delivery, shared));

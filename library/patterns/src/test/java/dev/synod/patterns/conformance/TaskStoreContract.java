@@ -9,4 +9,5 @@ public interface TaskStoreContract
         TaskOperationContract,
         TaskSurveyContract,
         TaskWorkerContract,
-        TaskSagaContract {}
+        TaskSagaContract,
+        TaskTimeContract {}

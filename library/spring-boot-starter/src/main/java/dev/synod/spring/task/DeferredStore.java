@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskEditor;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -164,6 +165,11 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
   @Override
   public boolean resolve(StoredTask seen, Resolution resolution, String note) {
     return table.store().resolve(seen, resolution, note);
+  }
+
+  @Override
+  public TaskEditor editor() {
+    return table.store().editor();
   }
 
   @Override

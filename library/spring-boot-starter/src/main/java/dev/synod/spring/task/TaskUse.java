@@ -1,6 +1,7 @@
 package dev.synod.spring.task;
 
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.store.TaskDatabase;
 import java.util.List;
 import org.slf4j.Logger;
@@ -22,7 +23,7 @@ record TaskUse(
   private static final Logger LOG = LoggerFactory.getLogger(TaskUse.class);
 
   boolean hasOwnStore() {
-    return !(queues.runtime().store() instanceof DeferredStore);
+    return !(TestTasks.realStore(queues) instanceof DeferredStore);
   }
 
   boolean isDeclared() {

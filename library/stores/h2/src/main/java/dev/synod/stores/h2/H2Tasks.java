@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskEditor;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -22,6 +23,7 @@ import dev.synod.stores.jdbc.JdbcSchedules;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.SqlTaskEditor;
 import dev.synod.stores.jdbc.SurveyTable;
 import dev.synod.stores.jdbc.TaskCalls;
 import dev.synod.stores.jdbc.TaskControl;
@@ -334,6 +336,11 @@ public final class H2Tasks implements TaskStore {
     return own(
         "resolve a task",
         barrier.change(session -> H2Poll.TABLE.resolve(session, seen, resolution, note)));
+  }
+
+  @Override
+  public TaskEditor editor() {
+    return SqlTaskEditor.of(this::own, H2Poll.TABLE, List.of("synod_task"));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskEditor;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -15,6 +16,7 @@ import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.SqlTaskEditor;
 import dev.synod.stores.jdbc.SurveyTable;
 import dev.synod.stores.jdbc.TaskCalls;
 import dev.synod.stores.jdbc.TaskTable;
@@ -313,6 +315,11 @@ public final class MariadbTasks implements TaskStore {
     return own(
         "resolve a task",
         barrier.change(session -> TABLE.resolve(session, seen, resolution, note)));
+  }
+
+  @Override
+  public TaskEditor editor() {
+    return SqlTaskEditor.of(this::own, TABLE, List.of("synod_task", "synod_task_payload"));
   }
 
   @Override

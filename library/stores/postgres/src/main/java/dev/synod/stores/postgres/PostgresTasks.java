@@ -12,6 +12,7 @@ import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskEditor;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
@@ -378,6 +379,11 @@ public final class PostgresTasks implements TaskStore {
       announceNow(seen.queue());
     }
     return resolved;
+  }
+
+  @Override
+  public TaskEditor editor() {
+    return PostgresTaskEditor.of(session);
   }
 
   @Override

@@ -20,6 +20,8 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the recorded tokens and passwords out of the source.
@@ -64,6 +66,9 @@ final class Credentials {
           "(?<![\\w-])([\\w-]++)(?:\"\\s*+:\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)++)\"|(\\d++))"
               + "|>([^<>\\s][^<>]*+)</|=([^\\s&;\"]++))");
 
+  /** A short string of JSON that is no key. */
+  private static final Pattern QUOTED = Pattern.compile("\"([^\"]{1,3})\"(?=\\s*+[,\\]}])");
+
   private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\w{8}");
 
   private final JavaFile file;
@@ -75,6 +80,7 @@ final class Credentials {
   private final Map<String, String> constants = new LinkedHashMap<>();
   private final Map<String, String> replacements = new HashMap<>();
   private int fillers;
+  private boolean copiedShortSecret;
 
   /** The known secrets are those of all recorded calls and rows. */
   Credentials(JavaFile file, Collection<String> known) {
@@ -195,7 +201,8 @@ final class Credentials {
    */
   boolean verify(String source) {
     String texts = String.join("\n", Code.textsIn(source));
-    boolean doubtful = false;
+    boolean doubtful =
+        copiedShortSecret || Code.textsIn(source).stream().anyMatch(this::isShortSecret);
     for (String secret : known) {
       if (texts.contains(secret) && occurrences(secret).matcher(texts).find()) {
         if (!secret.matches(ORDINARY) && !secret.matches(NAME_LIKE)) {
@@ -205,6 +212,23 @@ final class Credentials {
       }
     }
     return doubtful;
+  }
+
+  /** Only a whole value is compared with it. A single digit is also the ID of a row in any test. */
+  private boolean isShortSecret(@Nullable String value) {
+    return value != null && value.length() <= 3 && known.contains(value) && !value.matches("\\d");
+  }
+
+  private boolean hasShortSecret(String text) {
+    return isShortSecret(text)
+        || QUOTED.matcher(text).results().anyMatch(each -> isShortSecret(each.group(1)))
+        || NAMED
+            .matcher(text)
+            .results()
+            .anyMatch(field ->
+                IntStream.rangeClosed(2, field.groupCount())
+                    .mapToObj(field::group)
+                    .anyMatch(this::isShortSecret));
   }
 
   /** A group of digits in a date, a UUID or a decimal number is no word. */
@@ -233,6 +257,7 @@ final class Credentials {
     }
     learnFieldsOf(text);
     String clean = withoutNamed(text, replacement);
+    copiedShortSecret |= hasShortSecret(clean);
     for (String secret : known) {
       if (clean.contains(secret) && !secret.matches(ORDINARY)) {
         clean =

@@ -152,6 +152,25 @@ class CredentialsPropertyTest {
   }
 
   @Test
+  void aWholeValueThatEqualsAVeryShortSecretIsADoubt() {
+    for (String secret : List.of("x", "42", "k9z")) {
+      for (String value : List.of("%s", "{\"a\": [\"%s\"]}", "<a>%s</a>", "a=%s&b=c")) {
+        assertThat(isDoubtful(secret, "remark", value.formatted(secret))).as(value).isTrue();
+      }
+      assertThat(isDoubtful(secret, "pin", secret)).isFalse();
+      assertThat(isDoubtful(secret, "remark", "pin=" + secret)).isFalse();
+      assertThat(isDoubtful(secret, "remark", "room " + secret + " is free")).isFalse();
+      assertThat(new Credentials(file, List.of(secret)).verify("f(\"" + secret + "\")")).isTrue();
+    }
+    assertThat(isDoubtful("1", "id", "1")).isFalse();
+  }
+
+  private boolean isDoubtful(String secret, String name, String value) {
+    Credentials credentials = new Credentials(file, List.of(secret));
+    return credentials.verify(credentials.stored(name, value).flat());
+  }
+
+  @Test
   void aStoredBinarySecretStaysEqualToTheOneThatIsSent() {
     Credentials credentials = new Credentials(file, List.of());
     credentials.sent("token", "s3cret");

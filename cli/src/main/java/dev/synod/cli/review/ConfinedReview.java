@@ -75,16 +75,9 @@ public record ConfinedReview(
             .map(path -> path.resolve(DatabaseList.FILE).normalize() + LIST_IGNORED)
             .toList();
     Discovery.Result found = FileReview.discover(paths, settings, permitted);
-    if (found.reviewedFiles() == 0 && found.inventory().skipped().size() <= 1) {
-      BadInputException nothing =
-          FileReview.nothingToReview("Compose file or Spring configuration", found.inventory());
-      throw ignored.isEmpty()
-          ? nothing
-          : new BadInputException(nothing.getMessage() + ". " + ignored.getFirst());
-    }
+    FileReview.requireFiles(found, "Compose file or Spring configuration", ignored);
     Reviewed reviewed = FileReview.review(found, settings, required, options, true);
-    boolean incomplete = found.reviewedFiles() == 0 || !ignored.isEmpty();
-    return json(reviewed, ignored, reviewed.isUnknown() || incomplete);
+    return json(reviewed, ignored, reviewed.isUnknown() || !ignored.isEmpty());
   }
 
   /** Reviews running databases as one system. */

@@ -40,10 +40,7 @@ record FileReview(ReviewOptions options, LiveOptions live, Terminal terminal) {
     Settings settings = options.settings();
     Requirements requirements = options.requirements();
     Discovery.Result found = discover(paths, settings, file -> true);
-    if (found.reviewedFiles() == 0 && found.inventory().skipped().size() <= 1) {
-      throw nothingToReview(
-          "Compose file, Spring configuration or databases.txt", found.inventory());
-    }
+    requireFiles(found, "Compose file, Spring configuration or databases.txt", List.of());
     Reviewed reviewed = review(found, settings, requirements, live, options.failsOnRisk());
     options.printWithOverview(terminal, reviewed.report());
     if (found.reviewedFiles() == 0) {
@@ -57,7 +54,8 @@ record FileReview(ReviewOptions options, LiveOptions live, Terminal terminal) {
     return Discovery.of(
         paths,
         path -> settings.excluded().stream().anyMatch(glob -> glob.matches(path)),
-        permitted);
+        permitted,
+        settings::assigns);
   }
 
   /**
@@ -91,10 +89,11 @@ record FileReview(ReviewOptions options, LiveOptions live, Terminal terminal) {
         report.stores().stream()
             .noneMatch(store -> Environments.mayBeProduction(store.topology().environment()));
     boolean nothingJudged =
-        report.gaps().stream()
-            .anyMatch(gap ->
-                (gap.isOpen() && report.stores().isEmpty())
-                    || (gap.blocks() && onlyOtherEnvironments));
+        found.reviewedFiles() == 0
+            || report.gaps().stream()
+                .anyMatch(gap ->
+                    (gap.isOpen() && report.stores().isEmpty())
+                        || (gap.blocks() && onlyOtherEnvironments));
     List<Gap> blocking =
         gate || live.strict() || requirements != null
             ? report.gaps().stream().filter(Gap::blocks).toList()
@@ -142,13 +141,23 @@ record FileReview(ReviewOptions options, LiveOptions live, Terminal terminal) {
     return notes;
   }
 
-  static BadInputException nothingToReview(String otherKinds, Inventory inventory) {
-    return new BadInputException(
+  /**
+   * Rejects a review without files. Several that cannot be read need a report to list them.
+   *
+   * @param hints sentences that end the message
+   */
+  static void requireFiles(Discovery.Result found, String otherKinds, List<String> hints) {
+    Inventory inventory = found.inventory();
+    if (found.reviewedFiles() > 0 || inventory.skipped().size() > 1) {
+      return;
+    }
+    throw new BadInputException(
         "found no Terraform or CloudFormation file, Kubernetes manifest, Helm chart, "
             + otherKinds
             + " to review"
             + inventory.skipped().stream()
                 .map(each -> ". Skipped " + each.location() + ": " + each.reason())
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining())
+            + hints.stream().limit(1).map(". "::concat).collect(Collectors.joining()));
   }
 }

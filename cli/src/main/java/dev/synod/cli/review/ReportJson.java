@@ -94,6 +94,7 @@ final class ReportJson {
         store.location(),
         node.put("id", store.id()).put("engine", store.engine()).put("platform", store.platform()));
     putUnlessEmpty(node, "environment", store.environment());
+    putUnlessEmpty(node, "mayNotExist", store.existence().doubt());
     if (store.deletionProtection().isKnown()) {
       node.put("deletionProtection", store.deletionProtection().possible().getFirst());
     }

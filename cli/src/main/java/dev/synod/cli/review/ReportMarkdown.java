@@ -38,6 +38,7 @@ final class ReportMarkdown {
     Comment page = new Comment("Synod review", report.summary());
     page.section("Data loss", overview(report, details), line -> line + "\n");
     gaps(page, "Unreadable files", report, Gap::isUnreadableFile);
+    gaps(page, "Remote sources", report, Gap::isRemote);
     findings(page, report, Level::isError);
     if (!details) {
       page.fold("Details");
@@ -90,7 +91,7 @@ final class ReportMarkdown {
   }
 
   private static String completed(Comment page, Report report) {
-    gaps(page, "Skipped", report, gap -> gap.rule().isEmpty());
+    gaps(page, "Skipped", report, gap -> gap.rule().isEmpty() && !gap.isRemote());
     page.section(
         "Requirements",
         report.checks(),

@@ -3,6 +3,7 @@ package dev.synod.cli.review;
 import dev.synod.cli.findings.Sarif;
 import dev.synod.cli.findings.Sarif.Level;
 import dev.synod.cli.findings.Sarif.Notification;
+import dev.synod.engines.store.DataStore;
 import dev.synod.review.findings.Finding;
 import dev.synod.review.findings.Gap;
 import dev.synod.review.findings.Overview;
@@ -27,6 +28,12 @@ final class ReportSarif {
         .forEach(each ->
             notifications.add(
                 new Notification(Level.WARNING, "Skipped: " + each.reason(), each.location())));
+    for (Report.Store each : report.stores()) {
+      DataStore store = each.topology();
+      Overview.doubt(store)
+          .map(doubt -> new Notification(Level.NOTE, store.id() + " " + doubt, store.location()))
+          .ifPresent(notifications::add);
+    }
     Stream.of(
             Overview.assumptions(report),
             Overview.development(report).stream().toList(),

@@ -65,12 +65,15 @@ final class ReportText {
       terminal.line("");
     }
     printGaps("Unreadable files", report.gaps().stream().filter(Gap::isUnreadableFile).toList());
+    printGaps("Remote sources", report.gaps().stream().filter(Gap::isRemote).toList());
     int omitted = printFindings(report);
     terminal.section(
         "Accepted",
         details ? report.acceptances() : List.of(),
         each -> terminal.paragraph("  ", each.getKey() + ": " + each.getValue()));
-    printGaps("Skipped", report.gaps().stream().filter(gap -> gap.rule().isEmpty()).toList());
+    printGaps(
+        "Skipped",
+        report.gaps().stream().filter(gap -> gap.rule().isEmpty() && !gap.isRemote()).toList());
     terminal.section(
         "Sources", sources, source -> terminal.line(" " + citation(source) + " " + source));
     Overview.development(report).ifPresent(line -> terminal.paragraph("", line));

@@ -44,10 +44,12 @@ class ProductionFirstTest {
     assertThat(review().out()).contains("compose/db:node");
 
     write("infra/main.tf", MISSING);
-    assertThat(review().out()).contains("Left out 1 development container", "fetch it");
+    assertThat(review().out()).contains("may be a development container", "fetch it");
     assertThat(review().status()).isEqualTo(ExitStatus.UNKNOWN);
 
     write("tools/pom.xml", "");
+    write(
+        "tools/compose.yaml", "services: {db: {image: postgres, ports: [5432]}, ui: {image: ui}}");
     assertThat(review().out()).contains("Left out 1 development container");
   }
 

@@ -123,6 +123,20 @@ class FileToolsTest {
   }
 
   @Test
+  void aReviewThatReadNoFileIsUnknownEvenIfThatIsAccepted() throws IOException {
+    write("broken/synod-review.yaml", "accept: [{finding: '*:not-read', reason: known}]");
+    write("broken/a/compose.yaml", "services: [");
+    assertThat(client.error("review", Map.of("paths", List.of("broken"))))
+        .contains("to review. Skipped ");
+
+    write("broken/b/compose.yaml", "services: [");
+    assertThat(review("broken").required("status").asString()).isEqualTo("unknown");
+
+    write("broken/compose.yaml", REDIS);
+    assertThat(review("broken").required("status").asString()).isEqualTo("no-violation-found");
+  }
+
+  @Test
   void thePagesOfAReviewHaveAllFindingsOfTheCommand() throws IOException {
     Path file =
         write(

@@ -55,7 +55,8 @@ public record DataStore(
     List<Change> changes,
     String environment,
     List<String> unresolved,
-    List<String> assumptions) {
+    List<String> assumptions,
+    Existence existence) {
 
   public DataStore {
     names = List.copyOf(names);
@@ -103,7 +104,8 @@ public record DataStore(
             List.of(),
             "",
             List.of(),
-            List.of())
+            List.of(),
+            Existence.DECLARED)
         .toBuilder();
   }
 
@@ -123,6 +125,7 @@ public record DataStore(
     private final List<String> assumptions;
     private String id;
     private String environment;
+    private Existence existence;
     private Fact<Integer> replicas;
     private Fact<Integer> quorum;
     private Fact<Integer> hosts;
@@ -146,6 +149,7 @@ public record DataStore(
       readReplicas = new ArrayList<>(base.readReplicas);
       changes = new ArrayList<>(base.changes);
       environment = base.environment;
+      existence = base.existence;
       unresolved = new ArrayList<>(base.unresolved);
       assumptions = new ArrayList<>(base.assumptions);
       replicas = base.replicas.size();
@@ -171,6 +175,11 @@ public record DataStore(
 
     public Builder environment(String value) {
       environment = value;
+      return this;
+    }
+
+    public Builder existence(Existence value) {
+      existence = value;
       return this;
     }
 
@@ -309,7 +318,8 @@ public record DataStore(
           changes,
           environment,
           unresolved,
-          assumptions);
+          assumptions,
+          existence);
     }
   }
 }

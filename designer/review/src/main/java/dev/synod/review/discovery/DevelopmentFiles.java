@@ -1,10 +1,13 @@
 package dev.synod.review.discovery;
 
 import dev.synod.design.document.DocumentException;
+import dev.synod.engines.store.DataStore;
+import dev.synod.engines.store.Existence;
 import dev.synod.engines.store.Location;
 import dev.synod.review.container.Products;
 import dev.synod.review.source.Environments;
 import dev.synod.review.source.Inventory;
+import dev.synod.review.source.Inventory.Skipped;
 import dev.synod.review.source.Node;
 import dev.synod.review.source.SourceFile;
 import dev.synod.review.source.Sources;
@@ -16,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells the Compose files of developers from those that may run in production. A file that the user
- * names is always reviewed in full.
+ * names is always reviewed in full. If the evidence conflicts, its stores are not judged.
  */
 final class DevelopmentFiles {
 
@@ -39,7 +43,8 @@ final class DevelopmentFiles {
               + "(?![a-z])");
   private static final Pattern PROVISIONED =
       Pattern.compile("(?i)(.*/)?(ansible|roles|playbooks|terraform|hosts|servers|stacks)/.*");
-  private static final Pattern SERVER_FILE = Pattern.compile(".*\\.(conf|cnf)(\\.\\w+)?");
+  private static final Pattern SERVER_FILE =
+      Pattern.compile(".*\\.(conf|cnf)(\\.\\w+)?|.*patroni[^/]*\\.ya?ml");
   private static final Pattern APPLICATION_VARIABLE =
       Pattern.compile("SPRING_|QUARKUS_|DATABASE_URL|(NODE|RAILS|APP)_ENV");
   private static final List<String> BUILD_FILES =
@@ -62,7 +67,10 @@ final class DevelopmentFiles {
           "setup.py");
 
   private enum Use {
+    /** Its name or directory says so. */
     DEVELOPMENT,
+    /** It publishes what an application beside it needs, and does not survive a reboot. */
+    DEPENDENCIES,
     /** It builds the application from its source, but may be the only deployment there is. */
     PROBABLY_DEVELOPMENT,
     /** Its stores would stay down after a reboot, and nothing suggests that it is deployed. */
@@ -70,7 +78,68 @@ final class DevelopmentFiles {
     ANY
   }
 
-  private record Found(Location location, String engine, String environment) {}
+  private record Found(
+      String id, Location location, String engine, String environment, boolean unlisted) {
+
+    static Stream<Found> in(Inventory inventory) {
+      return Stream.concat(
+          inventory.stores().stream()
+              .map(each ->
+                  new Found(
+                      each.id(),
+                      each.location(),
+                      each.engine(),
+                      each.environment(),
+                      each.existence() == Existence.UNLISTED)),
+          inventory.skipped().stream()
+              .flatMap(each ->
+                  each.probableStore().stream()
+                      .map(store ->
+                          new Found(
+                              store.id(),
+                              each.location(),
+                              store.engine(),
+                              store.environment(),
+                              false))));
+    }
+
+    String service() {
+      return id.replaceAll(".*compose/|@.*", "");
+    }
+  }
+
+  /**
+   * What the Compose files are used for.
+   *
+   * @param undecided by file, a clause that says what speaks against development
+   */
+  record Decision(Set<String> development, Map<String, String> undecided) {
+
+    boolean isDevelopment(Location at) {
+      return development.contains(file(at));
+    }
+
+    /** Returns all that is not for development. The stores of undecided files are only named. */
+    Inventory reviewed(Inventory all) {
+      Predicate<Location> open = at -> undecided.containsKey(file(at));
+      Inventory named = all.at(open);
+      return Inventory.of(
+          List.of(
+              all.at(open.or(this::isDevelopment).negate()),
+              Inventory.skipping(named.stores().stream().map(this::unjudged).toList()),
+              Inventory.skipping(named.skipped())));
+    }
+
+    private Skipped unjudged(DataStore store) {
+      String reason =
+          "it may be a development container, but "
+              + undecided.get(file(store.location()))
+              + "; if it is one, exclude the file in synod-review.yaml, and otherwise pass the"
+              + " file as another argument";
+      return Skipped.store(store.id(), store.engine(), store.location(), reason)
+          .in(store.environment());
+    }
+  }
 
   private final Sources sources;
   private final Map<String, Use> uses = new HashMap<>();
@@ -96,57 +165,94 @@ final class DevelopmentFiles {
     }
   }
 
-  /** Returns whether a location is in a file for development, given all that the review found. */
-  Predicate<Location> among(Inventory inventory) {
+  /**
+   * Decides on each file, given all that the review found.
+   *
+   * @param assigned whether the store with an ID holds a data class
+   */
+  Decision among(Inventory inventory, Predicate<String> assigned) {
     services.keySet().stream().filter(this::isDeployment).forEach(this::addAmendedBases);
     bases.forEach(uses::remove);
     List<Found> found =
-        Stream.concat(
-                inventory.stores().stream()
-                    .map(each -> new Found(each.location(), each.engine(), each.environment())),
-                inventory.skipped().stream()
-                    .flatMap(each ->
-                        each.probableStore().stream()
-                            .map(store ->
-                                new Found(each.location(), store.engine(), store.environment()))))
-            .toList();
+        Found.in(inventory).filter(each -> !Products.isObjectStore(each.engine())).toList();
     // A table for Terraform's locks, or an example, does not show where the database runs.
     List<Found> deployed =
         found.stream()
-            .filter(each -> use(each.location()) == Use.ANY)
-            .filter(each -> Environments.mayBeProduction(each.environment()))
+            .filter(each -> use(each.location()) == Use.ANY && showsDeployment(each))
             .toList();
-    Set<String> replaced =
-        found.stream()
-            // Only containers are compared with all stores, of which a plan can have thousands.
-            .filter(each -> use(each.location()) != Use.ANY)
-            .filter(each -> deployed.stream().anyMatch(other -> replaces(other, each)))
-            .map(each -> each.location().file())
-            .collect(Collectors.toSet());
-    return location -> use(location) == Use.DEVELOPMENT || replaced.contains(location.file());
+    Map<String, List<Found>> byFile =
+        found.stream().collect(Collectors.groupingBy(each -> file(each.location())));
+    Set<String> development = new HashSet<>();
+    Map<String, String> undecided = new HashMap<>();
+    uses.forEach((file, use) -> {
+      List<Found> stores = byFile.getOrDefault(file, List.of());
+      if (use == Use.ANY || stores.stream().map(Found::id).anyMatch(assigned)) {
+        return;
+      }
+      List<Found> onlyHere = stores.stream().filter(each -> !isReplaced(each, deployed)).toList();
+      if (use == Use.DEVELOPMENT) {
+        development.add(file);
+      } else if (use == Use.DEPENDENCIES || onlyHere.size() < stores.size()) {
+        objection(file, use, stores, onlyHere)
+            .ifPresentOrElse(clause -> undecided.put(file, clause), () -> development.add(file));
+      }
+    });
+    return new Decision(development, undecided);
   }
 
-  private boolean replaces(Found deployed, Found container) {
-    return switch (use(container.location())) {
-      case DEVELOPMENT, ANY -> false;
-      case PROBABLY_DEVELOPMENT -> mayRun(deployed.engine(), container.engine());
-      case STARTED_BY_HAND ->
-          isDeployedWithoutCompose(deployed) && mayRun(deployed.engine(), container.engine());
-    };
+  /** Returns what speaks against development, where only a file's contents suggest it. */
+  private Optional<String> objection(
+      String file, Use use, List<Found> stores, List<Found> onlyHere) {
+    if (use == Use.STARTED_BY_HAND) {
+      return Optional.of("no application is built beside it");
+    }
+    if (use == Use.PROBABLY_DEVELOPMENT && !onlyHere.isEmpty()) {
+      Found first = onlyHere.getFirst();
+      return Optional.of(
+          "no other file deploys " + (first.engine().isEmpty() ? first.id() : first.engine()));
+    }
+    List<Node> definitions =
+        services.entrySet().stream()
+            .filter(each -> project(each.getKey().path().toString()).equals(project(file)))
+            .flatMap(each ->
+                stores.stream()
+                    .flatMap(store -> Stream.ofNullable(each.getValue().get(store.service()))))
+            .toList();
+    return !stores.isEmpty() && definitions.stream().noneMatch(DevelopmentFiles::isPublished)
+        ? Optional.of("it publishes no port")
+        : definitions.stream().flatMap(each -> ServerSigns.in(each).stream()).findFirst();
+  }
+
+  private static String project(String file) {
+    return file.replaceFirst("(\\.override)?\\.ya?ml$", "");
+  }
+
+  private static String file(Location at) {
+    return Path.of(at.file()).normalize().toString();
   }
 
   /** A server's configuration file may well belong to one of the containers. */
-  private boolean isDeployedWithoutCompose(Found store) {
-    Path file = Path.of(store.location().file()).normalize();
-    return !store.engine().isEmpty()
-        && !SERVER_FILE.matcher(file.toString()).matches()
-        && services.keySet().stream().noneMatch(each -> each.path().equals(file));
+  private static boolean showsDeployment(Found store) {
+    return Environments.mayBeProduction(store.environment())
+        && !store.unlisted()
+        && !store.engine().isEmpty()
+        && !SERVER_FILE.matcher(store.location().file()).matches();
+  }
+
+  private boolean isReplaced(Found container, List<Found> deployed) {
+    return deployed.stream()
+        .filter(other -> mayRun(other.engine(), container.engine()))
+        .anyMatch(other -> use(container.location()) != Use.STARTED_BY_HAND || !isInCompose(other));
+  }
+
+  private boolean isInCompose(Found store) {
+    Path file = Path.of(file(store.location()));
+    return services.keySet().stream().anyMatch(each -> each.path().equals(file));
   }
 
   /** Only the service of some stores is known, which offers several engines. */
   private static boolean mayRun(String deployed, String engine) {
-    return deployed.isEmpty()
-        || deployed.equals(engine)
+    return deployed.equals(engine)
         || (deployed.matches("Amazon (RDS|Aurora)|Cloud SQL")
             && engine.matches("PostgreSQL|MySQL|MariaDB"))
         || (deployed.matches("Amazon (ElastiCache|MemoryDB)") && engine.matches("Redis|Valkey"));
@@ -198,7 +304,7 @@ final class DevelopmentFiles {
   }
 
   private Use use(Location location) {
-    return uses.getOrDefault(Path.of(location.file()).normalize().toString(), Use.ANY);
+    return uses.getOrDefault(file(location), Use.ANY);
   }
 
   private Use use(SourceFile file, List<Node> all) {
@@ -232,7 +338,7 @@ final class DevelopmentFiles {
         && !restarts
         && !isProvisioned(file)
         && all.stream().allMatch(each -> each.get("ports").isPresent())) {
-      return Use.DEVELOPMENT;
+      return Use.DEPENDENCIES;
     }
     return onlyDependencies || builds || !restarts ? Use.PROBABLY_DEVELOPMENT : otherwise;
   }

@@ -2,6 +2,7 @@ package dev.synod.review.discovery;
 
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.Position;
+import dev.synod.engines.store.Existence;
 import dev.synod.engines.store.Location;
 import dev.synod.review.cloudformation.TemplateFiles;
 import dev.synod.review.compose.ComposeFiles;
@@ -60,6 +61,7 @@ public final class Discovery {
 
   private final Sources sources;
   private final SpringFiles spring = new SpringFiles();
+  private final ManifestFiles manifests;
   private final List<Reader> readers;
   private final DevelopmentFiles developmentFiles;
   private final List<Skipped> skipped = new ArrayList<>();
@@ -68,7 +70,7 @@ public final class Discovery {
     this.sources = sources;
     developmentFiles = new DevelopmentFiles(sources);
     PlanFiles plans = new PlanFiles();
-    ManifestFiles manifests = new ManifestFiles(sources);
+    manifests = new ManifestFiles(sources);
     HelmFiles helm =
         new HelmFiles(
             sources, manifests::deployed, Objects.requireNonNullElse(System.getenv("PATH"), ""));
@@ -88,18 +90,30 @@ public final class Discovery {
             new UnreadFormats(sources, servers::configuresInRole));
   }
 
+  /** Reads the paths without any assignment of data classes. */
+  public static Result of(List<Path> paths, Predicate<String> excluded, Predicate<Path> permitted)
+      throws DocumentException {
+    return of(paths, excluded, permitted, store -> false);
+  }
+
   /**
    * Reads the paths. In a directory, it leaves out the relative paths that are excluded.
    *
    * @param permitted whether a file may be read, including one that another file refers to
+   * @param assigned whether the store with an ID holds a data class, so that its file is not one
+   *     for development
    */
-  public static Result of(List<Path> paths, Predicate<String> excluded, Predicate<Path> permitted)
+  public static Result of(
+      List<Path> paths,
+      Predicate<String> excluded,
+      Predicate<Path> permitted,
+      Predicate<String> assigned)
       throws DocumentException {
     Discovery discovery = new Discovery(new Sources(paths, permitted));
     for (Path path : paths) {
       discovery.add(path, excluded);
     }
-    return discovery.read();
+    return discovery.read(assigned);
   }
 
   private void add(Path path, Predicate<String> excluded) throws DocumentException {
@@ -134,7 +148,7 @@ public final class Discovery {
     }
   }
 
-  private Result read() throws DocumentException {
+  private Result read(Predicate<String> assigned) throws DocumentException {
     List<SourceFile> others = new ArrayList<>();
     int reviewed = 0;
     for (SourceFile file : sources.all()) {
@@ -156,12 +170,16 @@ public final class Discovery {
     List<Inventory> parts = new ArrayList<>();
     readers.forEach(reader -> parts.add(reader.inventory()));
     parts.add(Inventory.skipping(skipped));
-    Inventory all = Inventory.of(parts).withUniqueIds().withEnvironments(this::environment);
-    Predicate<Location> development = developmentFiles.among(all);
+    Inventory all =
+        Inventory.of(parts)
+            .withUniqueIds()
+            .withEnvironments(this::environment)
+            .doubting(Existence.UNLISTED, manifests::isUnlisted);
+    DevelopmentFiles.Decision decided = developmentFiles.among(all, assigned);
     int referenced = (int) others.stream().filter(sources::wasOpened).count();
     return new Result(
-        spring.appliedTo(withObjectStoresAsBuckets(all.at(development.negate()))),
-        all.at(development),
+        spring.appliedTo(withObjectStoresAsBuckets(decided.reviewed(all))),
+        all.at(decided::isDevelopment),
         reviewed + referenced,
         others.size() - referenced,
         readers.stream().flatMap(reader -> reader.notes().stream()).toList());

@@ -72,6 +72,7 @@ public record Gap(Skipped skipped, boolean partial, @Nullable String acceptance)
     return switch (skipped.subject()) {
       case Subject.Store unused -> Optional.of(NOT_JUDGED);
       case Subject.Unreadable unused -> Optional.of(NOT_READ);
+      case Subject.Remote unused -> Optional.empty();
       case Subject.Other unused -> Optional.empty();
     };
   }
@@ -92,8 +93,13 @@ public record Gap(Skipped skipped, boolean partial, @Nullable String acceptance)
         && switch (skipped.subject()) {
           case Subject.Store store -> Environments.mayBeProduction(store.environment());
           case Subject.Unreadable unused -> true;
+          case Subject.Remote unused -> false;
           case Subject.Other unused -> false;
         };
+  }
+
+  public boolean isRemote() {
+    return skipped.subject() instanceof Subject.Remote;
   }
 
   public boolean isUnreadableFile() {

@@ -4,6 +4,7 @@ import dev.synod.design.architecture.Formatting;
 import dev.synod.engines.failure.Impact;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Downtime;
+import dev.synod.engines.store.Existence;
 import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Location;
 import dev.synod.engines.store.Loss;
@@ -50,7 +51,7 @@ public final class Overview {
    * @param root the name of its root module's directory, if the ID and the environment do not show
    *     it
    * @param losses one for each of the {@link #EVENTS}; empty if the store was not judged
-   * @param remark why it was not judged in full; empty if it was
+   * @param remark why it was not judged in full or may not exist; empty if neither applies
    * @param others the number of further environments that it stands for
    */
   public record Row(
@@ -141,7 +142,8 @@ public final class Overview {
               store.environment(),
               store.engine(),
               reviewed.impacts().stream().map(impact -> loss(store, impact)).toList(),
-              remarks.getOrDefault(store.id(), "")));
+              Stream.concat(Stream.ofNullable(remarks.get(store.id())), doubt(store).stream())
+                  .collect(Collectors.joining("; "))));
     }
     rows.sort(
         Comparator.comparing((Row row) -> !row.mayBeProduction())
@@ -150,6 +152,13 @@ public final class Overview {
             .thenComparing(Row::environment)
             .thenComparing(Row::store));
     return rows;
+  }
+
+  /** Returns the remark on a store that may not exist. */
+  public static Optional<String> doubt(DataStore store) {
+    return store.existence() == Existence.DECLARED
+        ? Optional.empty()
+        : Optional.of("may not exist: " + store.existence().doubt());
   }
 
   private static Row row(

@@ -71,26 +71,17 @@ public record Report(
   /**
    * Reviews an inventory.
    *
-   * @param development the containers for development; one that the settings assign to a data class
-   *     is reviewed like any store
+   * @param development the containers for development
    * @param classes the requirements; empty if there are none
    * @throws DocumentException if the settings name a data class or store that does not exist
    */
   public static Report of(
-      Inventory deployed,
+      Inventory inventory,
       Inventory development,
       List<DataClass> classes,
       Settings settings,
       LocalDate today)
       throws DocumentException {
-    Set<String> assigned =
-        development.stores().stream()
-            .filter(store -> settings.assigns(store.id()))
-            .map(store -> store.location().file())
-            .collect(Collectors.toSet());
-    Inventory inventory =
-        Inventory.of(List.of(deployed, development.at(at -> assigned.contains(at.file()))));
-    Inventory local = development.at(at -> !assigned.contains(at.file()));
     RequirementChecks requirements = new RequirementChecks(inventory, settings, classes);
     List<Finding> findings = new ArrayList<>(requirements.findings());
     List<Store> stores =
@@ -108,7 +99,7 @@ public record Report(
             requirements.checks(),
             findings,
             gaps,
-            Development.of(local),
+            Development.of(development),
             requirements.notes())
         .ranked(settings, today);
   }

@@ -41,7 +41,7 @@ public record Settings(
   public record Acceptance(Glob finding, String reason, LocalDate until) {}
 
   /** Returns whether a store is said to hold a data class. */
-  boolean assigns(String store) {
+  public boolean assigns(String store) {
     return stores.values().stream().flatMap(List::stream).anyMatch(id -> id.matches(store));
   }
 

@@ -100,6 +100,7 @@ record ArgoApplications(References references) {
     for (Node source :
         Values.oneOrMany(Nodes.firstFilled(spec.get("sources"), spec.get("source")))) {
       Node helm = source.get("helm");
+      boolean plugin = source.get("plugin").isPresent();
       String path = source.get("path").text().replaceFirst("^/+", "");
       boolean oci =
           source.get("repoURL").text().startsWith("oci://") && !source.get("chart").isPresent();
@@ -107,7 +108,7 @@ record ArgoApplications(References references) {
           oci || source.get("chart").isPresent() || !source.get("path").isPresent()
               ? Optional.empty()
               : references.root(resource.location().file(), "./" + path + "/Chart.yaml");
-      if (Values.isUnknown(path) && (helm.isPresent() || patched)) {
+      if (Values.isUnknown(path) && (helm.isPresent() || plugin || patched)) {
         releases.addAll(candidates(resource, path));
       }
       if (root.isEmpty() && !helm.isPresent() && !source.get("chart").isPresent()) {
@@ -131,6 +132,9 @@ record ArgoApplications(References references) {
       files(
           release, resource, helm, root.flatMap(directory -> References.resolve(directory, path)));
       inlineValues(release, helm);
+      if (plugin) {
+        release.incomplete("an Argo CD plugin may change it");
+      }
       releases.add(release);
     }
     return releases;

@@ -89,10 +89,7 @@ final class Installer {
     return unread.values().stream()
         .findFirst()
         .map(at ->
-            new Skipped(
-                at,
-                "Synod cannot see whether these Helm charts bring further data stores: "
-                    + String.join(", ", unread.keySet())));
+            Skipped.remote("remote Helm charts", at, ": " + String.join(", ", unread.keySet())));
   }
 
   private static Inventory named(

@@ -1,5 +1,6 @@
 package dev.synod.review.kubernetes;
 
+import dev.synod.engines.store.Location;
 import dev.synod.review.container.Products;
 import dev.synod.review.container.SlashPaths;
 import dev.synod.review.container.Values;
@@ -15,14 +16,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A resource of Flux or Argo CD that deploys a directory of these files.
  *
  * @param settings what it adds to the directory's kustomization
  * @param recursive whether it includes subdirectories if there is no kustomization
+ * @param plugin the plugin of Argo CD that renders the directory; null if there is none
  */
-record Deployer(Resource resource, String directory, Node settings, boolean recursive) {
+record Deployer(
+    Resource resource,
+    String directory,
+    Node settings,
+    boolean recursive,
+    @Nullable Location plugin) {
 
   private static final String FLUX = "kustomize.toolkit.fluxcd.io";
   private static final List<String> LISTS = List.of("patches", "components", "replicas", "images");
@@ -33,20 +41,22 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
     if (resource.group().equals(FLUX)) {
       Node settings = Values.with(resource.spec(), "namespace", resource.spec("targetNamespace"));
       return directory(resource, resource.spec("path"), tree).stream()
-          .map(directory -> new Deployer(resource, directory, settings, true))
+          .map(directory -> new Deployer(resource, directory, settings, true, null))
           .toList();
     }
     List<Deployer> found = new ArrayList<>();
     for (Node source : argoSources(resource)) {
       boolean recursive = Values.isTrue(source.get("directory", "recurse"));
       directory(resource, source.get("path"), tree)
-          .ifPresent(
-              path -> found.add(new Deployer(resource, path, source.get("kustomize"), recursive)));
+          .ifPresent(path ->
+              found.add(
+                  new Deployer(
+                      resource, path, source.get("kustomize"), recursive, Plugins.of(source))));
     }
     return found;
   }
 
-  private static List<Node> argoSources(Resource resource) {
+  static List<Node> argoSources(Resource resource) {
     Node spec =
         resource.kind().equals("ApplicationSet")
             ? resource.spec("template", "spec")
@@ -56,7 +66,7 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
         : List.of();
   }
 
-  /** Reports a store in a directory that was not found, or else a plugin that is not run. */
+  /** Reports a directory that was not found, or a plugin that is not run. */
   static Optional<Skipped> unfollowed(Resource resource, ManifestTree tree) {
     boolean flux = resource.group().equals(FLUX);
     for (Node source : flux ? List.of(resource.spec()) : argoSources(resource)) {
@@ -73,13 +83,30 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
             Skipped.store(resource.qualifiedName(), engine.get(), path.location(), reason));
       }
       if (source.get("plugin").isPresent()) {
-        String reason =
-            "plugins of Argo CD are not run, so the manifests are judged without their changes";
+        String reason = "plugins of Argo CD are not run, and may add data stores";
         return Optional.of(
             Skipped.ofType("Argo CD plugin", source.get("plugin").location(), reason));
       }
+      if (isElsewhere(resource, source, tree)) {
+        return Optional.of(
+            Skipped.remote(
+                "directories that Flux or Argo CD deploys from elsewhere",
+                path.location(),
+                "; review their repositories too"));
+      }
     }
     return Optional.empty();
+  }
+
+  /** Charts are reported by their own reader, and a computed path may lead to these files. */
+  private static boolean isElsewhere(Resource resource, Node source, ManifestTree tree) {
+    Node path = source.get("path");
+    return (resource.group().equals(FLUX) || path.isPresent())
+        && !source.get("helm").isPresent()
+        && !Values.isUnknown(path)
+        && directory(resource, path, tree).isEmpty()
+        && candidates(resource, SlashPaths.normalize("./" + path.text())).stream()
+            .noneMatch(each -> tree.text(SlashPaths.resolve(each, "Chart.yaml")).isPresent());
   }
 
   private static Optional<String> patchedEngine(Node settings) {
@@ -93,12 +120,22 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
   }
 
   /** The path is relative to the root of the repository, which is an ancestor of the resource. */
-  private static Optional<String> directory(Resource resource, Node path, ManifestTree tree) {
+  static Optional<String> directory(Resource resource, Node path, ManifestTree tree) {
     String relative = SlashPaths.normalize("./" + path.text());
     // The root of another repository must not be taken for that of this one.
     if (relative.isEmpty() && !resource.spec("sourceRef", "name").text().equals("flux-system")) {
       return Optional.empty();
     }
+    List<String> found = candidates(resource, relative);
+    return relative.isEmpty()
+        ? found.reversed().stream().filter(tree.directories()::contains).findFirst()
+        : found.stream()
+            .filter(each -> tree.directories().contains(each) || !tree.children(each).isEmpty())
+            .findFirst();
+  }
+
+  /** Resolves a path against each directory above the resource, the nearest first. */
+  private static List<String> candidates(Resource resource, String relative) {
     Path file = Path.of(resource.location().file());
     Path start = Path.of("").toAbsolutePath();
     List<String> found = new ArrayList<>();
@@ -111,14 +148,10 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
             SlashPaths.normalize(
                 (file.isAbsolute() ? target : start.relativize(target)).toString()));
       } catch (InvalidPathException invalid) {
-        return Optional.empty();
+        return List.of();
       }
     }
-    return relative.isEmpty()
-        ? found.reversed().stream().filter(tree.directories()::contains).findFirst()
-        : found.stream()
-            .filter(each -> tree.directories().contains(each) || !tree.children(each).isEmpty())
-            .findFirst();
+    return found;
   }
 
   /** Returns whether the result can differ from that of the directory alone. */
@@ -162,10 +195,10 @@ record Deployer(Resource resource, String directory, Node settings, boolean recu
         Stream.concat(LISTS.stream(), Stream.of("namespace"))
             .anyMatch(key -> settings.get(key).isPresent());
     String file = SlashPaths.normalize(resource.location().file());
+    Location unresolved = plugin == null ? resource.unresolved() : plugin;
     return kustomize.build(directory, edited, loose).stream()
         .map(each -> overlay ? each.from(file) : each)
-        .map(
-            each -> resource.unresolved() == null ? each : each.unresolvedAt(resource.unresolved()))
+        .map(each -> unresolved == null ? each : each.unresolvedAt(unresolved))
         .toList();
   }
 

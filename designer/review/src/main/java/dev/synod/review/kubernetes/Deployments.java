@@ -34,6 +34,10 @@ final class Deployments {
   private final Set<String> consumed = new HashSet<>();
   private final Map<Resource, Resource> deployed = new LinkedHashMap<>();
   private final Set<Skipped> skipped = new LinkedHashSet<>();
+
+  /** The outermost files and kustomizations that lie below a kustomization. */
+  private final Set<String> unlisted = new HashSet<>();
+
   private int deployments;
 
   Deployments(ManifestTree tree) {
@@ -54,9 +58,24 @@ final class Deployments {
   }
 
   List<Resource> resources() {
-    return Stream.concat(
-            deployed.values().stream(), units.stream().flatMap(unit -> unit.resources().stream()))
-        .toList();
+    List<Resource> all =
+        Stream.concat(
+                deployed.values().stream(),
+                units.stream().flatMap(unit -> unit.resources().stream()))
+            .toList();
+    return all.stream().map(new Plugins(all, tree)::mark).toList();
+  }
+
+  /** Returns the files that are deployed only if something that no kustomization lists is. */
+  Set<String> unlistedFiles() {
+    Set<String> files = new HashSet<>();
+    Set<String> listed = new HashSet<>();
+    for (Resource each : resources()) {
+      String root = each.deployer().isEmpty() ? each.origin() : each.deployer();
+      (unlisted.contains(root) ? files : listed).add(SlashPaths.normalize(each.location().file()));
+    }
+    files.removeAll(listed);
+    return files;
   }
 
   List<Skipped> skipped() {
@@ -83,6 +102,11 @@ final class Deployments {
               build.build(directory, tree.kustomization(directory).orElseThrow());
           units.add(new Unit(directory, built, build.skipped()));
           visited.addAll(build.visited());
+          // An overlay can lie within its own base.
+          String parent = SlashPaths.parent(directory);
+          if (tree.directories().contains(parent) && !build.visited().contains(parent)) {
+            built.forEach(each -> unlisted.add(each.origin()));
+          }
         }
       }
     }
@@ -90,8 +114,17 @@ final class Deployments {
       if (!visited.contains(file)) {
         List<Node> documents = tree.documents(file).orElseThrow();
         units.add(new Unit(file, documents.stream().map(Resource::of).toList(), Set.of()));
+        if (isBelowKustomization(file)) {
+          unlisted.add(file);
+        }
       }
     }
+  }
+
+  private boolean isBelowKustomization(String path) {
+    String parent = SlashPaths.parent(path);
+    return parent.length() < path.length()
+        && (tree.directories().contains(parent) || isBelowKustomization(parent));
   }
 
   /** A deployer that another deploys may be patched by it, so it must not be applied before. */

@@ -1,6 +1,7 @@
 package dev.synod.review.kubernetes;
 
 import dev.synod.engines.store.DataStore;
+import dev.synod.engines.store.Location;
 import dev.synod.review.container.SlashPaths;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Skipped;
@@ -11,18 +12,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the data stores in Kubernetes manifests. */
 public final class KubernetesReader {
 
   private final List<Resource> deployed;
   private final List<Skipped> unbuilt;
+  private final Set<String> unlisted;
   private final Manifests all;
 
   KubernetesReader(ManifestTree tree) {
     Deployments deployments = new Deployments(tree);
     deployed = deployments.resources();
     unbuilt = deployments.skipped();
+    unlisted = deployments.unlistedFiles();
     all = new Manifests(deployed, tree);
   }
 
@@ -53,6 +57,10 @@ public final class KubernetesReader {
 
   Manifests manifests() {
     return all;
+  }
+
+  boolean isUnlisted(Location at) {
+    return !unlisted.isEmpty() && unlisted.contains(SlashPaths.normalize(at.file()));
   }
 
   Inventory inventory() {
@@ -152,7 +160,8 @@ public final class KubernetesReader {
         resource.location(),
         "it may be changed by "
             + resource.unresolved()
-            + ", which Synod cannot apply; review the output of kubectl kustomize");
+            + ", which Synod cannot apply; review the output of "
+            + (Plugins.isAt(resource.unresolved()) ? "argocd app manifests" : "kubectl kustomize"));
   }
 
   static Inventory skipping(Skipped skipped) {

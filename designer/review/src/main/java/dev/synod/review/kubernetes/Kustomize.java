@@ -176,9 +176,7 @@ final class Kustomize {
                     Products.engine(name).orElse(""),
                     entry.location(),
                     "its manifests are remote" + ADVICE))
-            .orElse(
-                Skipped.ofType(
-                    "remote base", entry.location(), "remote bases are not read" + ADVICE)));
+            .orElse(Skipped.remote("remote bases", entry.location(), ADVICE)));
   }
 
   /** Kustomize ignores a target that selects nothing, and rejects any other unmatched patch. */

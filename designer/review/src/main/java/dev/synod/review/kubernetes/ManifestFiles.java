@@ -1,6 +1,7 @@
 package dev.synod.review.kubernetes;
 
 import dev.synod.design.document.DocumentException;
+import dev.synod.engines.store.Location;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Skipped;
 import dev.synod.review.source.Node;
@@ -78,6 +79,11 @@ public final class ManifestFiles implements Reader {
   /** Returns the resources after patching. It may be called once all files have been offered. */
   public Manifests deployed() {
     return reader().manifests();
+  }
+
+  /** Returns whether the kustomizations around a manifest leave it out. */
+  public boolean isUnlisted(Location at) {
+    return reader().isUnlisted(at);
   }
 
   private KubernetesReader reader() {

@@ -227,6 +227,12 @@ public final class Value {
     return owner.doubts().fact(possible, subjectAndVerb, cause());
   }
 
+  /** Returns a fact that is unknown because the files do not show what this value refers to. */
+  public <T> Fact<T> unresolved(List<T> possible, String evidence) {
+    owner.doubts().note(new Argument.Unknown("", List.of("the target of " + name())));
+    return Fact.unknown(possible, evidence);
+  }
+
   /** Records the inputs that it lacks, for a rule that explains the unknown fact by itself. */
   public void noteIfUnknown() {
     owner.doubts().note(cause());

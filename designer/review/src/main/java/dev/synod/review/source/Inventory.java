@@ -3,6 +3,7 @@ package dev.synod.review.source;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.Position;
 import dev.synod.engines.store.DataStore;
+import dev.synod.engines.store.Existence;
 import dev.synod.engines.store.Location;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +54,14 @@ public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> 
       return new Skipped(location, reason, new Subject.Other(type));
     }
 
+    /** Describes remote sources of one kind, such as charts, whose names suggest no store. */
+    public static Skipped remote(String kind, Location location, String detail) {
+      return new Skipped(
+          location,
+          kind + " are not read, and may contain data stores" + detail,
+          new Subject.Remote(kind));
+    }
+
     /** Describes a file of a supported format that could not be read. */
     public static Skipped unreadable(Location location, String reason) {
       return new Skipped(location, reason, new Subject.Unreadable());
@@ -91,6 +100,9 @@ public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> 
 
     /** A file of a supported format, which may define any number of stores. */
     record Unreadable() implements Subject {}
+
+    /** All sources of a kind that are outside the files, and may define any number of stores. */
+    record Remote(String kind) implements Subject {}
 
     /** Anything else. If it has a type, it stands for all resources of that type. */
     record Other(String type) implements Subject {}
@@ -182,6 +194,25 @@ public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> 
             .toList());
   }
 
+  /** Marks the stores at certain locations as ones that may not exist. */
+  public Inventory doubting(Existence existence, Predicate<Location> included) {
+    String clause = "; it may not exist, because " + existence.doubt();
+    return new Inventory(
+        stores.stream()
+            .map(each ->
+                included.test(each.location())
+                    ? each.toBuilder().existence(existence).build()
+                    : each)
+            .toList(),
+        risks,
+        skipped.stream()
+            .map(each ->
+                each.probableStore().isPresent() && included.test(each.location())
+                    ? new Skipped(each.location(), each.reason() + clause, each.subject())
+                    : each)
+            .toList());
+  }
+
   public static Inventory skipping(List<Skipped> skipped) {
     return new Inventory(List.of(), List.of(), skipped);
   }
@@ -191,7 +222,13 @@ public record Inventory(List<DataStore> stores, List<Risk> risks, List<Skipped> 
     Set<String> types = new HashSet<>();
     List<Skipped> skipped = new ArrayList<>();
     for (Skipped each : parts.stream().flatMap(part -> part.skipped.stream()).toList()) {
-      String type = each.subject() instanceof Subject.Other other ? other.type() : "";
+      String type =
+          switch (each.subject()) {
+            case Subject.Other other -> other.type();
+            case Subject.Remote remote -> remote.kind();
+            case Subject.Store unused -> "";
+            case Subject.Unreadable unused -> "";
+          };
       if (type.isEmpty() || types.add(type)) {
         skipped.add(each);
       }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record Repository(Path directory, String searchPath) {
 
   private static final String UNREAD =
-      "Synod cannot see whether these Helm charts bring further data stores: ";
+      "remote Helm charts are not read, and may contain data stores: ";
 
   /** Writes files, each of which starts with a line such as {@code === values.yaml}. */
   Repository with(String files) {

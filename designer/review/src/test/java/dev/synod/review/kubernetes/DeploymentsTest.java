@@ -58,6 +58,7 @@ class DeploymentsTest {
   private static List<String> gaps(Inventory found) {
     return found.skipped().stream()
         .filter(each -> !(each.subject() instanceof Inventory.Subject.Other))
+        .filter(each -> !(each.subject() instanceof Inventory.Subject.Remote))
         .map(each -> each.probableStore().map(Inventory.Subject.Store::id).orElse("unreadable"))
         .toList();
   }

@@ -199,10 +199,11 @@ record Msk(Deployment deployment) implements Service {
       if (revision.isUnknown() && !revision.isPending()) {
         return revision.unknown(ANY);
       }
-      String latest = configuration.isDeployed() ? configuration.get(Setting.REVISION).text() : "1";
-      if (revision.isSet() && !revision.text().equals(latest)) {
-        return Fact.unknown(
-            ANY, "the cluster does not use the latest revision of " + configuration.address());
+      if (revision.isSet() && !revision.text().equals(latestRevision(configuration))) {
+        return revision.unresolved(
+            ANY,
+            "%s is a fixed number, which may not be the latest revision of %s"
+                .formatted(revision.name(), configuration.address()));
       }
       Value value = propertiesEntry(configuration.get(Setting.SERVER_PROPERTIES), key);
       if (!value.isOmitted()) {
@@ -215,6 +216,12 @@ record Msk(Deployment deployment) implements Service {
             ? key + " is " + byDefault.possible().getFirst() + " by default"
             : "the default of " + key + " depends on the number of zones",
         GUIDE + "msk-default-configuration.html");
+  }
+
+  /** Each edit makes a new revision, so only a plan or a state tells the number. */
+  private static String latestRevision(Resource configuration) {
+    Value latest = configuration.get(Setting.REVISION);
+    return !configuration.isDeployed() && latest.isPending() ? "1" : latest.text();
   }
 
   private static Value propertiesEntry(Value text, String key) {

@@ -104,6 +104,14 @@ final class MissingModules {
         && !words.contains("and");
   }
 
+  /** These publishers have one module for each service, whereas a team's own can bundle several. */
+  static boolean isKnownAccessory(String source) {
+    return isAccessory(source)
+        && SourceAddress.of(source)
+            .name()
+            .matches("(terraform-(aws|google)-modules|cloudposse)/.*");
+  }
+
   /** Returns whether a module may protect the stores of others. */
   static boolean mayBackUp(String source) {
     return wordsOfSource(source).stream().anyMatch(word -> word.matches("backups?"));

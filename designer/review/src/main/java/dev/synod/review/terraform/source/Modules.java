@@ -33,7 +33,7 @@ final class Modules {
   private final Registry registry = new Registry();
   private final Map<Path, Optional<Configuration>> loaded = new HashMap<>();
   private final Map<Configuration, Boolean> relevant = new HashMap<>();
-  private final Set<Location> assumedEmpty = new LinkedHashSet<>();
+  private final Set<Location> unread = new LinkedHashSet<>();
 
   Modules(Sources sources) {
     this.sources = sources;
@@ -44,18 +44,18 @@ final class Modules {
   }
 
   /** Records the call of a remote module that was not read, and shows no sign of a store. */
-  void assumeEmpty(Location call) {
-    assumedEmpty.add(call);
+  void addUnread(String source, Location call) {
+    if (!MissingModules.isKnownAccessory(source)) {
+      unread.add(call);
+    }
   }
 
-  List<String> notes() {
-    return assumedEmpty.stream()
-        .limit(1)
-        .map(first ->
-            "Remote Terraform modules that were not downloaded are assumed to hold no store: "
-                + first
-                + (assumedEmpty.size() > 1 ? " and " + (assumedEmpty.size() - 1) + " more." : "."))
-        .toList();
+  /** Returns one entry for all calls of remote modules that were not read. */
+  Optional<Skipped> unread() {
+    String others = unread.size() > 1 ? " (this call and " + (unread.size() - 1) + " more)" : "";
+    return unread.stream()
+        .findFirst()
+        .map(first -> Skipped.remote("remote Terraform modules", first, others + "; run tofu get"));
   }
 
   static boolean isSource(String name) {

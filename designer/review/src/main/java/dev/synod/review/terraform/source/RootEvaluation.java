@@ -242,11 +242,11 @@ final class RootEvaluation {
     if (MissingModules.probableEngine(source, call.name(), inputs, "").isEmpty()) {
       if (MissingModules.mayBackUp(source)) {
         skipped.add(new Skipped(line, "its backups are not counted, because " + reason));
-      } else if (MissingModules.isAccessory(source)) {
-        return;
-      } else if (!Modules.isLocal(source)) {
-        modules.assumeEmpty(line);
-      } else if (Environments.mayBeProduction(RootReview.environment(modules, root))) {
+      }
+      if (!Modules.isLocal(source)) {
+        modules.addUnread(source, line);
+      } else if (!MissingModules.isAccessory(source)
+          && Environments.mayBeProduction(RootReview.environment(modules, root))) {
         skipped.add(Skipped.unreadable(line, reason));
       }
       return;

@@ -2,6 +2,7 @@ package dev.synod.review.terraform.source;
 
 import dev.synod.engines.failure.Impact;
 import dev.synod.engines.store.DataStore;
+import dev.synod.engines.store.Existence;
 import dev.synod.engines.store.Failure;
 import dev.synod.review.hcl.Unknown;
 import dev.synod.review.hcl.Value;
@@ -77,7 +78,7 @@ record RootReview(Root root, Inventory inventory, List<HelmReleases.Declared> re
     List<RootReview> cases =
         new ArrayList<>(
             Stream.concat(names.stream(), found.remainder().stream())
-                .map(name -> single(modules, choose.apply(name).named(name)))
+                .map(name -> single(modules, choose.apply(name).named(name)).inferred())
                 .toList());
     if (cases.stream().allMatch(this::agreesWith)) {
       return Optional.empty();
@@ -86,6 +87,12 @@ record RootReview(Root root, Inventory inventory, List<HelmReleases.Declared> re
     RootReview rest = without(blocks(cases));
     cases.add(found.listsProduction() ? rest.without(rest.definedAsIn(cases)) : rest);
     return Optional.of(cases);
+  }
+
+  /** An expression can still mention an environment that was destroyed long ago. */
+  private RootReview inferred() {
+    return new RootReview(
+        root, inventory.doubting(Existence.IN_INFERRED_ENVIRONMENT, at -> true), releases);
   }
 
   /**

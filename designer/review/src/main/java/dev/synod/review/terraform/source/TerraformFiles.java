@@ -137,6 +137,7 @@ public final class TerraformFiles implements Reader {
     }
     Inventory found = Results.of(modules, unplanned, planned);
     skipped.addAll(found.skipped());
+    modules.unread().ifPresent(skipped::add);
     return new Inventory(found.stores(), found.risks(), List.copyOf(skipped));
   }
 
@@ -277,7 +278,7 @@ public final class TerraformFiles implements Reader {
 
   @Override
   public List<String> notes() {
-    return Stream.of(libraryNotes(), inferenceNotes(), modules.notes(), units.notes())
+    return Stream.of(libraryNotes(), inferenceNotes(), units.notes())
         .flatMap(List::stream)
         .toList();
   }

@@ -227,11 +227,12 @@ final class TerragruntUnits {
       reviews.add(new RootReview(root, Inventory.skipping(List.of(store))));
     } else if (!source.isKnown()) {
       skipped.add(Skipped.unreadable(at, source.obstacle()));
-    } else if (source.directory().isEmpty() && !MissingModules.isAccessory(source.address())) {
+    } else if (source.directory().isEmpty()) {
       if (source.remote()) {
-        modules.assumeEmpty(at);
-      } else if (Environments.mayBeProduction(
-          Environments.of(modules.sources().relative(directory) + "/main.tf"))) {
+        modules.addUnread(source.address(), at);
+      } else if (!MissingModules.isAccessory(source.address())
+          && Environments.mayBeProduction(
+              Environments.of(modules.sources().relative(directory) + "/main.tf"))) {
         skipped.add(Skipped.unreadable(at, source.obstacle()));
       }
     }

@@ -134,7 +134,7 @@ class SourceRulesTest {
             "MongoDB",
             "PostgreSQL",
             "RabbitMQ",
-            "Synod cannot see whether these Helm charts bring further data stores: cert-manager,"
+            "remote Helm charts are not read, and may contain data stores: cert-manager,"
                 + " shop");
   }
 }

@@ -192,8 +192,9 @@ class GapsTest {
 
     assertThat(tree.skipped())
         .extracting(each -> each.replaceFirst(" at .*", ""))
-        .containsExactly("module.a ()", "module.b (PostgreSQL)", "module.c (CockroachDB)");
-    assertThat(tree.review().notes()).singleElement().asString().endsWith("main.tf:7.");
+        .containsExactly(
+            "module.a ()", "module.b (PostgreSQL)", "module.c (CockroachDB)", "Remote");
+    assertThat(tree.skipped().getLast()).contains("main.tf:7", "may contain data stores");
   }
 
   @Test

@@ -275,7 +275,9 @@ class TerragruntTest {
 
     assertThat(skipped)
         .map(Skipped::subject)
-        .containsExactly(new Inventory.Subject.Store("cache", "Redis", "prod"));
+        .containsExactly(
+            new Inventory.Subject.Store("cache", "Redis", "prod"),
+            new Inventory.Subject.Remote("remote Terraform modules"));
     assertThat(skipped.toString()).doesNotContain("hunter2");
   }
 

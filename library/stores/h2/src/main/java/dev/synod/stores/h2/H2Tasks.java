@@ -153,9 +153,7 @@ public final class H2Tasks implements TaskStore {
         "add tasks",
         connection,
         barrier.additions(session -> {
-          if (!lane.equals(Lane.DEFAULT)) {
-            upgrade.require(session, "Priorities and tenants");
-          }
+          upgrade.requireFor(session, lane);
           return additions.add(session, tasks, lane);
         }));
   }

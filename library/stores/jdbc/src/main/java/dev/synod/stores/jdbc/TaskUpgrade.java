@@ -1,6 +1,7 @@
 package dev.synod.stores.jdbc;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Dialect.Action;
 import java.lang.System.Logger.Level;
@@ -96,6 +97,13 @@ public final class TaskUpgrade {
               .formatted(features, script(engine), grants()),
           false,
           null);
+    }
+  }
+
+  /** Requires the objects for any lane but the default. */
+  public void requireFor(Connection connection, Lane lane) throws SQLException {
+    if (!lane.equals(Lane.DEFAULT)) {
+      require(connection, "Priorities and tenants");
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.synod.stores.mariadb;
 
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.jdbc.TaskTable;
+import dev.synod.stores.jdbc.TaskTable.Claim;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -19,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Calls the procedures of a worker. {@link TaskTable} describes their algorithm. */
 final class MariadbPoll {
@@ -61,7 +66,7 @@ final class MariadbPoll {
     }
   }
 
-  /** The result of the procedure {@code synod_task_poll}. */
+  /** The result of the procedure {@code synod_task_poll} or {@code synod_task_dispatch}. */
   private record Result(
       String outcomes,
       List<Long> claimed,
@@ -69,8 +74,9 @@ final class MariadbPoll {
       long leaseEnd,
       long position,
       boolean moreHandovers,
+      boolean paused,
       Optional<Duration> nextDue) {
-    static Result of(ResultSet row) throws SQLException {
+    static Result of(ResultSet row, boolean upgraded) throws SQLException {
       long nextDue = row.getLong("next_due");
       boolean noneDue = row.wasNull();
       return new Result(
@@ -83,12 +89,15 @@ final class MariadbPoll {
           row.getLong("lease_end"),
           row.getLong("reached"),
           row.getBoolean("more_left"),
+          upgraded && row.getBoolean("paused"),
           noneDue ? Optional.empty() : Optional.of(TaskTable.duration(nextDue)));
     }
   }
 
   /** Takes one round trip, and a second one to read the tasks that it has claimed. */
-  static Poll.Response poll(Connection connection, Poll request) throws SQLException {
+  static Dispatch.Result dispatch(Connection connection, boolean upgraded, Dispatch dispatch)
+      throws SQLException {
+    Poll request = dispatch.poll();
     List<Report> reports = new ArrayList<>();
     request.settlements().forEach(settlement -> reports.add(Report.of(settlement)));
     request.renewals().forEach(lease -> reports.add(new Report('n', lease, request.lease(), "")));
@@ -96,12 +105,15 @@ final class MariadbPoll {
     ByteArrayOutputStream pending = new ByteArrayOutputStream();
     for (Report report : reports) {
       if (pending.size() > MAX_REPORT_BYTES) {
-        outcomes.append(call(connection, request, pending.toByteArray(), 0).outcomes());
+        outcomes.append(poll(connection, request, pending.toByteArray(), 0).outcomes());
         pending.reset();
       }
       report.writeTo(pending);
     }
-    Result result = call(connection, request, pending.toByteArray(), request.limit());
+    Result result =
+        upgraded
+            ? dispatch(connection, dispatch, pending.toByteArray())
+            : poll(connection, request, pending.toByteArray(), request.limit());
     outcomes.append(result.outcomes());
     List<TaskLease> lost = new ArrayList<>();
     List<Settlement> skipped = new ArrayList<>();
@@ -112,33 +124,52 @@ final class MariadbPoll {
         skipped.add(request.settlements().get(index));
       }
     }
-    return new Poll.Response(
-        claimed(connection, request.queue(), result),
-        lost,
-        skipped,
-        result.position(),
-        result.nextDue());
+    List<Claim> claims = claims(connection, upgraded, request.queue(), result);
+    List<ClaimedTask> claimed = claims.stream().map(Claim::task).toList();
+    return new Dispatch.Result(
+        new Poll.Response(claimed, lost, skipped, result.position(), result.nextDue()),
+        claims.stream().map(Claim::lane).toList(),
+        result.paused() && request.limit() > 0);
   }
 
-  private static Result call(Connection connection, Poll request, byte[] reports, int limit)
+  /** Calls the procedure that needs no upgrade. It ignores pauses if it has a limit above 0. */
+  private static Result poll(Connection connection, Poll request, byte[] reports, int limit)
       throws SQLException {
     String sql = "call synod_task_poll(?, ?, ?, ?, ?, " + TaskTable.MAX_CLAIM_BYTES + ")";
     long lease = TaskTable.micros(request.lease());
-    return Sql.query(
-            connection, sql, Result::of, request.queue(), reports, lease, limit, request.from())
-        .getFirst();
+    Object[] values = {request.queue(), reports, lease, limit, request.from()};
+    return Sql.query(connection, sql, row -> Result.of(row, false), values).getFirst();
   }
 
-  private static List<ClaimedTask> claimed(Connection connection, String queue, Result result)
+  private static Result dispatch(Connection connection, Dispatch dispatch, byte[] reports)
       throws SQLException {
+    Poll request = dispatch.poll();
+    Object[] values = {
+      request.queue(),
+      reports,
+      TaskTable.micros(request.lease()),
+      request.limit(),
+      request.from(),
+      TaskTable.MAX_CLAIM_BYTES,
+      dispatch.served().stream().map(Lane::stored).collect(Collectors.joining("\n", "\n", "\n")),
+      dispatch.rateLimit().map(RateLimit::spacingMicros).orElse(0L),
+      dispatch.rateLimit().map(RateLimit::slackMicros).orElse(0L)
+    };
+    String sql = "call synod_task_dispatch(?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    return Sql.query(connection, sql, row -> Result.of(row, true), values).getFirst();
+  }
+
+  private static List<Claim> claims(
+      Connection connection, boolean upgraded, String queue, Result result) throws SQLException {
     if (result.claimed().isEmpty()) {
       return List.of();
     }
     return MariadbTasks.TABLE
-        .select(connection, CLAIMED, queue, result.leaseEnd(), result.token())
+        .claims(connection, upgraded, CLAIMED, queue, result.leaseEnd(), result.token())
         .stream()
-        .sorted(Comparator.comparingInt(task -> result.claimed().indexOf(task.sequence())))
-        .map(TaskTable::claimed)
+        .sorted(
+            Comparator.comparingInt(
+                claim -> result.claimed().indexOf(claim.task().lease().sequence())))
         .toList();
   }
 
@@ -147,7 +178,7 @@ final class MariadbPoll {
       throws SQLException {
     Poll nothing = new Poll(queue, List.of(), List.of(), Duration.ZERO, 0, 0);
     long handedOver = 0;
-    while (call(connection, nothing, new byte[0], 0).moreHandovers() && handedOver < limit) {
+    while (poll(connection, nothing, new byte[0], 0).moreHandovers() && handedOver < limit) {
       handedOver += BATCH;
     }
     String sql = "call synod_task_clean_up(?, ?, ?, ?)";

@@ -79,6 +79,24 @@ final class MariadbSchema {
         pending.add(sql);
       }
     }
+    create(connection, pending);
+  }
+
+  /** Creates the missing tables and procedures of a script, and leaves out its other statements. */
+  static void createObjects(Connection connection, Schema schema, String script)
+      throws SQLException {
+    Map<String, String> found = find(connection, schema, script);
+    List<String> pending = new ArrayList<>();
+    for (String sql : DELIMITER.splitAsStream(script).toList()) {
+      Matcher object = OBJECT.matcher(sql);
+      if (object.find() && !found.containsKey(object.group(2))) {
+        pending.add(sql);
+      }
+    }
+    create(connection, pending);
+  }
+
+  private static void create(Connection connection, List<String> pending) throws SQLException {
     if (pending.isEmpty()) {
       return;
     }
@@ -99,7 +117,7 @@ final class MariadbSchema {
     }
   }
 
-  private static String name(Schema schema) {
+  static String name(Schema schema) {
     return schema.name().map(name -> "'" + name + "'").orElse("database()");
   }
 
@@ -118,9 +136,13 @@ final class MariadbSchema {
     return SchemaScript.beside(MariadbSchema.class);
   }
 
-  /** MySQL before 8.0.29 has no {@code if not exists} for procedures. */
   private static String taskScript() {
-    return SchemaScript.beside(MariadbSchema.class, TASK_SCRIPT)
+    return taskScript(TASK_SCRIPT);
+  }
+
+  /** MySQL before 8.0.29 has no {@code if not exists} for procedures. */
+  static String taskScript(String resource) {
+    return SchemaScript.beside(MariadbSchema.class, resource)
         .replace("create procedure if not exists ", "create procedure ");
   }
 
@@ -178,7 +200,7 @@ final class MariadbSchema {
   }
 
   /** Returns the engine of each table in a script, and the version of each procedure. */
-  private static Map<String, String> objects(String script) {
+  static Map<String, String> objects(String script) {
     Map<String, String> objects = new TreeMap<>();
     for (Matcher object = OBJECT.matcher(script); object.find(); ) {
       objects.put(object.group(2), object.group(1).equals("procedure") ? VERSION : "InnoDB");
@@ -186,7 +208,8 @@ final class MariadbSchema {
     return objects;
   }
 
-  private static Map<String, String> find(Connection connection, Schema schema, String script)
+  /** Returns those of the objects of a script that exist, like {@link #objects}. */
+  static Map<String, String> find(Connection connection, Schema schema, String script)
       throws SQLException {
     String names = "'" + String.join("', '", objects(script).keySet()) + "'";
     String query = PARTS.replace(":schema", name(schema)).replace(":names", names);

@@ -1,9 +1,14 @@
 package dev.synod.stores.mariadb;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskEditor;
 import dev.synod.patterns.queue.TaskLease;
@@ -14,17 +19,19 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
+import dev.synod.stores.jdbc.JdbcSchedules;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.jdbc.SqlTaskEditor;
 import dev.synod.stores.jdbc.SurveyTable;
 import dev.synod.stores.jdbc.TaskCalls;
+import dev.synod.stores.jdbc.TaskControl;
 import dev.synod.stores.jdbc.TaskTable;
+import dev.synod.stores.jdbc.TaskUpgrade;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -53,9 +60,6 @@ public final class MariadbTasks implements TaskStore {
           "force index (by_",
           "synod_task force index (primary)");
 
-  private static final int TRANSACTION_IN_PROGRESS = 1568;
-  private static final int NO_SUCH_SAVEPOINT = 1305;
-
   private final TaskCalls calls;
   private final int timeoutMillis;
 
@@ -63,6 +67,9 @@ public final class MariadbTasks implements TaskStore {
   private final String current;
 
   private final TasksById byId;
+  private final MariadbAdditions additions;
+  private final TaskUpgrade upgrade;
+  private final TaskControl control;
 
   /** A duplicate and a poll with reports need no barrier, because they always change a row. */
   private final CommitBarrier barrier;
@@ -75,12 +82,16 @@ public final class MariadbTasks implements TaskStore {
       Schema schema,
       Duration timeout,
       String current,
-      boolean forcesReads) {
+      boolean forcesReads,
+      TaskUpgrade upgrade) {
     this.calls =
-        new TaskCalls(connections, schema, MariadbDialect.ERRORS, MariadbTasks::isInTransaction);
+        new TaskCalls(connections, schema, MariadbDialect.ERRORS, TaskSession::isInTransaction);
     this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     this.current = current;
     this.byId = new TasksById(current);
+    this.additions = new MariadbAdditions(current);
+    this.upgrade = upgrade;
+    this.control = new TaskControl(TABLE, upgrade);
     this.barrier = new CommitBarrier(byId::write);
     this.readBarrier = forcesReads ? barrier : CommitBarrier.NONE;
   }
@@ -116,12 +127,14 @@ public final class MariadbTasks implements TaskStore {
    * @see #over(DataSource)
    */
   public static MariadbTasks over(DataSource connections, Schema schema, Duration timeout) {
-    MariadbTasks probe = new MariadbTasks(connections, schema, timeout, "", false);
+    TaskUpgrade upgrade = MariadbUpgrade.of(schema);
+    MariadbTasks probe = new MariadbTasks(connections, schema, timeout, "", false, upgrade);
     MariadbSettings settings =
         probe.own(
             "check its settings and task tables",
             connection -> {
               MariadbSchema.checkTasks(connection, schema);
+              upgrade.isPresentNow(connection);
               return MariadbSettings.of(connection);
             });
     settings.checkForTasks();
@@ -131,7 +144,7 @@ public final class MariadbTasks implements TaskStore {
         probe.own(
             "check its binary log",
             connection -> settings.showsUnflushedCommits(connection, probe.byId::write));
-    return new MariadbTasks(connections, schema, timeout, current, forcesReads);
+    return new MariadbTasks(connections, schema, timeout, current, forcesReads, upgrade);
   }
 
   /**
@@ -143,7 +156,9 @@ public final class MariadbTasks implements TaskStore {
    */
   @Internal
   public static TaskStore forListing(DataSource connections, Schema schema, Duration timeout) {
-    MariadbTasks tasks = new MariadbTasks(connections, schema, timeout, "", false);
+    MariadbTasks tasks =
+        new MariadbTasks(
+            connections, schema, timeout, "", false, MariadbUpgrade.forListing(schema));
     tasks.own(
         "check its task tables",
         connection -> MariadbSchema.checkTasksForListing(connection, schema));
@@ -161,51 +176,34 @@ public final class MariadbTasks implements TaskStore {
 
   /**
    * Creates the given database and its task tables and procedures, if they are missing. If all of
-   * them exist, this method runs no DDL and waits for no locks.
+   * them exist, this method runs no DDL and waits for no locks. It upgrades the tables of an
+   * earlier version online. An upgrade that lacks a lock or a privilege is logged, and left out.
    *
    * @throws StoreException if the objects cannot be created
    */
   public static void createSchema(DataSource connections, Schema schema) {
-    new MariadbTasks(connections, schema, Duration.ZERO, "", false)
+    new MariadbTasks(connections, schema, Duration.ZERO, "", false, MariadbUpgrade.of(schema))
         .own(
             "create the task tables and procedures",
             connection -> {
               MariadbSchema.createTasks(connection, schema);
-              return true;
+              return MariadbUpgrade.run(connection, schema);
             });
-  }
-
-  private static boolean isInTransaction(Connection connection) throws SQLException {
-    try {
-      Sql.update(connection, "set transaction read write");
-      return false;
-    } catch (SQLException failure) {
-      if (failure.getErrorCode() == TRANSACTION_IN_PROGRESS) {
-        return true;
-      }
-      throw failure;
-    }
   }
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
-    String sql = current + "call synod_task_add(?, ?, ?, ?, ?)";
+    return add(connection, tasks, Lane.DEFAULT);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
     return calls.joined(
         "add tasks",
         connection,
         session -> {
-          List<Boolean> added = new ArrayList<>();
-          for (NewTask task : tasks) {
-            Object[] values = {
-              task.queue(),
-              task.id(),
-              task.key(),
-              task.payload().toArray(),
-              TaskTable.micros(task.delay())
-            };
-            added.addAll(Sql.query(session, sql, row -> row.getBoolean(1), values));
-          }
-          return added;
+          upgrade.requireFor(session, lane);
+          return additions.add(session, tasks, lane);
         });
   }
 
@@ -232,26 +230,24 @@ public final class MariadbTasks implements TaskStore {
   }
 
   @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    Action<Optional<Lane>> read =
+        session -> {
+          boolean upgraded = upgrade.isPresentNow(session);
+          TaskSession.readCommitted(session);
+          return TasksById.laneOf(session, upgraded, queue, id);
+        };
+    return own("read a task", readBarrier.after(read, Optional::isPresent));
+  }
+
+  @Override
   public void runHandler(Connection connection, TaskLease lease, TransactionWork<?> handler)
       throws Exception {
     // A savepoint disappears with its transaction, and the next statement silently begins another.
-    calls.joined(
-        "begin a handler", connection, session -> Sql.update(session, "savepoint before_handler"));
+    calls.joined("begin a handler", connection, TaskSession::mark);
     HandlerConnection.lend(connection, handler);
-    if (!calls.joined("check a handler's transaction", connection, MariadbTasks::release)) {
+    if (!calls.joined("check a handler's transaction", connection, TaskSession::release)) {
       throw HandlerConnection.ended();
-    }
-  }
-
-  private static boolean release(Connection connection) throws SQLException {
-    try {
-      Sql.update(connection, "release savepoint before_handler");
-      return true;
-    } catch (SQLException failure) {
-      if (failure.getErrorCode() == NO_SUCH_SAVEPOINT) {
-        return false;
-      }
-      throw failure;
     }
   }
 
@@ -280,7 +276,40 @@ public final class MariadbTasks implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
-    return own("poll for tasks", session -> MariadbPoll.poll(session, request));
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch request) {
+    return own(
+        "poll for tasks",
+        session -> MariadbPoll.dispatch(session, control.isUpgradedFor(session, request), request));
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    return own("look for tasks", session -> control.outlook(session, queues));
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return own("pause a queue", barrier.change(session -> control.pause(session, queue, note)));
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    return own("resume a queue", barrier.change(session -> control.resume(session, queue)));
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return own("list the paused queues", control::pauses);
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return new JdbcSchedules(
+        this::own, TaskSession::readCommitted, additions::replaceSchedule, control, barrier);
   }
 
   @Override
@@ -332,7 +361,7 @@ public final class MariadbTasks implements TaskStore {
     return own(
         what,
         connection -> {
-          Sql.update(connection, "set transaction isolation level read committed");
+          TaskSession.readCommitted(connection);
           return query.run(connection);
         });
   }

@@ -4,6 +4,7 @@ import static dev.synod.stores.mariadb.MariadbDialect.READ_ONLY_SERVER;
 import static dev.synod.stores.mariadb.MariadbDialect.READ_ONLY_TRANSACTION;
 import static dev.synod.stores.mariadb.MariadbTasks.TABLE;
 
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.stores.jdbc.Sql;
@@ -65,6 +66,12 @@ record TasksById(String current) {
       throws SQLException {
     return TABLE.select(session, "where seq = (select seq " + BY_ID + ")", queue, id).stream()
         .findFirst();
+  }
+
+  /** Reads the lane of a task with one statement. */
+  static Optional<Lane> laneOf(Connection session, boolean upgraded, String queue, String id)
+      throws SQLException {
+    return TaskTable.laneOf(session, upgraded, "where seq = (select seq " + BY_ID + ")", queue, id);
   }
 
   /** Makes the transaction's commit flush the redo log, and wait for a semisynchronous replica. */

@@ -14,3 +14,20 @@ databaseChangeLog:
         - replace:
             replace: DELIMITER
             with: do 0
+  # This upgrade gives up if it cannot lock the table, so it runs every time. The store works
+  # without it.
+  - changeSet:
+      id: dispatch
+      author: synod
+      runAlways: true
+      runOnChange: true
+      failOnError: false
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/mysql/afterMigrate__synod_tasks_dispatch.sql
+            endDelimiter: "//"
+            stripComments: false
+      modifySql:
+        - replace:
+            replace: DELIMITER
+            with: do 0

@@ -61,8 +61,8 @@ class MariadbTaskCostTest implements TaskStoreUnderTest {
     String future = "4000000000000000";
     String copy =
         "insert into synod_task select seq + %d, queue, task_id, task_key, line_key, follows,"
-            + " state, attempts, token, added_at, since, due_at, wake_at, note, payload_bytes from"
-            + " synod_task where seq >= 1e9";
+            + " state, attempts, token, added_at, since, due_at, wake_at, note, payload_bytes,"
+            + " lane, slot from synod_task where seq >= 1e9";
     String due = MariadbDialect.NOW;
     server.administer(
         "use " + TaskDatabase.NAME,

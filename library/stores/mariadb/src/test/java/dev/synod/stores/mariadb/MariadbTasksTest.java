@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.conformance.TaskDispatchContract;
 import dev.synod.patterns.conformance.TaskHandlerContract;
 import dev.synod.patterns.conformance.TaskPollContract;
 import dev.synod.patterns.conformance.TaskStoreContract;
@@ -25,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @UsesSharedServer
-class MariadbTasksTest implements TaskStoreContract, TaskPollContract, TaskHandlerContract {
+class MariadbTasksTest
+    implements TaskStoreContract, TaskDispatchContract, TaskPollContract, TaskHandlerContract {
   private final MysqlServer server;
   private TaskDatabase database;
 

@@ -37,7 +37,13 @@ record TaskDatabase(HikariDataSource pool, MariadbTasks store) implements AutoCl
     MariadbTasks.createSchema(pool);
     try (Connection connection = server.source(NAME).getConnection()) {
       for (String table :
-          List.of("synod_task", "synod_task_payload", "synod_task_queue", "effect")) {
+          List.of(
+              "synod_task",
+              "synod_task_payload",
+              "synod_task_queue",
+              "synod_task_control",
+              "synod_task_schedule",
+              "effect")) {
         Sql.update(connection, "delete from " + table);
       }
     }

@@ -7,3 +7,10 @@ databaseChangeLog:
       changes:
         - sqlFile:
             path: db/synod/tasks/grants/mysql/R__synod_tasks_grants.sql
+  - changeSet:
+      id: dispatch-grants
+      author: synod
+      runOnChange: true
+      changes:
+        - sqlFile:
+            path: db/synod/tasks/grants/mysql/afterMigrate__synod_tasks_grants.sql

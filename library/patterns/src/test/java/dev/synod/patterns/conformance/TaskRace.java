@@ -110,7 +110,10 @@ final class TaskRace {
         String id = producer + "/" + number;
         Fate fate = Fate.values()[Math.max(0, random.nextInt(10) - 7)];
         long began = instants.incrementAndGet();
-        tasks.in(connection).inOrderOf("key " + random.nextInt(KEYS)).add(id, fate.name());
+        inLane(tasks, number, random)
+            .in(connection)
+            .inOrderOf("key " + random.nextInt(KEYS))
+            .add(id, fate.name());
         if (random.nextInt(10) == 0) {
           connection.rollback();
           continue;
@@ -123,6 +126,14 @@ final class TaskRace {
       }
     }
     return null;
+  }
+
+  /** A queue that has only the default lane is searched in another way, so it gets a half. */
+  private static Tasks<String> inLane(Tasks<String> tasks, int number, SplittableRandom random) {
+    if (number < TASKS_PER_PRODUCER / 2 || random.nextInt(4) == 0) {
+      return tasks;
+    }
+    return tasks.withPriority(random.nextInt(-1, 2)).forTenant("tenant " + random.nextInt(2));
   }
 
   private void cancel(Tasks<String> tasks, Connection connection, String id, boolean commits)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.patterns.conformance.StoreUnderTest;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskLease;
@@ -183,6 +184,7 @@ class H2MigrationTest {
     TaskLease lease = tasks.poll(poll).claimed().getFirst().lease();
     tasks.transaction(connection -> tasks.complete(connection, "q", lease));
     assertThat(tasks.cleanUp("q", Duration.ZERO, 9)).isOne();
+    TaskUpgradeContract.useEveryFeature(tasks);
   }
 
   private static CoordinationStore join(CoordinationStore store, Connection connection)

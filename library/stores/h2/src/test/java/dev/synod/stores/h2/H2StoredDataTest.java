@@ -5,6 +5,7 @@ import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
@@ -138,6 +139,11 @@ class H2StoredDataTest {
     @Override
     void upgrade() {
       createSchemas();
+    }
+
+    @Test
+    void theTablesHaveEveryNewFeature() throws Exception {
+      TaskUpgradeContract.useEveryFeature(tasks());
     }
   }
 

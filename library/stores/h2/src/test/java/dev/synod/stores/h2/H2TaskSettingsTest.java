@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
@@ -56,7 +57,7 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
         "DATABASE_TO_UPPER=FALSE",
         "TIME ZONE=+13:00;AUTOCOMMIT=OFF"
       })
-  void tasksRunInOrderWithOtherSettings(String settings) throws SQLException {
+  void tasksRunInOrderWithOtherSettings(String settings) throws Exception {
     open("mem:task-settings;" + settings + ";DB_CLOSE_DELAY=-1").close();
     try {
       add(task("a", "key"), task("A", "key"), task("a ", "key"), task("later", null, LONG));
@@ -66,6 +67,7 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
       assertThat(store.cleanUp(QUEUE, Duration.ZERO, 9)).isEqualTo(2);
       assertThat(store.statistics(QUEUE).running()).isOne();
       assertThat(store.queues()).containsExactly(QUEUE);
+      TaskUpgradeContract.useEveryFeature(store);
     } finally {
       try (Connection connection = database.getConnection()) {
         Sql.update(connection, "shutdown");

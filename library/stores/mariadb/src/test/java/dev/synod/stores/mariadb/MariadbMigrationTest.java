@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskLease;
@@ -245,6 +246,7 @@ class MariadbMigrationTest {
     TaskLease lease = tasks.poll(poll).claimed().getFirst().lease();
     tasks.transaction(connection -> tasks.complete(connection, "q", lease));
     assertThat(tasks.cleanUp("q", Duration.ZERO, 9)).isOne();
+    TaskUpgradeContract.useEveryFeature(tasks);
   }
 
   private static CoordinationStore join(CoordinationStore store, Connection connection)

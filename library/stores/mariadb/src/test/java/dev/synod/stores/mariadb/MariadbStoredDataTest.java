@@ -7,6 +7,7 @@ import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.RequiresTool;
@@ -154,6 +155,11 @@ class MariadbStoredDataTest {
     @Override
     void upgrade() {
       createSchemas();
+    }
+
+    @Test
+    void theTablesHaveEveryNewFeature() throws Exception {
+      TaskUpgradeContract.useEveryFeature(tasks());
     }
   }
 

@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +89,60 @@ class MariadbTaskCostTest implements TaskStoreUnderTest {
     assertThat(store().queues()).containsExactly(QUEUE);
 
     assertThat(reads() - before).isBetween(1L, 100L);
+  }
+
+  @Test
+  void aClaimByLanesReadsNeitherABacklogNorTheTenantsWithDelayedTasks() throws SQLException {
+    insertMany(1, "'500busy'", "'500busy'", "1");
+    insertMany(2, "'500'", "'500'", "1");
+    insertMany(3, "concat('400', n)", "''", "4000000000000000");
+    committed(connection -> store().add(connection, List.of(task("quiet")), new Lane(0, "quiet")));
+    long before = reads();
+
+    assertThat(ids(poll(3, LONG).claimed())).containsExactly("2/0", "1/0", "quiet");
+    assertThat(store().outlook(List.of(QUEUE, "empty"))).hasSize(2);
+
+    assertThat(reads() - before).isBetween(1L, 100L);
+  }
+
+  @Test
+  void anOutlookDoesNotReadFinishedTasks() throws SQLException {
+    insertMany(1, "'500'", "'500'", "null");
+    server.administer("update " + TaskDatabase.NAME + ".synod_task set state = 'COMPLETED'");
+    long before = reads();
+
+    assertThat(store().outlook(List.of(QUEUE)).get(QUEUE).oldestFinished()).isPresent();
+
+    assertThat(reads() - before).isBetween(1L, 20L);
+  }
+
+  @Test
+  void pausedAndRateLimitedPollsDoNotWaitForTheLockOfTheQueue() throws SQLException {
+    add(task("a"), task("b"));
+    Poll poll = new Poll(QUEUE, List.of(), List.of(), LONG, 9, 0);
+    Dispatch limited = new Dispatch(poll, List.of(), Optional.of(new RateLimit(1, LONG)));
+    assertThat(store().dispatch(limited).lanes()).hasSize(1);
+    try (Connection locker = server.source(TaskDatabase.NAME).getConnection()) {
+      locker.setAutoCommit(false);
+      Sql.numbers(locker, "select token from synod_task_queue for update");
+
+      assertThat(store().dispatch(limited).lanes()).isEmpty();
+      store().pause(QUEUE, "ann");
+      assertThat(store().dispatch(Dispatch.of(poll)).paused()).isTrue();
+    }
+  }
+
+  /** Inserts waiting tasks. The arguments after the first are expressions of the number n. */
+  private void insertMany(int group, String lane, String slot, String wakeAt) {
+    server.administer(
+        "use " + TaskDatabase.NAME,
+        ("insert into synod_task (seq, queue, task_id, lane, slot, wake_at, added_at, since,"
+                + " due_at, note, payload_bytes) with recursive d (i) as (select 0 union all"
+                + " select i + 1 from d where i < 49) select %1$s * 1e9 + n, '%2$s',"
+                + " concat('%1$s/', n), %3$s, %4$s, %5$s, 0, 0, 0, '', 0"
+                + " from (select 50 * a.i + b.i as n from d a, d b) numbers")
+            .formatted(group, QUEUE, lane, slot, wakeAt),
+        "insert into synod_task_payload values ('%s', '%s/0', 0, 0, '')".formatted(QUEUE, group));
   }
 
   /** The pool has one session, so its counters cover all calls of the store. */

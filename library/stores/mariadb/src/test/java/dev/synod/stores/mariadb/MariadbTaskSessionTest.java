@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.TaskStoreUnderTest;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
@@ -155,11 +157,40 @@ class MariadbTaskSessionTest implements TaskStoreUnderTest {
       Sql.update(open, "do last_insert_id(777777)");
 
       store().add(open, List.of(task("a")));
+      store().add(open, List.of(task("b")), new Lane(1, "tenant"));
 
       assertThat(Sql.numbers(open, "select last_insert_id()")).containsExactly(777777L);
       Sql.update(open, "rollback");
     }
     assertThat(claimAll()).isEmpty();
+  }
+
+  @Test
+  void anAdditionToALaneLocksNoOtherTaskAndIsUndoneIfItFailsHalfway() throws SQLException {
+    add(task("a"), task("z"));
+    try (Connection blocker = connection();
+        Connection open = connection()) {
+      store().add(blocker, List.of(task("m")), new Lane(0, "other"));
+      open.setAutoCommit(true);
+      store().add(open, List.of(task("n")), new Lane(1, ""));
+      assertThat(ids(claimAll())).containsExactly("n", "a", "z");
+
+      // The procedure does not insert into this gap, but the statement that sets the lane does.
+      String gap = "force index (by_slot) where queue = ? and slot > '500z' for update";
+      Sql.numbers(blocker, "select seq from synod_task " + gap, QUEUE);
+      for (boolean autoCommit : List.of(true, false)) {
+        open.setAutoCommit(autoCommit);
+        assertThatThrownBy(() -> store().add(open, List.of(task("b")), new Lane(-1, "")))
+            .hasMessageContaining("Lock wait timeout");
+      }
+      open.commit();
+    }
+    assertThat(store().find(QUEUE, "b")).isEmpty();
+  }
+
+  @Test
+  void lanesPausesAndSchedulesWorkWithTheseSettings() throws Exception {
+    TaskUpgradeContract.useEveryFeature(store());
   }
 
   @Test

@@ -1,0 +1,120 @@
+package dev.synod.stores.mariadb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.fixtures.MysqlServer;
+import dev.synod.fixtures.UsesSharedServer;
+import dev.synod.patterns.conformance.TaskUpgradeContract;
+import dev.synod.patterns.queue.Lane;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.testing.RequiresTool;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+
+@RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@ParameterizedClass(autoCloseArguments = false)
+@MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
+@UsesSharedServer
+class MariadbTaskUpgradeTest implements TaskUpgradeContract {
+  private static final String NAME = "task_upgrade";
+
+  private final MysqlServer server;
+  private MariaDbDataSource owner;
+  private TaskStore store;
+
+  MariadbTaskUpgradeTest(MysqlServer server) {
+    this.server = server;
+  }
+
+  @BeforeEach
+  void open() throws SQLException {
+    server.administer("drop database if exists " + NAME, "create database " + NAME);
+    owner = server.source(NAME);
+    try (Connection connection = owner.getConnection()) {
+      MariadbSchema.createTasks(connection, Schema.DEFAULT);
+    }
+    store = another();
+  }
+
+  @Override
+  public TaskStore store() {
+    return store;
+  }
+
+  @Override
+  public Connection connection() throws SQLException {
+    Connection connection = owner.getConnection();
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  @Override
+  public void upgrade() {
+    MariadbTasks.createSchema(owner);
+  }
+
+  @Override
+  public TaskStore another() {
+    return MariadbTasks.over(owner);
+  }
+
+  @Override
+  public TaskStore withEarlierPrivileges() throws SQLException {
+    String grants = "/db/synod/tasks/grants/mysql/R__synod_tasks_grants.sql";
+    String script = SchemaScript.beside(MariadbTasks.class, grants);
+    MariaDbDataSource user = user("task_earlier");
+    SchemaScript.statements(script.replace("${synod_user}", "task_earlier"))
+        .forEach(grant -> server.administer("use " + NAME, grant));
+    MariadbTasks.createSchema(user);
+    return MariadbTasks.over(user);
+  }
+
+  @Override
+  public TaskStore forListing() throws SQLException {
+    MariaDbDataSource user = user("task_reader");
+    server.administer("grant select on " + NAME + ".* to task_reader");
+    return MariadbTasks.forListing(user, Schema.DEFAULT, Duration.ZERO);
+  }
+
+  private MariaDbDataSource user(String name) throws SQLException {
+    server.administer("create user if not exists " + name);
+    MariaDbDataSource source = server.source(NAME);
+    source.setUser(name);
+    return source;
+  }
+
+  @Test
+  void flywayPassesOverABlockedUpgradeAndLaterWaitsForNoTransaction() throws SQLException {
+    FluentConfiguration settings =
+        Flyway.configure()
+            .dataSource(owner)
+            .baselineOnMigrate(true)
+            .locations("classpath:db/synod/tasks/mysql");
+    settings.skipDefaultCallbacks(true).load().migrate(); // as the earlier release did
+    Flyway flyway = settings.skipDefaultCallbacks(false).load();
+    try (Connection open = connection()) {
+      store.add(open, List.of(task("plain")));
+      assertThat(flyway.migrate().success).isTrue();
+      open.commit();
+      assertThatThrownBy(() -> store.pause(QUEUE, "ann")).hasMessageContaining("upgrade");
+
+      flyway.migrate();
+      store.add(open, List.of(task("urgent")), new Lane(1, ""));
+      assertThat(flyway.migrate().success).isTrue();
+      open.commit();
+    }
+    assertThat(ids(claimAll())).containsExactly("urgent", "plain");
+  }
+}

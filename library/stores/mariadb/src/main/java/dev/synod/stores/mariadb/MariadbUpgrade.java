@@ -20,11 +20,6 @@ final class MariadbUpgrade {
   /** The procedure that alters the table, which only the table's owner calls. */
   private static final String PROCEDURE = "synod_task_upgrade";
 
-  /** The script creates the index last. */
-  private static final String INDEX =
-      "select 1 from information_schema.statistics where table_schema = %s"
-          + " and table_name = 'synod_task' and index_name = 'by_slot'";
-
   private MariadbUpgrade() {}
 
   /** Returns the upgrade as a store sees it. */
@@ -79,7 +74,12 @@ final class MariadbUpgrade {
         : State.HIDDEN;
   }
 
+  /** The script creates the index last. */
   private static boolean hasIndex(Connection connection, Schema schema) throws SQLException {
-    return !Sql.numbers(connection, INDEX.formatted(MariadbSchema.name(schema))).isEmpty();
+    String sql =
+        "select 1 from information_schema.statistics where table_name = 'synod_task'"
+            + " and index_name = 'by_slot' and table_schema = "
+            + MariadbSchema.name(schema);
+    return !Sql.numbers(connection, sql).isEmpty();
   }
 }

@@ -60,6 +60,7 @@ public final class CoordinationBenchmarks {
     Map<String, Round> rounds = new LinkedHashMap<>();
     rounds.put("redis", all::redis);
     rounds.put("postgres", all::postgres);
+    rounds.put("idempotency", all::idempotency);
     rounds.put("transactions", all::transactions);
     rounds.put("zookeeper", all::zooKeeper);
     rounds.put("etcd", all::etcd);
@@ -114,6 +115,14 @@ public final class CoordinationBenchmarks {
       duel.between(Ours.lock(store), ShedLockPeer.of(pool), 3);
       duel.between(Ours.lock(store, Purpose.CORRECTNESS), ShedLockPeer.of(pool), 1.5);
       duel.between(Ours.lock(store, Purpose.CORRECTNESS), UpsertPeers.lock(pool), 1);
+    }
+  }
+
+  private void idempotency() throws Exception {
+    try (PostgresServer engine = startPostgres();
+        HikariDataSource pool = pool(engine.dataSource());
+        PostgresStore store = PostgresStore.over(pool, PostgresOptions.DEFAULT)) {
+      title("Idempotency on PostgreSQL, synchronous commit, fsync on");
       duel.between(Ours.order(store, pool), UpsertPeers.powertoolsWithOrder(pool), 1.5);
       duel.between(Ours.firstRun(store), UpsertPeers.powertools(pool), 1);
       alone(Ours.replay(store));

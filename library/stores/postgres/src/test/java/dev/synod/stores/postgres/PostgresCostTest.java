@@ -128,6 +128,9 @@ class PostgresCostTest implements StoreUnderTest {
         .as("released")
         .isOne();
     assertThat(transactions(() -> applied(claim("new", 5)))).as("claimed again").isOne();
+    assertThat(transactions(() -> refused(put("new", 8, Guard.absent(), ""))))
+        .as("duplicate request")
+        .isOne();
     assertThat(transactions(() -> store.read("new"))).as("read").isOne();
     assertThat(transactions(() -> store.applyAll(List.of(claim("a", 6), claim("b", 7)))))
         .as("several keys")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.queue.ClaimedTask;
@@ -16,8 +17,10 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -178,6 +181,17 @@ class QueueCommandTest {
     url += "&options=-c%20role=" + role;
     assertThat(json("list").findValues("paused")).isEmpty();
     assertThat(task("list").err()).contains("Pauses, priorities and recurring tasks are not shown");
+  }
+
+  @Test
+  @RequiresTool("mariadbd")
+  void queuesAreOperatedOnMariadbAndMysql() throws Exception {
+    for (MysqlServer server : MysqlServer.ofEachDistribution()) {
+      server.execute("", "create database queue_command");
+      url = server.url("queue_command") + "&user=root";
+      MariadbTasks.createSchema(StoreUrl.store(url));
+      operate(MariadbTasks.over(StoreUrl.store(url)));
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ class GuideTest {
     blocks.addAll(
         GuideCode.of("docs/libraries/idempotency.md", "assistants/skills/idempotency/SKILL.md"));
     blocks.addAll(GuideCode.of("docs/libraries/changing-stores.md", "docs/libraries/tasks.md"));
+    blocks.addAll(GuideCode.of("docs/libraries/task-priorities.md"));
     assertThat(blocks).hasSizeGreaterThan(4);
     return blocks;
   }

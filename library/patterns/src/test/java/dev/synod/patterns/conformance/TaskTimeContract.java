@@ -65,6 +65,23 @@ public interface TaskTimeContract extends TaskStoreUnderTest {
   }
 
   @Test
+  default void advancingAdmitsDelayedTasksToTheirLanes() {
+    try (TestTasks tasks = TestTasks.over(store())) {
+      Tasks<Memo> memos = tasks.queues().of(QUEUE, Memo.class, (memo, task) -> {});
+      committed(c -> memos.in(c).withPriority(1).after(DAY).add("urgent", MEMO));
+      committed(c -> memos.in(c).forTenant("shop").after(LONG).add("tenant", MEMO));
+
+      assertThat(tasks.runDue()).isEmpty();
+      assertThat(tasks.advance(LONG)).extracting(Attempt::id).containsExactly("tenant");
+      tasks.queues().runtime().store().pause(QUEUE, "by the test");
+      committed(c -> memos.in(c).add("ordinary", MEMO));
+      assertThat(tasks.advance(DAY.minus(LONG))).isEmpty();
+      tasks.queues().runtime().store().resume(QUEUE);
+      assertThat(tasks.runDue()).extracting(Attempt::id).containsExactly("urgent", "ordinary");
+    }
+  }
+
+  @Test
   default void advancingEndsTheSleepAndTheWaitOfASaga() throws Exception {
     try (TestTasks tasks = TestTasks.over(store())) {
       Instant start = tasks.clock().instant();

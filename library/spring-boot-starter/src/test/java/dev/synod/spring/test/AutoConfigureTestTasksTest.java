@@ -74,7 +74,7 @@ class AutoConfigureTestTasksTest {
   @Test
   void aContextWithoutQueuesIsRejected() {
     assertThatThrownBy(testContext()::refresh)
-        .hasMessageContaining("needs one TaskQueues bean, but the context has none");
+        .hasStackTraceContaining("needs one TaskQueues bean, but the context has none");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,7 +168,8 @@ class TestTasksTest {
   @Test
   void aHandlerIsInterruptedAtItsTimeout() {
     mails.handle(
-        TaskOptions.DEFAULT.withTimeout(Duration.ofMillis(5)), (mail, task) -> Thread.sleep(HOUR));
+        TaskOptions.DEFAULT.withTimeout(Duration.ofMillis(5)),
+        (mail, task) -> new CountDownLatch(1).await());
     mails.add("1", MAIL);
 
     assertThatThrownBy(tasks::runDue).hasCauseInstanceOf(TimeoutException.class);

@@ -6,10 +6,12 @@ import dev.synod.patterns.lock.LeaseLostException;
 import dev.synod.simulator.threads.SimulatedProcess;
 import dev.synod.simulator.threads.SimulatedSignal;
 import dev.synod.simulator.threads.SimulatedThread;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class SimulatedHost implements Host {
   private final Leftovers leftovers = new Leftovers();
   private Optional<Transaction> transaction = Optional.empty();
   private @Nullable Thread inTransaction;
+  private Supplier<Optional<Instant>> wallClock = Optional::empty;
 
   /** A host without faults. */
   public SimulatedHost(SimulatedProcess process) {
@@ -48,6 +51,16 @@ public final class SimulatedHost implements Host {
   @Override
   public long nanoTime() {
     return process.nanoTime();
+  }
+
+  /** Gives the host a wall clock, which it otherwise lacks. */
+  public void setWallClock(Supplier<Instant> clock) {
+    wallClock = () -> Optional.of(clock.get());
+  }
+
+  @Override
+  public Optional<Instant> timeOfDay() {
+    return wallClock.get();
   }
 
   @Override

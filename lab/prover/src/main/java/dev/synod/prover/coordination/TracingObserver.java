@@ -3,6 +3,7 @@ package dev.synod.prover.coordination;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.observation.TransactionEvent;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ final class TracingObserver implements Observer {
 
   @Override
   public void happened(TaskEvent event) {
+    record(event);
+  }
+
+  @Override
+  public void happened(SkippedOccurrences event) {
     record(event);
   }
 

@@ -31,6 +31,7 @@ public final class MutantLibrary {
           "patterns/idempotency",
           "patterns/queue",
           "patterns/task",
+          "patterns/schedule",
           "patterns/saga",
           "patterns/commit",
           "patterns/call",

@@ -9,9 +9,14 @@ import dev.synod.prover.coordination.Leftovers;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.coordination.StoreWorld.Setting;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Processes that add tasks in their transactions, run them, and relay them to a broker. */
+/**
+ * Task queues. In even seeds, processes add tasks in their transactions, run them, and relay them
+ * to a broker. Odd seeds alternate between {@link DispatchScenario} and {@link ScheduleScenario}.
+ */
 public final class OutboxScenario {
 
   private static final String TASKS = "package documentation of task queues";
@@ -104,12 +109,33 @@ public final class OutboxScenario {
   public static PatternScenario create() {
     Setting setting =
         new Setting(StoreModel.LINEARIZABLE, HEAL_NANOS, END_NANOS, true, OutboxWorkload::new);
-    String description =
-        ("%d processes add, run and relay tasks with leases of %d ms, for %d s with faults, then"
-                + " until all have finished; the database is an in-memory model, so no SQL is"
-                + " tested")
-            .formatted(PROCESSES, LEASE_NANOS / 1_000_000, HEAL_NANOS / 1_000_000_000);
-    List<Guarantee> guarantees =
+    List<Setting> settings =
+        List.of(setting, DispatchScenario.SETTING, setting, ScheduleScenario.SETTING);
+    PatternScenario.Runs runs =
+        (seed, recording) ->
+            settings.get(Math.floorMod(seed, settings.size())).run(seed, recording);
+    List<Guarantee> guarantees = guarantees();
+    return PatternScenario.of("outbox", null, description(), guarantees, runs)
+        .checkingInSomeSeeds(
+            guarantees.stream()
+                .filter(each -> !each.equals(Leftovers.NONE))
+                .toArray(Guarantee[]::new));
+  }
+
+  private static String description() {
+    return ("%d processes add, run and relay tasks for %d s with faults (even seeds), use pauses,"
+            + " priorities, tenants and a rate limit for %d s (seeds 1, 5, ...), or run schedules"
+            + " through deployments for %d s (seeds 3, 7, ...); the database is an in-memory model,"
+            + " so no SQL is tested")
+        .formatted(
+            PROCESSES,
+            Duration.ofNanos(HEAL_NANOS).toSeconds(),
+            Duration.ofNanos(DispatchScenario.HEAL_NANOS).toSeconds(),
+            Duration.ofNanos(ScheduleScenario.HEAL_NANOS).toSeconds());
+  }
+
+  private static List<Guarantee> guarantees() {
+    List<Guarantee> tasks =
         List.of(
             NOTHING_LOST,
             ONLY_COMMITTED,
@@ -123,13 +149,13 @@ public final class OutboxScenario {
             NO_WASTE,
             NOT_BLOCKED,
             WAITS_FOR_READER,
-            CONTAINED,
-            Leftovers.NONE,
-            StoreWorld.PROGRESS);
-    return PatternScenario.of("outbox", null, description, guarantees, setting::run)
-        .checkingInSomeSeeds(
-            guarantees.stream()
-                .filter(each -> !each.equals(Leftovers.NONE))
-                .toArray(Guarantee[]::new));
+            CONTAINED);
+    return Stream.of(
+            tasks,
+            DispatchScenario.GUARANTEES,
+            ScheduleScenario.GUARANTEES,
+            List.of(Leftovers.NONE, StoreWorld.PROGRESS))
+        .flatMap(List::stream)
+        .toList();
   }
 }

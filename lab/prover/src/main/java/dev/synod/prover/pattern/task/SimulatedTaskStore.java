@@ -2,10 +2,15 @@ package dev.synod.prover.pattern.task;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Outlook;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.QueueStatistics;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
@@ -16,7 +21,9 @@ import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreWorld;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,12 +36,14 @@ final class SimulatedTaskStore implements TaskStore {
   private final MemoryTaskStore table;
   private final Member member;
   private final StoreWorld world;
+  private final TaskCalls calls;
 
   /** The queues whose last poll was made to fail. */
   private final Set<String> justFailed = new TreeSet<>();
 
-  SimulatedTaskStore(TaskDatabase database, Member member) {
+  SimulatedTaskStore(TaskDatabase database, Member member, TaskCalls calls) {
     this.database = database;
+    this.calls = calls;
     this.table = database.tasks();
     this.member = member;
     this.world = member.world();
@@ -42,26 +51,33 @@ final class SimulatedTaskStore implements TaskStore {
 
   @Override
   public List<Boolean> add(Connection connection, List<NewTask> tasks) {
+    return add(connection, tasks, Lane.DEFAULT);
+  }
+
+  @Override
+  public List<Boolean> add(Connection connection, List<NewTask> tasks, Lane lane) {
     SimulatedTransaction transaction = SimulatedTransaction.of(connection);
     return transaction.executeUnlocked(
         "add " + tasks.getFirst().id(),
         session -> tasks.stream().anyMatch(task -> mustWait(session, task)),
-        session -> tasks.stream().map(task -> insert(transaction, session, task)).toList());
+        session -> tasks.stream().map(task -> insert(transaction, session, task, lane)).toList());
   }
 
   private boolean mustWait(Connection session, NewTask task) {
     return table.isLocked(session, task.queue(), task.id()) && !database.showsUnflushed(task);
   }
 
-  private boolean insert(SimulatedTransaction transaction, Connection session, NewTask task) {
+  private boolean insert(
+      SimulatedTransaction transaction, Connection session, NewTask task, Lane lane) {
     if (database.showsUnflushed(task)) {
       world.trace().counted("duplicates-of-unflushed-commits");
       transaction.writeToLog();
       return false;
     }
-    boolean added = table.add(session, List.of(task)).getFirst();
+    boolean added = table.add(session, List.of(task), lane).getFirst();
     if (added) {
       transaction.inserted(task);
+      calls.inserted(task);
     }
     return added;
   }
@@ -102,6 +118,11 @@ final class SimulatedTaskStore implements TaskStore {
   }
 
   @Override
+  public Optional<Lane> laneOf(String queue, String id) {
+    return call("find the lane of " + id, () -> table.laneOf(queue, id));
+  }
+
+  @Override
   public <R> R transaction(TransactionWork<R> work) throws Exception {
     try (SimulatedTransaction transaction = database.begin(member)) {
       R result = work.run(transaction.connection());
@@ -112,6 +133,12 @@ final class SimulatedTaskStore implements TaskStore {
 
   @Override
   public Poll.Response poll(Poll request) {
+    return dispatch(Dispatch.of(request)).response();
+  }
+
+  @Override
+  public Dispatch.Result dispatch(Dispatch dispatch) {
+    Poll request = dispatch.poll();
     String queue = request.queue();
     if (!justFailed.remove(queue)
         && database.failsSettlements()
@@ -120,11 +147,18 @@ final class SimulatedTaskStore implements TaskStore {
       world.trace().fault(PatternFault.LOST_REQUEST, member.name(), () -> "poll " + queue);
       throw new StoreException("the connection was reset", true, null);
     }
-    return call("poll " + queue, () -> serve(request));
+    long sentAt = world.now();
+    Served served = call("poll " + queue, () -> serve(dispatch, sentAt));
+    served.onReceipt().run();
+    return served.result();
   }
 
-  private Poll.Response serve(Poll request) {
-    Poll.Response response = table.poll(request);
+  private record Served(Dispatch.Result result, Runnable onReceipt) {}
+
+  private Served serve(Dispatch dispatch, long sentAt) {
+    Poll request = dispatch.poll();
+    Dispatch.Result result = table.dispatch(dispatch);
+    Poll.Response response = result.response();
     if (!request.settlements().isEmpty()) {
       member.note(() -> "settles " + request.settlements() + ", lost " + response.lost());
       database.changed();
@@ -133,7 +167,38 @@ final class SimulatedTaskStore implements TaskStore {
       member.note(() -> "claims %s, attempt %d".formatted(task.lease(), task.attempt()));
       database.claimed(request.queue(), task);
     }
-    return response;
+    return new Served(result, calls.polled(request, response.claimed(), sentAt));
+  }
+
+  @Override
+  public Map<String, Outlook> outlook(List<String> queues) {
+    world.trace().counted("shared-polls");
+    return call("look at " + queues, () -> table.outlook(queues));
+  }
+
+  @Override
+  public boolean pause(String queue, String note) {
+    return once("pause " + queue, () -> table.pause(queue, note));
+  }
+
+  @Override
+  public boolean resume(String queue) {
+    return once(
+        "resume " + queue,
+        () -> {
+          calls.resuming(queue);
+          return table.resume(queue);
+        });
+  }
+
+  @Override
+  public List<Pause> pauses() {
+    return call("list the pauses", table::pauses);
+  }
+
+  @Override
+  public ScheduleTable schedules() {
+    return new SimulatedSchedules(this, table, calls);
   }
 
   @Override
@@ -198,8 +263,22 @@ final class SimulatedTaskStore implements TaskStore {
         });
   }
 
+  /** Runs a statement at most once, as on a TCP connection. It can still arrive late. */
+  private <R> R once(String what, Supplier<R> server) {
+    List<R> result = new ArrayList<>();
+    return call(
+        what,
+        () -> {
+          if (result.isEmpty()) {
+            member.note(() -> "the database executes: " + what);
+            result.add(server.get());
+          }
+          return result.getFirst();
+        });
+  }
+
   /** A call in a transaction of its own needs the disk, and times out while that is stalled. */
-  private <R> R call(String what, Supplier<R> server) {
+  <R> R call(String what, Supplier<R> server) {
     return database.call(
         member,
         what,

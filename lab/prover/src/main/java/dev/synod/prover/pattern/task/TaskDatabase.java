@@ -10,6 +10,7 @@ import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.patterns.task.TaskTransactions;
 import dev.synod.prover.coordination.Member;
 import dev.synod.prover.coordination.StoreWorld;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class TaskDatabase {
   private final MemoryTaskStore tasks;
   private final List<SimulatedTransaction> open = new ArrayList<>();
   private final boolean notifies;
+  private final long createdAt;
   private BiConsumer<String, ClaimedTask> claims = (queue, task) -> {};
   private Runnable changes = () -> {};
   private long lastOutage;
@@ -37,13 +39,19 @@ public final class TaskDatabase {
   /** An empty database. The seed decides whether it sends notifications. */
   public TaskDatabase(StoreWorld world) {
     this.world = world;
+    createdAt = nowNanos();
     tasks = new MemoryTaskStore(new ServerClock());
     notifies = world.random("task notifications").chance(500_000);
   }
 
   /** The queues of a process, not yet started. */
   public TaskQueues queues(Member member) {
-    SimulatedTaskStore store = new SimulatedTaskStore(this, member);
+    return queues(member, TaskCalls.UNOBSERVED);
+  }
+
+  /** The same, for a checker that follows their calls. */
+  TaskQueues queues(Member member, TaskCalls calls) {
+    SimulatedTaskStore store = new SimulatedTaskStore(this, member, calls);
     return new TaskQueues(
         new TaskRuntime(
             store,
@@ -82,6 +90,11 @@ public final class TaskDatabase {
   public long nowNanos() {
     clockNanos = Math.max(clockNanos, world.engine().nowMicros() * 1_000);
     return clockNanos;
+  }
+
+  /** Reads the same clock as a time of day. The database is created at the epoch. */
+  Instant timeOfDay() {
+    return Instant.EPOCH.plusNanos(nowNanos() - createdAt);
   }
 
   /** Sets the listeners for each claim, and for the end of each call that may change a task. */

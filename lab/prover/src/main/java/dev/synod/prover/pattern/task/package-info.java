@@ -1,5 +1,5 @@
 /**
- * The simulation of task queues and the transactional outbox.
+ * The simulation of task queues, the transactional outbox and recurring tasks.
  *
  * <p>The queues, their dispatchers and their handler threads are the production classes. The
  * database is {@link dev.synod.patterns.queue.MemoryTaskStore} behind the simulated network, so no

@@ -15,7 +15,7 @@ class OutboxSimulationTest {
 
   @Test
   void everyGuaranteeIsExercisedAndHoldsUnderEveryFault() {
-    PatternTotals totals = Campaigns.run(scenario, 20);
+    PatternTotals totals = Campaigns.run(scenario, 32);
 
     Campaigns.assertBreaksOnly(scenario, totals);
     Campaigns.assertEveryFaultOccurs(totals, StoreModel.LINEARIZABLE);
@@ -27,6 +27,10 @@ class OutboxSimulationTest {
         .containsAll(scenario.occasional().stream().map(Guarantee::id).toList());
     assertThat(totals.activity())
         .containsKeys("commits-out-of-order", "duplicate-ids", "lock-waits", "dead-letters")
-        .containsKeys("duplicates-at-the-consumer", "duplicates-of-unflushed-commits");
+        .containsKeys("duplicates-at-the-consumer", "duplicates-of-unflushed-commits")
+        .containsKeys("shared-polls", "priorities-held-by-a-key", "rollbacks-of-schedules")
+        .containsKeys("missed-runs-skipped", "missed-runs-made-up")
+        .containsKeys("overlaps-skipped", "overlaps-waited-for")
+        .containsKeys("removed-schedules", "undeclared-schedules", "paused-schedules");
   }
 }

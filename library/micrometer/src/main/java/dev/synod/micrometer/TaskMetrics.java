@@ -2,8 +2,8 @@ package dev.synod.micrometer;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
-import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey.Load;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskProblem;
 import dev.synod.patterns.task.TaskQueues;
@@ -25,15 +25,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the backlog, its age, the running tasks, the dead letters and the problems of each queue
- * as gauges. Register them with {@code new TaskMetrics(queues).bindTo(registry)}, and close this
- * object at shutdown. The package documentation lists the meters.
+ * Exports the backlog, its age, the running and failing tasks, the dead letters, the pause and the
+ * problems of each queue as gauges. Register them with {@code new
+ * TaskMetrics(queues).bindTo(registry)}, and close this object at shutdown. The package
+ * documentation lists the meters.
  *
  * <p>A background thread reads the statistics at a fixed interval, so a scrape never waits for the
  * database. The gauges are NaN after a failed read, and if the last read began more than three
@@ -47,7 +51,6 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
 
   private static final String NAME = "name";
   private static final int STALE_INTERVALS = 3;
-  private static final QueueStatistics EMPTY = new QueueStatistics(0, Duration.ZERO, 0, 0);
 
   private final TaskQueues queues;
   private final BooleanSupplier isInUse;
@@ -59,11 +62,20 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   private final Set<String> tags = new ConcurrentSkipListSet<>();
   private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
   private final List<Runnable> removals = new CopyOnWriteArrayList<>();
+  private final List<Consumer<Map<String, Load>>> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Sample sample;
   private volatile boolean closed;
 
-  private record Sample(long began, Map<String, QueueStatistics> byTag) {}
+  private record Sample(long began, Map<String, List<Load>> byTag, List<String> pausedTags) {
+    Stream<Load> loads(String tag) {
+      return byTag.getOrDefault(tag, List.of()).stream();
+    }
+
+    long oldestMillis(String tag) {
+      return loads(tag).mapToLong(load -> load.statistics().oldest().toMillis()).max().orElse(0);
+    }
+  }
 
   /** Creates gauges that are refreshed every 15 seconds. */
   public TaskMetrics(TaskQueues queues) {
@@ -73,7 +85,8 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   /**
    * Creates gauges with a custom refresh interval.
    *
-   * @param interval from one second to one day; each refresh costs one query per queue, plus one
+   * @param interval from one second to one day; each refresh costs two transactions, whatever the
+   *     number of queues
    */
   public TaskMetrics(TaskQueues queues, Duration interval) {
     this(queues, interval, () -> true);
@@ -92,6 +105,12 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
     this.host = queues.runtime().host();
     this.intervalNanos = interval.toNanos();
     this.wake = host.signal();
+  }
+
+  /** Passes the counts of all queues to a listener after each refresh, on the background thread. */
+  @Internal
+  public void onRead(Consumer<Map<String, Load>> listener) {
+    listeners.add(listener);
   }
 
   @Override
@@ -133,19 +152,13 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
     long began = host.nanoTime();
     // Handled queues get their gauges first, so that an outage at startup shows as NaN.
     queues.handled().forEach(this::track);
-    Map<String, QueueStatistics> byTag = new TreeMap<>();
-    for (String queue : store.queues()) {
-      byTag.merge(track(queue), store.statistics(queue), TaskMetrics::sum);
-    }
-    sample = new Sample(began, byTag);
-  }
-
-  private static QueueStatistics sum(QueueStatistics one, QueueStatistics other) {
-    return new QueueStatistics(
-        one.backlog() + other.backlog(),
-        Collections.max(List.of(one.oldest(), other.oldest())),
-        one.running() + other.running(),
-        one.dead() + other.dead());
+    Map<String, Load> loads = store.survey().loads();
+    Map<String, List<Load>> byTag = new TreeMap<>();
+    loads.forEach(
+        (queue, load) -> byTag.computeIfAbsent(track(queue), tag -> new ArrayList<>()).add(load));
+    List<String> paused = store.pauses().stream().map(pause -> track(pause.queue())).toList();
+    sample = new Sample(began, byTag, paused);
+    listeners.forEach(listener -> listener.accept(loads));
   }
 
   private String track(String queue) {
@@ -157,13 +170,16 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
   }
 
   private void register(MeterRegistry meters, String tag) {
-    Supplier<Number> oldest = value(tag, queue -> queue.oldest().toMillis());
+    Supplier<Number> oldest = value(last -> last.oldestMillis(tag));
+    Supplier<Number> paused = value(last -> Collections.frequency(last.pausedTags(), tag));
     List<Meter> gauges =
         new ArrayList<>(
             List.of(
-                gauge(meters, "synod.task.backlog", tag, QueueStatistics::backlog),
-                gauge(meters, "synod.task.running", tag, QueueStatistics::running),
-                gauge(meters, "synod.task.dead", tag, QueueStatistics::dead),
+                gauge(meters, "synod.task.backlog", tag, load -> load.statistics().backlog()),
+                gauge(meters, "synod.task.running", tag, load -> load.statistics().running()),
+                gauge(meters, "synod.task.dead", tag, load -> load.statistics().dead()),
+                gauge(meters, "synod.task.failing", tag, Load::failing),
+                Gauge.builder("synod.task.paused", paused).tag(NAME, tag).register(meters),
                 TimeGauge.builder("synod.task.oldest", oldest, TimeUnit.MILLISECONDS)
                     .tag(NAME, tag)
                     .register(meters)));
@@ -186,19 +202,19 @@ public final class TaskMetrics implements MeterBinder, AutoCloseable {
         .count();
   }
 
-  private Gauge gauge(
-      MeterRegistry meters, String name, String tag, ToDoubleFunction<QueueStatistics> part) {
-    return Gauge.builder(name, value(tag, part)).tag(NAME, tag).register(meters);
+  private Gauge gauge(MeterRegistry meters, String name, String tag, ToLongFunction<Load> part) {
+    Supplier<Number> sum = value(last -> last.loads(tag).mapToLong(part).sum());
+    return Gauge.builder(name, sum).tag(NAME, tag).register(meters);
   }
 
-  private Supplier<Number> value(String tag, ToDoubleFunction<QueueStatistics> part) {
+  private Supplier<Number> value(ToDoubleFunction<Sample> part) {
     return () -> {
       Sample last = sample;
       if (last == null) {
         return Double.NaN;
       }
       boolean stale = host.nanoTime() - last.began() > STALE_INTERVALS * intervalNanos;
-      return stale ? Double.NaN : part.applyAsDouble(last.byTag().getOrDefault(tag, EMPTY));
+      return stale ? Double.NaN : part.applyAsDouble(last);
     };
   }
 

@@ -46,6 +46,9 @@
  *     backlog has been due</td></tr>
  * <tr><td>synod.task.running, synod.task.dead</td><td>gauge</td><td>name</td><td>Leased tasks and
  *     dead letters, of all processes</td></tr>
+ * <tr><td>synod.task.failing</td><td>gauge</td><td>name</td><td>Tasks that have failed and are
+ *     being retried; a lower bound if the backlog exceeds 5,000 tasks</td></tr>
+ * <tr><td>synod.task.paused</td><td>gauge</td><td>name</td><td>1 if the queue is paused</td></tr>
  * <tr><td>synod.task.problems</td><td>gauge</td><td>name, kind</td><td>Tasks that make no progress
  *     in this process: {@code stuck}, {@code slow}, {@code blocking}, {@code unreadable},
  *     {@code crashed}</td></tr>

@@ -21,6 +21,8 @@ import io.micrometer.observation.tck.TestObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,7 @@ class TaskMetricsTest {
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private final TestObservationRegistry observations = TestObservationRegistry.create();
   private final MicrometerObserver observer = new MicrometerObserver(meters, observations);
+  private final List<String> calls = new ArrayList<>();
   private Runnable beforeRead = () -> {};
 
   private final TaskStore store =
@@ -41,9 +44,10 @@ class TaskMetricsTest {
               TaskStore.class.getClassLoader(),
               new Class<?>[] {TaskStore.class},
               (self, method, arguments) -> {
-                if (method.getName().equals("queues")) {
+                if (method.getName().equals("survey")) {
                   beforeRead.run();
                 }
+                calls.add(method.getName());
                 return method.invoke(memory, arguments);
               });
 
@@ -84,6 +88,31 @@ class TaskMetricsTest {
       host.sleep(TaskMetrics.INTERVAL);
       assertThat(gauge("backlog", "mail")).isEqualTo(2);
       assertThat(gauge("backlog", "invoices")).isEqualTo(1);
+    });
+  }
+
+  @Test
+  void failingTasksAndPausesAreReadWithTwoCallsForAllQueues() {
+    host.run(() -> {
+      add(queue("mail"), "17");
+      add(queue("invoices"), "17");
+      memory.pause("reports", "ann: maintenance");
+      queue("mail")
+          .handle((payload, task) -> {
+            throw new IllegalStateException("no paper");
+          });
+      queues.start();
+      host.sleep(SECOND);
+      queues.stop(SECOND);
+      calls.clear();
+      new TaskMetrics(queues).bindTo(meters);
+      host.sleep(SECOND);
+
+      assertThat(calls).containsExactly("survey", "pauses");
+      assertThat(gauge("failing", "mail")).isEqualTo(1);
+      assertThat(gauge("failing", "invoices")).isZero();
+      assertThat(gauge("paused", "reports")).isEqualTo(1);
+      assertThat(gauge("paused", "mail")).isZero();
     });
   }
 

@@ -104,6 +104,14 @@ class OperatorsTest {
             });
     letters.inOrderOf("alice").add("invoice-17", new Letter("Alice"));
     letters.inOrderOf("alice").add("reminder-17", new Letter("Alice"));
+    queues
+        .of(
+            "notices",
+            Letter.class,
+            (letter, task) -> {
+              throw new IOException("the mail server returned status 451");
+            })
+        .add("receipt-17", new Letter("Alice"));
     Saga<Letter> invoice =
         Saga.of("invoice", Letter.class)
             .await(
@@ -210,7 +218,9 @@ class OperatorsTest {
   @Test
   void onlyOperatorsRead() throws Exception {
     assertThat(send(HttpRequest.newBuilder(URI.create(address("")))).statusCode()).isEqualTo(401);
-    assertThat(send(request("customer", "")).statusCode()).isEqualTo(403);
+    for (String query : List.of("", "?cached=true", "?id=order-17")) {
+      assertThat(send(request("customer", query)).statusCode()).isEqualTo(403);
+    }
     assertThat(send(request("operator", "")).body()).contains("alice", KEY);
   }
 
@@ -231,7 +241,7 @@ class OperatorsTest {
     try (Chromium browser = new Chromium(profile)) {
       open(browser);
 
-      assertThat(browser.await("document.querySelector('main').innerText"))
+      assertThat(browser.await("document.getElementById('requests')?.parentNode.innerText"))
           .contains("return order-17", "POST /payments", KEY, "alice", MARKUP)
           .containsPattern("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d");
       assertThat(browser.await("getComputedStyle(document.querySelector('table')).borderCollapse"))
@@ -314,6 +324,31 @@ class OperatorsTest {
     Letter paid = new Letter(new Receipt(20, Method.CASH, "a&b=c+ü").toString());
     assertThat(invoices.await("order-19", Duration.ofMinutes(1)))
         .contains(new SagaOutcome.Completed<>(paid));
+  }
+
+  @Test
+  @RequiresTool("chromium")
+  void anOperatorSeesAFailingTaskPausesItsQueueAndSearches(@TempDir Path profile) throws Exception {
+    String problem = "document.getElementById('problems').innerText.match(/%s/)[0]";
+    try (Chromium browser = new Chromium(profile)) {
+      open(browser);
+      assertThat(browser.await(problem.formatted("notices: 1 failing task.*"))).contains("451");
+
+      assertThat(act(browser, "notices", "Pause", "")).contains("earlier releases ignore");
+      assertThat(browser.await(problem.formatted("notices: paused.*")))
+          .endsWith("operator: by phone");
+
+      browser.await("(document.getElementById('id').focus(), 'focused')");
+      browser.send("Input.insertText", Map.of("text", "reminder"));
+      browser.await("load().then(() => 'refreshed')");
+      browser.send("Input.insertText", Map.of("text", "-17"));
+      browser.send("Input.dispatchKeyEvent", Map.of("type", "char", "text", "\r"));
+      assertThat(browser.await("document.querySelector('#found table').innerText"))
+          .contains("waits for the dead letter invoice-17");
+
+      assertThat(act(browser, "Paused for", "Resume", "")).isEqualTo("Resume: notices. Resumed.");
+      assertThat(browser.console()).doesNotContain("Content Security Policy");
+    }
   }
 
   /** Renews the picture of the guide, with {@code -Dsynod.write=true}. */

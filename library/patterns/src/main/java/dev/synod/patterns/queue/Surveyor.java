@@ -98,8 +98,10 @@ record Surveyor(SurveyRows.Source source) implements TaskSurvey {
     boolean allHeads =
         attempted.isComplete() && blocking.isComplete() && blocking.count() <= MAX_HEADS;
     Found<SurveyedTask> running = attempted.running();
+    boolean isShort = attempted.isComplete() && dead.isComplete();
     return new Queue(
         queue,
+        isShort ? Optional.of(rows.statistics(queue)) : Optional.empty(),
         found(attempted.failing(), listed, attempted.isComplete()),
         found(
             running.first().stream().sorted(LONGEST_FIRST).toList(), listed, running.isComplete()),

@@ -59,6 +59,7 @@ public interface TaskSurvey {
   /**
    * What was found in a queue.
    *
+   * @param statistics empty if the queue is too long to be counted at a bounded cost
    * @param failing the {@linkplain SurveyedTask#isFailing failing} tasks, oldest first
    * @param running the leased tasks, beginning with the one that has been running longest
    * @param delayed the tasks whose initial delay has not passed, beginning with the next one due
@@ -71,6 +72,7 @@ public interface TaskSurvey {
    */
   record Queue(
       String name,
+      Optional<QueueStatistics> statistics,
       Found<SurveyedTask> failing,
       Found<SurveyedTask> running,
       Found<SurveyedTask> delayed,

@@ -61,6 +61,7 @@ public interface TaskSurveyContract extends TaskStoreUnderTest {
     assertThat(listed(queue.dead())).containsExactly("dead");
     assertThat(List.of(queue.failing(), queue.running(), queue.delayed(), queue.dead()))
         .allMatch(found -> found.isComplete() && found.count() == found.first().size());
+    assertThat(queue.statistics().orElseThrow().dead()).isEqualTo(1);
     TaskSurvey.Load load = store().survey().loads().get(QUEUE);
     assertThat(load).extracting("failing", "isComplete").containsExactly(2L, true);
     assertThat(load.statistics()).extracting("backlog", "running").containsExactly(3L, 2L);
@@ -174,6 +175,7 @@ public interface TaskSurveyContract extends TaskStoreUnderTest {
 
     assertThat(listed(queue.failing())).containsExactly("head");
     assertThat(queue.failing().isComplete()).isFalse();
+    assertThat(queue.statistics()).isEmpty();
     assertThat(queue.blocked().first().getFirst())
         .extracting(BlockedKey::waiting, BlockedKey::isComplete)
         .containsExactly((long) MAX_EXAMINED, false);

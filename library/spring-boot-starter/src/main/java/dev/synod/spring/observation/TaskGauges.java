@@ -27,6 +27,7 @@ final class TaskGauges implements SmartLifecycle {
       QueuesInUse inUse = new QueuesInUse(beans);
       TaskMetrics started =
           new TaskMetrics(queues, TaskMetrics.INTERVAL, () -> inUse.get().isPresent());
+      beans.getBeanProvider(BacklogHistory.class).ifAvailable(chart -> started.onRead(chart::add));
       started.bindTo(meters);
       metrics = started;
     }

@@ -1,6 +1,7 @@
 package dev.synod.spring.operation;
 
 import dev.synod.patterns.lease.Leases;
+import dev.synod.spring.observation.BacklogHistory;
 import dev.synod.spring.saga.SagaProperties;
 import dev.synod.spring.store.HeldLocks;
 import dev.synod.spring.store.StoreAutoConfiguration;
@@ -33,17 +34,29 @@ import org.springframework.core.env.Environment;
 public final class OperationAutoConfiguration {
 
   @Bean
+  @ConditionalOnAvailableEndpoint(endpoint = OperationsEndpoint.class)
+  BacklogHistory synodBacklogHistory() {
+    return new BacklogHistory(System::nanoTime);
+  }
+
+  @Bean
   @ConditionalOnAvailableEndpoint
   @ConditionalOnMissingBean
   OperationsEndpoint synodOperationsEndpoint(
       Leases leases,
       SagaProperties sagas,
       HeldLocks held,
+      BacklogHistory history,
       OperationProperties settings,
       ApplicationEventPublisher events,
       BeanFactory beans) {
+    QueuesInUse queues = new QueuesInUse(beans);
+    StoreReader store = new StoreReader(leases, sagas.options(true), held, queues);
+    StatusReader status = new StatusReader(store, queues, history);
     return new OperationsEndpoint(
-        new StoreReader(leases, sagas.options(true), held, new QueuesInUse(beans)),
+        store,
+        status,
+        new TaskOperations(queues, status::wasPaused),
         OperatorAccess.of(settings),
         events);
   }

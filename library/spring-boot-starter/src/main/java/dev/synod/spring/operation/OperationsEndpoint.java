@@ -30,7 +30,7 @@ import org.springframework.util.MimeType;
 
 /**
  * The {@code synod} Actuator endpoint, which shows the contents of the store as JSON and as a web
- * page, and performs operator actions. Each action is logged and published as an audit event; an
+ * page, and performs operator actions. Each action is logged and published as an audit event; a
  * change to a saga or a task is also stored with it. This is a web endpoint, so it is not exposed
  * over JMX.
  */
@@ -45,11 +45,20 @@ public final class OperationsEndpoint {
   private static final int NOT_IMPLEMENTED = 501;
 
   private final StoreReader store;
+  private final StatusReader status;
+  private final TaskOperations tasks;
   private final OperatorAccess access;
   private final ApplicationEventPublisher events;
 
-  OperationsEndpoint(StoreReader store, OperatorAccess access, ApplicationEventPublisher events) {
+  OperationsEndpoint(
+      StoreReader store,
+      StatusReader status,
+      TaskOperations tasks,
+      OperatorAccess access,
+      ApplicationEventPublisher events) {
     this.store = store;
+    this.status = status;
+    this.tasks = tasks;
     this.access = access;
     this.events = events;
   }
@@ -61,33 +70,68 @@ public final class OperationsEndpoint {
    */
   public record Answer(String message) {}
 
-  /** Lists locks, leaders, jobs, unresolved requests, unfinished sagas and task queues. */
-  @ReadOperation
+  /** Lists the current problems, task queues, unfinished sagas, requests, locks and leaders. */
   public WebEndpointResponse<Object> overview(SecurityContext user) {
-    if (!access.mayRead(user)) {
-      return forbidden();
-    }
-    if (!store.canList()) {
-      return answer(NOT_IMPLEMENTED, "This store does not support listing its entries.");
-    }
     try {
-      return new WebEndpointResponse<>(store.read(name(user), access.isOperator(user)));
+      return refusal(user)
+          .orElseGet(
+              () -> new WebEndpointResponse<>(status.current(name(user), access.isOperator(user))));
     } catch (StoreException failure) {
       return unavailable(failure);
     }
   }
 
   /**
-   * Returns the operations page ({@code synod/page}) or one of its resources: the script, the style
-   * sheet or the caller's CSRF token. The script and the style sheet are separate files so that a
-   * Content Security Policy can allow them. None of these responses contains data from the store.
+   * Returns the {@link #overview}, or the result of a search. Actuator 3.5 recognizes an optional
+   * parameter only by Spring's own annotation.
+   *
+   * @param id the ID of the tasks and sagas to search for
+   * @param cached whether to use the results that the open pages share, which can be some seconds
+   *     old. The response then does not wait for a slow database.
+   */
+  @ReadOperation
+  @SuppressWarnings("deprecation")
+  public WebEndpointResponse<Object> read(
+      SecurityContext user,
+      @org.springframework.lang.Nullable String id,
+      @org.springframework.lang.Nullable Boolean cached)
+      throws InterruptedException {
+    Optional<WebEndpointResponse<Object>> refusal = refusal(user);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    } else if (id == null) {
+      return Boolean.TRUE.equals(cached)
+          ? new WebEndpointResponse<>(status.shared(name(user), access.isOperator(user)))
+          : overview(user);
+    }
+    try {
+      return new WebEndpointResponse<>(store.search(id));
+    } catch (IllegalArgumentException invalid) {
+      return answer(WebEndpointResponse.STATUS_BAD_REQUEST, String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  private Optional<WebEndpointResponse<Object>> refusal(SecurityContext user) {
+    if (!access.mayRead(user)) {
+      return Optional.of(forbidden());
+    }
+    return store.canList()
+        ? Optional.empty()
+        : Optional.of(answer(NOT_IMPLEMENTED, "This store does not support listing its entries."));
+  }
+
+  /**
+   * Returns the operations page ({@code synod/page}) or one of its resources: the scripts, the
+   * style sheet or the caller's CSRF token. The scripts and the style sheet are separate files so
+   * that a Content Security Policy can allow them. None of these responses contains data from the
+   * store.
    */
   @ReadOperation(produces = "text/html")
   public WebEndpointResponse<String> page(@Selector String view) throws IOException {
     return switch (view) {
       case "page" -> text(file("page.html"), "html");
       case "page.css" -> text(file("page.css"), "css");
-      case "page.js" -> text(file("page.js"), "javascript");
+      case "page.js", "page-tasks.js" -> text(file(view), "javascript");
       case "csrf" -> text(CsrfHeader.current(), "plain");
       default -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
     };
@@ -105,11 +149,12 @@ public final class OperationsEndpoint {
   }
 
   /**
-   * Performs an operator action on a saga, a request, a dead letter or a queue.
+   * Performs an operator action on a saga, a request, a task or a queue.
    *
    * @param action {@code retry}, {@code skip}, {@code force} or {@code cancel} for a saga; {@code
    *     free} or {@code done} for a request; {@code retry}, {@code cancel} or {@code payload} for a
-   *     dead letter; {@code retry-all} for a queue
+   *     dead letter or a failing task; {@code retry-all}, {@code pause} or {@code resume} for a
+   *     queue
    * @param key the entry's key, from the overview
    * @param token the entry's token, from the overview; the action is rejected if the entry has
    *     changed since
@@ -127,7 +172,7 @@ public final class OperationsEndpoint {
         because,
         who -> {
           if (key.startsWith(TaskOperations.PREFIX)) {
-            return store.tasks().decide(action, key, token, who);
+            return tasks.decide(action, key, token, who);
           }
           boolean done = decide(action, key, Long.parseLong(token), who);
           return done ? Optional.of(DONE) : Optional.empty();
@@ -179,7 +224,7 @@ public final class OperationsEndpoint {
       message = work.by(who);
     } catch (IllegalArgumentException refused) {
       return answer(WebEndpointResponse.STATUS_BAD_REQUEST, String.valueOf(refused.getMessage()));
-    } catch (SignalNotSentException conflict) {
+    } catch (ConflictException conflict) {
       return answer(CONFLICT, String.valueOf(conflict.getMessage()));
     } catch (StoreException failure) {
       LOG.warn(
@@ -188,6 +233,8 @@ public final class OperationsEndpoint {
           oneLine(key),
           oneLine(who));
       return unavailable(failure);
+    } finally {
+      status.outdate();
     }
     if (message.isEmpty()) {
       return answer(CONFLICT, "The entry has changed since it was read. No action was taken.");
@@ -201,21 +248,12 @@ public final class OperationsEndpoint {
     return answer(WebEndpointResponse.STATUS_OK, message.get());
   }
 
-  /** The saga has not changed, but no longer accepts the signal. */
-  private static final class SignalNotSentException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    SignalNotSentException(String why) {
-      super(why + " Your signal was not sent.");
-    }
-  }
-
   private Optional<String> signal(String key, long token, Map<String, String> fields, String who)
       throws InterruptedException {
     Case open = findSaga(key, token).orElse(null);
     if (open == null) {
       return Optional.empty();
-    } else if (store.tasks().inUse().get().isEmpty()) {
+    } else if (tasks.inUse().get().isEmpty()) {
       throw new IllegalArgumentException(TaskOperations.UNUSED);
     }
     return store
@@ -225,8 +263,11 @@ public final class OperationsEndpoint {
             switch (result) {
               case ACCEPTED -> DONE;
               case DUPLICATE ->
-                  throw new SignalNotSentException("The saga already has this signal.");
-              case TOO_LATE -> throw new SignalNotSentException("The wait has already ended.");
+                  throw new ConflictException(
+                      "The saga already has this signal. Your signal was not sent.");
+              case TOO_LATE ->
+                  throw new ConflictException(
+                      "The wait has already ended. Your signal was not sent.");
             });
   }
 

@@ -12,7 +12,6 @@ import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.KeyScan;
-import dev.synod.spring.observation.TaskProblems;
 import dev.synod.spring.operation.Overview.Holding;
 import dev.synod.spring.operation.Overview.OpenRequest;
 import dev.synod.spring.store.HeldLocks;
@@ -63,8 +62,12 @@ final class StoreReader {
     return queues.get().map(sagas::withQueues).orElse(sagas);
   }
 
-  TaskOperations tasks() {
-    return new TaskOperations(queues);
+  Search search(String id) throws InterruptedException {
+    return Search.run(id, queues.get(), store, sagas);
+  }
+
+  String description() {
+    return new StoreDescription(store).toString();
   }
 
   /** Whether the store can list its entries. */
@@ -72,7 +75,7 @@ final class StoreReader {
     return store.keyScan().isPresent();
   }
 
-  Status read(String user, boolean isOperator) {
+  StoreReading read() {
     List<Holding> locks = new ArrayList<>();
     List<Holding> leaders = new ArrayList<>();
     List<Holding> jobs = new ArrayList<>();
@@ -83,21 +86,21 @@ final class StoreReader {
     Reconciliation.Page open = unresolved.page();
     SagaListing unfinished =
         SagaListing.read(sagas, new SagaListing.Limits(most, MAX_WAITING, MAX_SCANNED));
+    boolean hasAllCases = open.next().isEmpty() && unfinished.isComplete();
     Overview overview =
         new Overview(
-            new StoreDescription(store).toString(),
-            user,
+            description(),
+            "",
             locks.stream().map(lock -> withRunner(lock, jobs)).toList(),
             jobs,
             leaders,
-            open.cases().stream().map(each -> request(each, unresolved, isOperator)).toList(),
+            open.cases().stream().map(each -> request(each, unresolved)).toList(),
             unfinished.active(),
             Stream.concat(open.unreadable().stream(), unfinished.unreadable().stream()).toList(),
-            allLocks && allJobs && allLeaders && open.next().isEmpty() && unfinished.isComplete());
+            allLocks && allJobs && allLeaders && hasAllCases);
     List<StrandedSagas> stranded = new ArrayList<>(sagas.stranded());
     stranded.addAll(unfinished.undefined(this::isDefined));
-    return new Status(
-        overview, unfinished.waiting(), tasks().read(), stranded, TaskProblems.of(queues));
+    return new StoreReading(overview, unfinished.waiting(), stranded, hasAllCases);
   }
 
   /** A producer has no handler, and sagas with a handler need not be a bean. */
@@ -107,8 +110,7 @@ final class StoreReader {
             .anyMatch(each -> each.name().equals(saga));
   }
 
-  private static OpenRequest request(
-      Reconciliation.Case open, Reconciliation.Summary all, boolean isOperator) {
+  private static OpenRequest request(Reconciliation.Case open, Reconciliation.Summary all) {
     RequestDescription request = all.descriptions().get(open.storeKey());
     if (request == null) {
       return new OpenRequest(open.storeKey(), text(open.token()), open.reason());
@@ -119,9 +121,9 @@ final class StoreReader {
         open.reason(),
         request.scope().operation(),
         request.started().map(Instant::toString).orElse(""),
-        isOperator ? request.key().value() : "",
-        isOperator ? request.scope().tenant() : "",
-        isOperator ? request.user() : "");
+        request.key().value(),
+        request.scope().tenant(),
+        request.user());
   }
 
   /** Adds the held entries with a prefix; returns false if there are more than fit. */

@@ -1,7 +1,10 @@
 'use strict';
 const endpoint = location.pathname.replace(/\/page\/?$/, '');
 const $ = id => document.getElementById(id);
+const REFRESH_MILLIS = 3000;
+const TIMEOUT_MILLIS = 20000;
 let user = '';
+let searched = '';
 let loadError = '';
 // The fields of a signal that was rejected, so that the operator need not type them again.
 let draft = null;
@@ -15,8 +18,12 @@ const ACTIONS = {
   done: ['Mark as done', () => 'Records that the request took effect. Retries are told that it was already processed, and it does not run again.'],
   free: ['Allow retry', () => 'Releases the idempotency key, so that the next retry runs the request. Use this only after you have verified that the request had no effect, such as a payment, and will have none.'],
   retryTask: ['Retry', () => 'Runs the task again now, with the same idempotency key and a new set of attempts. Fix the cause of the failure first.', 'retry'],
+  retryNow: ['Retry now', () => 'Runs the task without waiting for its backoff, with the same idempotency key and a new set of attempts.', 'retry'],
+  pause: ['Pause', () => 'No instance claims tasks of this queue until it is resumed. Running tasks finish, and new tasks can still be added. '
+    + 'Instances of earlier Synod releases ignore a pause, and continue to run its tasks.'],
+  resume: ['Resume', q => `The workers continue with the backlog. The queue was paused by ${q.pause.reason}`],
   cancelTask: ['Cancel task', t => 'The task will never run again. Earlier attempts may have had an effect.'
-    + (t.blocksKey ? ' The later tasks of its key will run without it.' : '')
+    + (t.blocksKey || t.isFailing && t.orderingKey ? ' The later tasks of its key will run without it.' : '')
     + (t.queue.startsWith('saga/') ? ' This task is a start, signal or timer, which its saga will not receive.' : ''), 'cancel'],
   payload: ['Show payload', () => 'The payload may contain personal data, so this access is logged.'],
   retryAll: ['Retry all', () => 'Runs the oldest 1,000 dead letters of this queue again, including those that are not shown here. Fix the cause of the failures first.', 'retry-all'],
@@ -40,6 +47,8 @@ function table(heads, rows) {
 function buttons(entry, actions) {
   const cell = element('td', null, ...actions.map(action => {
     const button = element('button', ACTIONS[action][0]);
+    button.dataset.focus = action + entry.key;
+    button.setAttribute('aria-label', `${ACTIONS[action][0]}: ${name(entry)}`);
     button.onclick = () => ask(entry, action);
     return button;
   }));
@@ -47,8 +56,10 @@ function buttons(entry, actions) {
   return cell;
 }
 
-function section(title, note, content) {
+function section(id, title, note, content) {
   const made = element('section', null, element('h2', title));
+  made.id = id;
+  made.tabIndex = -1;
   if (note) { const text = element('div', note); text.className = 'quiet'; made.append(text); }
   if (content) made.append(content);
   return made;
@@ -83,30 +94,14 @@ function saga(each, actions) {
     buttons(each, actions)];
 }
 
-const time = seconds => seconds < 120 ? seconds.toFixed(0) + ' s'
-  : seconds < 7200 ? (seconds / 60).toFixed(0) + ' min'
-  : seconds < 172800 ? (seconds / 3600).toFixed(0) + ' h' : (seconds / 86400).toFixed(0) + ' d';
+const time = seconds => seconds < 120 ? seconds.toFixed(0) + '\u00a0s'
+  : seconds < 7200 ? (seconds / 60).toFixed(0) + '\u00a0min'
+  : seconds < 172800 ? (seconds / 3600).toFixed(0) + '\u00a0h' : (seconds / 86400).toFixed(0) + '\u00a0d';
 
 const count = number => number.toLocaleString('en-US');
 
-function deadLetters(tasks) {
-  const total = tasks.queues.reduce((sum, each) => sum + each.dead, 0);
-  const shown = tasks.deadLetters.length;
-  return section('Dead letters', 'These tasks are no longer retried. Fix the cause and retry, or cancel them.'
-    + (shown < total ? ` Showing ${count(shown)} of ${count(total)}, the oldest of each queue.` : ''),
-    table(['Task', 'Key', 'Attempts', 'Age', 'Error', ''], tasks.deadLetters.map(each =>
-      [name(each), (each.orderingKey ?? '') + (each.blocksKey ? ' (blocked)' : ''), count(each.attempts),
-        time(each.ageMillis / 1000), each.reason, buttons(each, ['retryTask', 'cancelTask', 'payload'])])));
-}
-
-function queues(tasks) {
-  return section('Task queues', '', table(['Queue', 'Backlog', 'Oldest', 'Running', 'Dead letters', ''],
-    tasks.queues.map(each => [each.name, count(each.backlog), each.backlog ? time(each.oldestMillis / 1000) : '',
-      count(each.running), count(each.dead), buttons(each, each.dead ? ['retryAll'] : [])])));
-}
-
 function waitingSagas(waiting) {
-  return section('Waiting sagas', waiting.isComplete ? ''
+  return section('waiting', 'Waiting sagas', waiting.isComplete ? ''
     : `Showing the first ${count(waiting.sagas.length)}. Use “synod saga list --waiting” for all.`,
     table(['Saga', 'Step', 'Waits for', 'Deadline (UTC)', ''], waiting.sagas.map(each =>
       [name(each), each.step, each.problem || (each.signal ? 'signal ' + each.signal : 'timer'),
@@ -115,63 +110,83 @@ function waitingSagas(waiting) {
 }
 
 function strandedSagas(groups) {
-  return section('Stranded sagas', 'An instance cannot continue these sagas, even after a signal or a timeout. '
+  return section('stranded', 'Stranded sagas', 'An instance cannot continue these sagas, even after a signal or a timeout. '
     + 'Unless a deployment is in progress, deploy a version that has their definition and can read their data.',
     table(['Saga', 'Count', 'Steps', 'Cause', 'Example'], groups.map(each =>
       [each.saga, (each.stillCounting ? 'at least ' : '') + count(each.count), each.steps, each.reason,
         name({ key: each.keys[0] })])));
 }
 
-const PROBLEMS = { STUCK: 'Stuck handler', SLOW: 'Slow handler', BLOCKING: 'Slow handlers in all slots', UNREADABLE: 'Unreadable payload', CRASHED: 'Crashed attempts' };
+function held(id, title, entries, heads) {
+  return section(id, title, entries.length ? '' : 'none', entries.length ? table(heads, entries.map(each =>
+    [each.name, each.holder, each.token, time(each.endsInMillis / 1000)])) : null);
+}
 
-function taskProblems(title, groups) {
-  return section(title, 'These are the tasks of the instance that serves this page. Other instances may have more.',
-    table(['Queue', 'Problem', 'Count', 'Oldest tasks'], groups.map(each =>
-      [each.queue, PROBLEMS[each.kind], count(each.count), element('td', null, ...each.oldest.map(task =>
-        element('div', `${task.id} (${time(task.durationMillis / 1000)}): ${task.reason}`)))])));
+function sections(all) {
+  const tasks = all.tasks;
+  const parked = all.sagas.filter(each => each.isParked);
+  const running = all.sagas.filter(each => !each.isParked);
+  // The lists of a store that could not be read are empty, which must not be shown as "none".
+  const isRead = all.isComplete || [all.sagas, all.requests, all.locks, all.leaders, all.jobs, all.waiting.sagas].some(each => each.length);
+  return [
+    tasks.queues.length && queues(tasks),
+    tasks.failing.length && failingTasks(tasks),
+    tasks.blockedKeys.length && blockedKeys(tasks),
+    tasks.deadLetters.length && deadLetters(tasks),
+    all.stranded.length && strandedSagas(all.stranded),
+    parked.length && section('parked', 'Sagas that need attention',
+      'A step has exhausted its retries. Fix the cause and retry, or complete the work manually.',
+      table(['Saga', 'Step', 'Error', ''], parked.map(each =>
+        saga(each, each.canBeUndone ? ['retry', 'skip', 'cancel', 'force'] : ['retry', 'skip', 'force'])))),
+    all.requests.length && section('requests', 'Unresolved requests',
+      'The outcome is unknown. Check whether the request took effect, for example at the payment provider.',
+      table(['Endpoint', 'Idempotency key', 'User', 'Started (UTC)', 'Error', ''], all.requests.map(request))),
+    all.unreadable.length && section('unreadable', 'Entries that this version cannot read', '',
+      table(['Key'], all.unreadable.map(each => [each]))),
+    tasks.running.length && runningTasks(tasks),
+    all.taskProblems.length && localProblems(all.taskProblems),
+    all.recurring.length && recurringTasks(all),
+    all.waiting.sagas.length && waitingSagas(all.waiting),
+    tasks.delayed.length && delayedTasks(tasks),
+    isRead && section('sagas', 'Running sagas', running.length ? '' : 'none', running.length ?
+      table(['Saga', 'Step', 'State', ''], running.map(each => saga(each, each.canBeUndone ? ['cancel'] : []))) : null),
+    isRead && held('locks', 'Locks', all.locks, ['Resource', 'Holder', 'Fencing token', 'Lease expires in']),
+    isRead && held('leaders', 'Leaders', all.leaders, ['Election', 'Holder', 'Fencing token', 'Lease expires in']),
+    isRead && held('jobs', 'Jobs', all.jobs, ['Job', 'Last run by', 'Fencing token', 'Next run allowed in']),
+    isRead && !all.isComplete && section('truncated', 'List truncated', 'Only the first sagas, requests, locks, leaders and jobs are shown.'),
+  ].filter(Boolean);
+}
+
+// Replaces the sections of a container, but keeps the keyboard's focus, and a section whose text
+// the operator is about to copy.
+function replace(container, parts) {
+  const focused = container.contains(document.activeElement) ? document.activeElement : null;
+  const home = focused?.closest('section')?.id;
+  const selection = getSelection();
+  const kept = [...container.children].find(old => !selection.isCollapsed
+    && old.contains(selection.anchorNode) && parts.some(each => each.id === old.id));
+  [...container.children].filter(old => old !== kept).forEach(old => old.remove());
+  if (kept) {
+    const place = parts.findIndex(each => each.id === kept.id);
+    kept.classList.add('frozen');
+    kept.before(...parts.slice(0, place));
+    kept.after(...parts.slice(place + 1));
+  } else {
+    container.append(...parts);
+  }
+  if (focused && !focused.isConnected && $(home)) {
+    const same = [...$(home).querySelectorAll('[data-focus]')].find(each => each.dataset.focus === focused.dataset.focus);
+    (same ?? $(home)).focus({ preventScroll: true });
+  }
 }
 
 function show(all) {
   user = all.user;
   $('store').textContent = all.store;
-  $('when').textContent = new Date().toLocaleTimeString();
-  const parked = all.sagas.filter(each => each.isParked);
-  const running = all.sagas.filter(each => !each.isParked);
-  const slow = all.taskProblems.filter(each => each.kind === 'SLOW');
-  const troubled = all.taskProblems.filter(each => each.kind !== 'SLOW');
-  const parts = [];
-  const waiting = parked.length + all.requests.length + all.unreadable.length
-    + all.tasks.deadLetters.length + all.tasks.error.length + all.stranded.length + troubled.length;
-  // A truncated list may hide an entry that needs attention.
-  const isComplete = all.isComplete && all.tasks.isComplete;
-  if (!waiting) parts.push(section(isComplete ? 'No action required' : 'No action required for the listed entries', ''));
-  if (all.tasks.error) parts.push(section('Task queues are unavailable', all.tasks.error));
-  if (all.stranded.length) parts.push(strandedSagas(all.stranded));
-  if (troubled.length) parts.push(taskProblems('Tasks that need attention', troubled));
-  if (parked.length) parts.push(section('Sagas that need attention',
-    'A step has exhausted its retries. Fix the cause and retry, or complete the work manually.',
-    table(['Saga', 'Step', 'Error', ''], parked.map(each =>
-      saga(each, each.canBeUndone ? ['retry', 'skip', 'cancel', 'force'] : ['retry', 'skip', 'force'])))));
-  if (all.tasks.deadLetters.length) parts.push(deadLetters(all.tasks));
-  if (all.requests.length) parts.push(section('Unresolved requests',
-    'The outcome is unknown. Check whether the request took effect, for example at the payment provider.',
-    table(['Endpoint', 'Idempotency key', 'User', 'Started (UTC)', 'Error', ''], all.requests.map(request))));
-  if (all.unreadable.length) parts.push(section('Entries that this version cannot read', '',
-    table(['Key'], all.unreadable.map(each => [each]))));
-  parts.forEach(each => { if (waiting) each.className = 'wait'; });
-  if (all.tasks.queues.length) parts.push(queues(all.tasks));
-  if (slow.length) parts.push(taskProblems('Long-running tasks', slow));
-  if (all.waiting.sagas.length) parts.push(waitingSagas(all.waiting));
-  parts.push(section('Running sagas', running.length ? '' : 'none', running.length ?
-    table(['Saga', 'Step', 'State', ''], running.map(each => saga(each, each.canBeUndone ? ['cancel'] : []))) : null));
-  for (const [title, held, of, end] of [['Locks', all.locks, 'Resource', 'Lease expires in'],
-      ['Leaders', all.leaders, 'Election', 'Lease expires in'], ['Jobs', all.jobs, 'Job', 'Next run allowed in']]) {
-    parts.push(section(title, held.length ? '' : 'none', held.length ?
-      table([of, title === 'Jobs' ? 'Last run by' : 'Holder', 'Fencing token', end], held.map(each =>
-        [each.name, each.holder, each.token, time(each.endsInMillis / 1000)])) : null));
-  }
-  if (!isComplete && !all.tasks.error || !all.isComplete) parts.push(section('List truncated', 'Only the first entries of each kind are shown.'));
-  $('content').replaceChildren(...parts);
+  $('when').textContent = 'read at ' + new Date(Date.now() - all.ageMillis).toLocaleTimeString();
+  document.title = (all.problems.length ? `(${all.problems.length}) ` : '') + 'Synod operations';
+  const parts = sections(all);
+  replace($('content'), [problems(all, parts), ...parts]);
 }
 
 function tell(text, bad) {
@@ -186,18 +201,39 @@ function problem(answer, body) {
   return body.message || 'The request failed with status ' + answer.status + '.';
 }
 
-async function load() {
-  const shown = loadError;
+// Returns the body of a response that has the given key, or an error for the operator.
+async function read(query, key) {
   try {
-    const answer = await fetch(endpoint, { headers: { Accept: 'application/json' } });
+    const answer = await fetch(endpoint + query,
+      { headers: { Accept: 'application/json' }, signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
     const body = await answer.json().catch(() => ({}));
-    loadError = body.sagas ? '' : problem(answer, body);
-    if (body.sagas) show(body); else $('content').replaceChildren();
+    return body[key] ? { body } : { error: problem(answer, body) };
   } catch (failure) {
-    loadError = 'The application is unreachable.';
+    return { error: 'The application is unreachable or does not respond.' };
   }
-  if (loadError) tell(loadError, true);
-  else if ($('message').textContent === shown) tell('', false);
+}
+
+async function load() {
+  const { body, error } = await read('?cached=true', 'problems');
+  if (error) {
+    // What was true a moment ago must not pass for the current state.
+    $('content').replaceChildren();
+    document.title = '(?) Synod operations';
+    tell(error, true);
+  } else {
+    // A dialog returns the focus to the button that opened it, so that button has to stay.
+    if (!$('dialog').open) show(body);
+    if ($('message').textContent === loadError) tell('', false);
+  }
+  loadError = error ?? '';
+}
+
+async function search(id) {
+  searched = id;
+  if (!id) return $('results').replaceChildren();
+  if (!$('found')) replace($('results'), [section('found', `Search: ${id}`, 'Searching…')]);
+  const { body, error } = await read('?id=' + encodeURIComponent(id), 'unchecked');
+  if (id === searched) replace($('results'), [body ? searchResults(body) : section('found', `Search: ${id}`, error)]);
 }
 
 function field(each, value) {
@@ -255,7 +291,7 @@ async function decide(entry, action) {
     const body = await answer.json().catch(() => ({}));
     // An expired session redirects to the login form, whose status is 200.
     const isDone = answer.ok && !answer.redirected;
-    const result = action === 'retryAll' ? body.message : 'Recorded.';
+    const result = ['retryAll', 'pause', 'resume'].includes(action) ? body.message : 'Recorded.';
     tell(isDone ? `${ACTIONS[action][0]}: ${name(entry)}. ${result}` : problem(answer, body), !isDone);
     if (isDone) draft = null;
     if (isDone && action === 'payload') {
@@ -267,13 +303,22 @@ async function decide(entry, action) {
     tell('No response: the action may or may not have been applied.', true);
   }
   load();
+  search(searched);
 }
 
-// A large store is read less often, so that an open page keeps it busy at most a tenth of the time.
+// The server shares its reads among all pages, and repeats the slow ones less often.
 async function refresh(isFirst) {
-  const began = performance.now();
-  if (isFirst || !$('dialog').open && !document.hidden) await load();
-  setTimeout(refresh, Math.max(5000, 9 * (performance.now() - began)), false);
+  try {
+    if (isFirst || !$('dialog').open && !document.hidden) await load();
+  } finally {
+    setTimeout(refresh, REFRESH_MILLIS, false);
+  }
 }
 
+$('search').onsubmit = event => {
+  event.preventDefault();
+  $('results').replaceChildren();
+  search($('id').value.trim());
+};
+$('id').oninput = () => { if (!$('id').value) search(''); };
 refresh(true);

@@ -82,15 +82,14 @@ public final class OperationsEndpoint {
   }
 
   /**
-   * Returns the {@link #overview}, or the result of a search. Actuator 3.5 recognizes an optional
-   * parameter only by Spring's own annotation.
+   * Returns the {@link #overview}, or the result of a search.
    *
    * @param id the ID of the tasks and sagas to search for
    * @param cached whether to use the results that the open pages share, which can be some seconds
    *     old. The response then does not wait for a slow database.
    */
   @ReadOperation
-  @SuppressWarnings("deprecation")
+  @SuppressWarnings("deprecation") // Actuator 3.5 recognizes only Spring's own @Nullable.
   public WebEndpointResponse<Object> read(
       SecurityContext user,
       @org.springframework.lang.Nullable String id,

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * exception or an assertion. If the next fenced block is {@code ```text}, that is what it has to
  * print, to {@code System.out}.
  *
+ * <p>A block directly after the line {@code <!-- excerpt -->} does not stand for itself. It quotes
+ * a source file, such as a Spring bean, and a test compares it with that file instead.
+ *
  * @param guide the guide's path, relative to the project
  * @param line the line at which the code begins, counted from 1
  * @param code the code
@@ -30,9 +33,10 @@ import java.util.stream.Stream;
 public record GuideCode(String guide, int line, String code, String printed) {
 
   private static final String FENCE = "```";
+  private static final String EXCERPT = "<!-- excerpt -->";
 
   /**
-   * The blocks of guides, in order.
+   * The blocks of guides, in order, except for the excerpts.
    *
    * @param guides their paths relative to the project, such as {@code docs/libraries/clocks.md}
    * @throws IllegalStateException if there is no such file
@@ -43,6 +47,19 @@ public record GuideCode(String guide, int line, String code, String printed) {
       blocks.addAll(blocks(guide, Files.readAllLines(project(guide).resolve(guide))));
     }
     return blocks;
+  }
+
+  /**
+   * The excerpts of a guide, in order.
+   *
+   * @throws IllegalStateException if there is no such file
+   */
+  public static List<GuideCode> excerpts(String guide) throws IOException {
+    return excerpts(guide, Files.readAllLines(project(guide).resolve(guide)));
+  }
+
+  static List<GuideCode> excerpts(String guide, List<String> lines) {
+    return all(guide, lines).stream().filter(block -> block.isExcerptIn(lines)).toList();
   }
 
   /**
@@ -70,6 +87,15 @@ public record GuideCode(String guide, int line, String code, String printed) {
   }
 
   static List<GuideCode> blocks(String guide, List<String> lines) {
+    return all(guide, lines).stream().filter(block -> !block.isExcerptIn(lines)).toList();
+  }
+
+  private boolean isExcerptIn(List<String> lines) {
+    int fence = line - 2;
+    return fence > 0 && lines.get(fence - 1).equals(EXCERPT);
+  }
+
+  private static List<GuideCode> all(String guide, List<String> lines) {
     List<GuideCode> blocks = new ArrayList<>();
     boolean afterCode = false;
     for (int index = 0; index < lines.size(); index++) {

@@ -14,6 +14,28 @@ class GuideCodeTest {
   }
 
   @Test
+  void aBlockIsEitherRunOrAnExcerpt() {
+    String guide =
+        """
+        ```java
+        first();
+        ```
+        <!-- excerpt -->
+        ```java
+        quoted();
+        ```
+        ```java
+        last();
+        ```
+        """;
+
+    assertThat(blocks(guide)).map(GuideCode::code).containsExactly("first();\n", "last();\n");
+    assertThat(GuideCode.excerpts("guide.md", guide.lines().toList()))
+        .map(GuideCode::code)
+        .containsExactly("quoted();\n");
+  }
+
+  @Test
   void aBlockIsRunAndWhatItPrintsIsCompared() throws Exception {
     List<GuideCode> blocks =
         blocks(

@@ -57,12 +57,17 @@ final class Manual {
           Map.entry("raft", "consensus"),
           Map.entry("rehearsal", "deployment"),
           Map.entry("replication", "data"),
+          Map.entry("saga-versions", "saga"),
+          Map.entry("saga-waits", "saga"),
           Map.entry("simulation", "proving"),
           Map.entry("simulation-agent", "simulated-tests"),
           Map.entry("simulation-calls", "simulation-systems"),
           Map.entry("simulation-databases", "simulation-systems"),
           Map.entry("simulation-processes", "simulated-tests"),
           Map.entry("simulation-setup", "simulation-spring"),
+          Map.entry("spring-idempotency", "idempotency"),
+          Map.entry("spring-storage", "stores"),
+          Map.entry("spring-tasks", "tasks"),
           Map.entry("zab", "consensus"));
 
   private static final Pattern ROW =

@@ -97,6 +97,11 @@ class GuidesTest {
     assertThat(guide("simulation-setup")).contains("### Maven");
     assertThat(guide("simulation-calls")).contains("## HTTP calls", "## Messages");
     assertThat(guide("simulation-agent")).contains("## The agent");
+    assertThat(guide("saga-waits")).contains("## Waits", "## Signals");
+    assertThat(guide("saga-versions")).contains("## Changing the data");
+    assertThat(guide("spring-idempotency")).contains("## What fails at startup");
+    assertThat(guide("spring-storage")).contains("### Flyway and Liquibase");
+    assertThat(guide("spring-tasks")).contains("### Transactional handlers");
   }
 
   @Test
@@ -129,7 +134,7 @@ class GuidesTest {
   @Test
   void aLinkNamesTheTopicOfItsTargetInAnyDirectory() {
     assertThat(guide("tutorial")).contains("(guide `deployment`)").doesNotContain(".md)");
-    assertThat(guide("saga-waits")).contains("A saga (guide `saga`) can start");
+    assertThat(guide("saga")).contains("Adds a task (guide `tasks`) to the queue");
   }
 
   /** The reference of {@code design.yaml} has the same file name as the guide to designing. */

@@ -19,26 +19,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The guide to Spring Boot shows code that is compiled, and all settings with their defaults. */
+/** The guides show Spring code that is compiled, and all settings with their defaults. */
 class GuideTest {
 
   private static final String GUIDE = "docs/libraries/spring-boot.md";
   private static final Path PROJECT = Path.of("../..");
   private static final String CALLS = "synod.calls";
 
+  /** All blocks of the pages that only quote code, and the excerpts of every other page. */
   static List<GuideCode> blocks() throws IOException {
-    List<GuideCode> blocks =
+    List<GuideCode> blocks = new ArrayList<>();
+    try (Stream<Path> pages = Files.list(PROJECT.resolve("docs/libraries"))) {
+      for (Path page : pages.sorted().toList()) {
+        blocks.addAll(GuideCode.excerpts("docs/libraries/" + page.getFileName()));
+      }
+    }
+    assertThat(blocks).hasSizeGreaterThan(6);
+    blocks.addAll(
         GuideCode.of(
             GUIDE,
             "docs/libraries/from-shedlock.md",
             "docs/libraries/recurring-tasks.md",
-            "docs/libraries/library-tests.md",
             "docs/libraries/spring-operations.md",
-            "docs/libraries/spring-idempotency.md",
-            "docs/libraries/spring-storage.md",
-            "docs/libraries/spring-tasks.md",
-            "docs/libraries/spring-transactions.md");
-    assertThat(blocks).hasSizeGreaterThan(6);
+            "docs/libraries/spring-transactions.md"));
     return blocks;
   }
 

@@ -42,9 +42,9 @@
  * <h2>Waiting</h2>
  *
  * <p>With {@link dev.synod.patterns.task.TaskQueues}, a saga can start together with the caller's
- * transaction, wait for a signal, and sleep; see {@code docs/libraries/saga-waits.md}. The queue
- * {@code saga/NAME} carries starts, signals and timers. A waiting saga has no thread and no lease
- * to renew. Recovery reads it only to count {@link dev.synod.patterns.saga.StrandedSagas}.
+ * transaction, wait for a signal, and sleep; see {@code docs/libraries/saga.md}. The queue {@code
+ * saga/NAME} carries starts, signals and timers. A waiting saga has no thread and no lease to
+ * renew. Recovery reads it only to count {@link dev.synod.patterns.saga.StrandedSagas}.
  *
  * <h2>Guarantees</h2>
  *
@@ -57,7 +57,7 @@
  *   <li>A signal counts once, and of a signal and its timeout exactly one wins. An accepted signal
  *       is either received by its saga or becomes a dead letter.
  *   <li>A process keeps the record components that only other versions of the application know, or
- *       leaves the saga to them; see {@code docs/libraries/saga-versions.md}.
+ *       leaves the saga to them; see {@code docs/libraries/saga.md}.
  *   <li>Sagas provide no isolation: a saga's effects are visible before it finishes. {@link
  *       dev.synod.patterns.saga.SemanticLocks} exclude other sagas from a resource and let readers
  *       check whether it is being modified.

@@ -12,10 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SagaGuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of(
-        "docs/libraries/saga.md",
-        "docs/libraries/saga-waits.md",
-        "docs/libraries/saga-versions.md");
+    return GuideCode.of("docs/libraries/saga.md");
   }
 
   @ParameterizedTest

@@ -27,8 +27,10 @@ record Queues(
 
   static Queues read(TaskStore store) {
     List<ScheduleStatus> schedules;
+    List<Pause> pauses;
     try {
       schedules = ScheduleOperator.over(store).list();
+      pauses = store.pauses();
     } catch (StoreException failure) {
       if (failure.isTransient()) {
         throw failure;
@@ -36,7 +38,6 @@ record Queues(
       return new Queues(
           store.queues(), List.of(), List.of(), Optional.of(StoreUrl.reason(failure)));
     }
-    List<Pause> pauses = store.pauses();
     List<String> names =
         Stream.concat(store.queues().stream(), pauses.stream().map(Pause::queue))
             .distinct()

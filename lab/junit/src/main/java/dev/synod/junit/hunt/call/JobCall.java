@@ -7,9 +7,14 @@ import dev.synod.junit.spring.Instance;
 import java.util.Optional;
 import java.util.Set;
 
-/** A run of a {@code @Scheduled} method. */
+/** A run of a {@code @Scheduled} or {@code @Recurring} method. */
 @Internal
 public record JobCall(Invocation invocation) implements Call {
+
+  /** Returns whether every instance runs the job, instead of one instance for each occurrence. */
+  public boolean runsOnEachInstance() {
+    return !BeanMethod.isRecurring(invocation.target().method());
+  }
 
   @Override
   public String name() {

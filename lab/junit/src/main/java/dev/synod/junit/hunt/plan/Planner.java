@@ -2,10 +2,10 @@ package dev.synod.junit.hunt.plan;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.plan.Candidate.Priority;
-import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,9 +91,10 @@ public final class Planner {
       offer("retry " + path, Priority.REPETITION, Scripts.retry(recorded), false);
     }
     Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
-    if (call.kind() == Operation.Kind.JOB) {
+    if (call instanceof JobCall job) {
       // A scheduler does not start a job while it is running, but another instance's does.
       Scripts.onTwoInstances(twice)
+          .filter(two -> job.runsOnEachInstance())
           .ifPresent(two -> offer("twice " + path, Priority.REPETITION, two, false));
     } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
       offer("twice " + path, Priority.REPETITION, twice, false);

@@ -44,6 +44,7 @@ final class Operations {
       return Operation.Kind.LISTENER;
     }
     return Listeners.annotations(method, "Scheduled").findAny().isPresent()
+            || BeanMethod.isRecurring(method)
         ? Operation.Kind.JOB
         : Operation.Kind.SERVICE;
   }

@@ -29,6 +29,7 @@ final class TestRecording {
   private static final Pattern SCHEDULER =
       Pattern.compile(
           "org\\.springframework\\.scheduling\\.support\\.ScheduledMethodRunnable"
+              + "|dev\\.synod\\.(patterns|spring)\\.schedule\\.(Scheduler|RecurringMethod)"
               + "|(org\\.quartz|org\\.jobrunr|com\\.github\\.kagkarlsson)\\..*");
 
   /** Who makes a call. */

@@ -18,14 +18,16 @@ record RecurringOutput(Terminal terminal) {
   /** An application can have a schedule for each of its customers. */
   private static final int MOST_PRINTED = 100;
 
-  /** Prints a table that begins with the schedules that are not active. */
+  /** Prints a table that begins with the schedules that may need attention. */
   void list(List<ScheduleStatus> all) {
     if (all.isEmpty()) {
       return;
     }
     List<ScheduleStatus> first =
         all.stream()
-            .sorted(Comparator.comparing(each -> each.state() == State.ACTIVE))
+            .sorted(
+                Comparator.comparing(
+                    each -> each.state() == State.ACTIVE || each.state() == State.ENDED))
             .limit(MOST_PRINTED)
             .toList();
     terminal.line("");
@@ -52,7 +54,8 @@ record RecurringOutput(Terminal terminal) {
   private static String state(ScheduleStatus schedule) {
     String state =
         switch (schedule.state()) {
-          case ACTIVE, PAUSED -> Words.of(schedule.state());
+          case ACTIVE, PAUSED, ENDED -> Words.of(schedule.state());
+          case AHEAD -> "stopped, because the database's clock was set back";
           case WAITING -> "waiting for the previous occurrence";
           case OVERDUE -> "overdue by " + TaskOutput.time(schedule.late());
           case UNDECLARED -> "not declared by any running instance";

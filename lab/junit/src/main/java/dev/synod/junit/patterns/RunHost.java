@@ -128,6 +128,11 @@ public final class RunHost implements SimulationHook.ProcessHost {
     threads.scope().caveat(sentence);
   }
 
+  @Override
+  public void caveatUnless(boolean isChecked, String sentence) {
+    threads.scope().caveatUnless(isChecked, sentence);
+  }
+
   /**
    * Virtual time advances with every statement, remote call or reading of the run's clock, so a
    * store that lets none pass has used none of them. An in-memory task store asks only its host.

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class StarterBeans {
   private final ConfigurableApplicationContext context;
   private final List<Runnable> background = new ArrayList<>();
   private final List<Runnable> stops = new ArrayList<>();
+  private final List<RecurringTasks> recurring = new ArrayList<>();
   private final boolean workers;
 
   StarterBeans(ConfigurableApplicationContext context) {
@@ -58,6 +60,9 @@ final class StarterBeans {
       background.add(queues::start);
       stops.add(() -> stop(queues));
     }
+    if (bean instanceof RecurringTasks tasks) {
+      recurring.add(tasks);
+    }
     String type = bean.getClass().getName();
     if (!(bean instanceof SmartLifecycle lifecycle) || !type.startsWith(PACKAGE)) {
       return bean;
@@ -75,6 +80,11 @@ final class StarterBeans {
   /** Returns what starts the background work, in a simulated thread. */
   List<Runnable> background() {
     return background;
+  }
+
+  /** A run in which no time passes starts no workers, and must report the schedules too. */
+  void beginRun() {
+    recurring.forEach(RecurringTasks::noteInSimulation);
   }
 
   void startReally() {

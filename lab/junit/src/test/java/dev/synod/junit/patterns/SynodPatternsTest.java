@@ -25,6 +25,8 @@ import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.testing.Cases;
@@ -173,6 +175,32 @@ class SynodPatternsTest {
       run.settle(Duration.ofMinutes(1));
       assertEquals(Map.of("shipped", "hat"), effects.rows);
     });
+  }
+
+  @Test
+  void recurringTaskRunsInVirtualTimeAndOneThatWasNeverDueIsReported() {
+    Coverage coverage =
+        Simulation.seeds(2)
+            .withFaults()
+            .explore(run -> {
+              AtomicInteger ticks = new AtomicInteger();
+              run.process(
+                  "worker",
+                  self -> {
+                    TaskQueues queues = TaskQueues.over(run.taskStore());
+                    RecurringTasks recurring = RecurringTasks.of(queues);
+                    recurring
+                        .declare("tick", Schedule.every(Duration.ofSeconds(10)))
+                        .handle((occurrence, task) -> ticks.incrementAndGet());
+                    recurring.declare("rare", Schedule.every(Duration.ofDays(3_000)));
+                  });
+              run.sleep(Duration.ofSeconds(35));
+              assertThat(ticks.get()).isBetween(3, 4);
+            });
+
+    assertThat(coverage.caveats())
+        .filteredOn(caveat -> caveat.contains("recurring"))
+        .containsExactly("the recurring task rare, which was never due");
   }
 
   @Test

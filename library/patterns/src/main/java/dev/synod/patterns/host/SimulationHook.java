@@ -29,6 +29,13 @@ public final class SimulationHook {
     /** Adds a sentence about something that was not checked to the result of a passing test. */
     void caveat(String sentence);
 
+    /** Like {@link #caveat}, unless any run of the test reports that it has checked this. */
+    default void caveatUnless(boolean isChecked, String sentence) {
+      if (!isChecked) {
+        caveat(sentence);
+      }
+    }
+
     /** Makes a call to a store, and ends the test with an error if the store is not simulated. */
     <R> R callStore(Object store, Supplier<R> call);
 

@@ -1,5 +1,6 @@
 package dev.synod.patterns.schedule;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.queue.NewTask;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -33,6 +34,14 @@ record Declarations(
       throw new IllegalArgumentException(
           "invalid schedule name '%s': the prefix %s is reserved"
               .formatted(name, Heartbeat.PREFIX));
+    }
+  }
+
+  /** Makes a simulated test report the schedule, unless one of its runs enqueues an occurrence. */
+  static void noteInSimulation(String name, boolean enqueued) {
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    if (simulated != null) {
+      simulated.caveatUnless(enqueued, "the recurring task " + name + ", which was never due");
     }
   }
 

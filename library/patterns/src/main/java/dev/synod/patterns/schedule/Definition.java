@@ -11,9 +11,15 @@ import java.util.Optional;
  *
  * @param rule a cron expression, or {@link #EVERY} and a duration
  * @param start the earliest time of an occurrence
+ * @param end the latest time of an occurrence
  */
 record Definition(
-    String rule, String zone, Optional<Instant> start, Missed missed, Overlap overlap) {
+    String rule,
+    String zone,
+    Optional<Instant> start,
+    Optional<Instant> end,
+    Missed missed,
+    Overlap overlap) {
   static final String EVERY = "every ";
 
   /** Throws a runtime exception if this process cannot evaluate the rule. */
@@ -24,13 +30,15 @@ record Definition(
                 Duration.parse(rule.substring(EVERY.length())), start.orElse(Instant.EPOCH))
             : Cron.of(CronFields.of(rule), ZoneId.of(zone));
     return after ->
-        all.next(start.filter(after::isBefore).map(first -> first.minusNanos(1)).orElse(after));
+        all.next(start.filter(after::isBefore).map(first -> first.minusNanos(1)).orElse(after))
+            .filter(time -> end.filter(time::isAfter).isEmpty());
   }
 
   /** Identifies this definition of the named schedule in all processes and releases. */
   long fingerprint(String name) {
     String from = start.map(Instant::toString).orElse("");
+    String until = end.map(Instant::toString).orElse("");
     return Heartbeat.fingerprint(
-        String.join("\n", name, rule, zone, from, missed.name(), overlap.name()));
+        String.join("\n", name, rule, zone, from, until, missed.name(), overlap.name()));
   }
 }

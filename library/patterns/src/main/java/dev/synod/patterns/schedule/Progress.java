@@ -33,6 +33,11 @@ record Progress(
     return pending().filter(time -> !time.isAfter(now)).isPresent();
   }
 
+  /** Returns whether the clock has been set back by more than a minute since this was reached. */
+  boolean isAheadOf(Instant now) {
+    return through.isAfter(now.plus(Transition.TOLERANCE));
+  }
+
   Progress at(Instant time, Optional<Instant> following) {
     return new Progress(time, following, owed, last, skipped, lastSkipped);
   }

@@ -60,6 +60,7 @@ public final class QueueSchedules<T> {
     do {
       done = tryPut(name, definition, stored);
     } while (!done);
+    Declarations.noteInSimulation(name, false);
     scheduler.wake();
   }
 

@@ -43,6 +43,7 @@ public final class RecurringTasks {
     Definition definition = schedule.checked();
     Tasks<Occurrence> queue = queues.of(name, ScheduleState.OCCURRENCES);
     scheduler.declare(own -> own.with(name, definition));
+    Declarations.noteInSimulation(name, false);
     return queue;
   }
 
@@ -67,6 +68,12 @@ public final class RecurringTasks {
   @Internal
   public boolean isInUse() {
     return scheduler.hasDeclarations();
+  }
+
+  /** Tells the calling thread's simulated run of the schedules that were declared before it. */
+  @Internal
+  public void noteInSimulation() {
+    scheduler.noteInSimulation();
   }
 
   /**

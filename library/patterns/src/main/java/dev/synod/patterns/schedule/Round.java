@@ -148,12 +148,13 @@ final class Round {
   private void advance(ScheduleState state, long revision) {
     if (!state.progress().isDue(now)) {
       expect(state);
+      checkClock(state.progress());
       return;
     }
     if (isPaused(state.queue())) {
       return;
     }
-    Optional<Duration> unfinished = SimulationHook.callStore(store, () -> state.unfinished(store));
+    Optional<Duration> unfinished = state.unfinished(store);
     if (unfinished.isPresent() && state.definition().overlap() == Overlap.WAIT) {
       // Short tasks follow each other closely, and long ones cause few reads.
       recheckWithin(unfinished.get().dividedBy(4).plusMillis(MIN_RECHECK_MILLIS));
@@ -162,6 +163,17 @@ final class Round {
     Transition change = new Transition(state, now);
     change.advance(unfinished.isPresent());
     commit(change, revision);
+  }
+
+  /** Following the clock back would repeat occurrences, and only an operator knows the time. */
+  private void checkClock(Progress progress) {
+    if (progress.isAheadOf(now)) {
+      throw new IllegalStateException(
+          "the database's clock shows %s, but has already shown %s, and nothing runs until then."
+                  .formatted(now, progress.through())
+              + " Correct the clock or, if it is right now, delete the schedule's row from"
+              + " synod_task_schedule, and put a run-time schedule again");
+    }
   }
 
   private boolean isPaused(String queue) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class Schedule {
   private static final Duration MIN_PERIOD = Duration.ofSeconds(1);
   private static final Duration MAX_PERIOD = Duration.ofDays(3660);
-  private static final Instant MAX_START = Instant.parse("9999-01-01T00:00:00Z");
+  private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
   /** An expression is tried from a fixed date, so that its validity does not depend on a clock. */
   private static final Instant TRIAL = Instant.parse("2030-01-01T00:00:00Z");
@@ -25,7 +25,9 @@ public final class Schedule {
   }
 
   private static Schedule of(String rule, String zone) {
-    return new Schedule(new Definition(rule, zone, Optional.empty(), Missed.LATEST, Overlap.SKIP));
+    return new Schedule(
+        new Definition(
+            rule, zone, Optional.empty(), Optional.empty(), Missed.LATEST, Overlap.SKIP));
   }
 
   /** Like {@link #cron(String, ZoneId)}, in UTC. */
@@ -75,12 +77,14 @@ public final class Schedule {
 
   /** Returns a copy with the given policy for missed runs. The default is {@link Missed#LATEST}. */
   public Schedule withMissed(Missed missed) {
-    return with(definition.start(), Objects.requireNonNull(missed), definition.overlap());
+    return with(
+        definition.start(), definition.end(), Objects.requireNonNull(missed), definition.overlap());
   }
 
   /** Returns a copy with the given policy for overlap. The default is {@link Overlap#SKIP}. */
   public Schedule withOverlap(Overlap overlap) {
-    return with(definition.start(), definition.missed(), Objects.requireNonNull(overlap));
+    return with(
+        definition.start(), definition.end(), definition.missed(), Objects.requireNonNull(overlap));
   }
 
   /**
@@ -90,17 +94,31 @@ public final class Schedule {
    * @param start a constant, because another value is another definition; truncated to milliseconds
    */
   public Schedule startingAt(Instant start) {
-    if (start.isBefore(Instant.EPOCH) || start.isAfter(MAX_START)) {
-      throw new IllegalArgumentException(
-          "the start is %s, expected a year from 1970 to 9998".formatted(start));
-    }
-    Optional<Instant> first = Optional.of(start.truncatedTo(ChronoUnit.MILLIS));
-    return with(first, definition.missed(), definition.overlap());
+    return with(bound("start", start), definition.end(), definition.missed(), definition.overlap());
   }
 
-  private Schedule with(Optional<Instant> start, Missed missed, Overlap overlap) {
+  /**
+   * Returns a copy that has no occurrences after the given time. One that is due by then can still
+   * run later, as a retry or a {@linkplain Missed missed run}.
+   *
+   * @param end inclusive; a constant, and truncated to milliseconds, as in {@link #startingAt}
+   */
+  public Schedule endingAt(Instant end) {
+    return with(definition.start(), bound("end", end), definition.missed(), definition.overlap());
+  }
+
+  private static Optional<Instant> bound(String what, Instant time) {
+    if (time.isBefore(Instant.EPOCH) || time.isAfter(MAX_TIME)) {
+      throw new IllegalArgumentException(
+          "the %s is %s, expected a year from 1970 to 9998".formatted(what, time));
+    }
+    return Optional.of(time.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  private Schedule with(
+      Optional<Instant> start, Optional<Instant> end, Missed missed, Overlap overlap) {
     return new Schedule(
-        new Definition(definition.rule(), definition.zone(), start, missed, overlap));
+        new Definition(definition.rule(), definition.zone(), start, end, missed, overlap));
   }
 
   /** Returns the first occurrence after the given time, or empty if there is none. */
@@ -108,12 +126,19 @@ public final class Schedule {
     return recurrence.next(after);
   }
 
-  /** The policies are checked together here, so that they can be set in any order. */
+  /** The options are checked together here, so that they can be set in any order. */
   Definition checked() {
     if (definition.missed() == Missed.ALL && definition.overlap() == Overlap.SKIP) {
       throw new IllegalArgumentException(
           "Missed.ALL needs Overlap.WAIT or Overlap.ALLOW, because Overlap.SKIP would drop all"
               + " missed runs but the first");
+    }
+    if (definition.start().isPresent()
+        && definition.end().isPresent()
+        && next(definition.start().get().minusMillis(1)).isEmpty()) {
+      throw new IllegalArgumentException(
+          "the schedule has no occurrence from its start at %s to its end at %s"
+              .formatted(definition.start().get(), definition.end().get()));
     }
     return definition;
   }

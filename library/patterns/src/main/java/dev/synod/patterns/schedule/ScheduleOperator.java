@@ -51,7 +51,7 @@ public final class ScheduleOperator {
             .map(due -> Duration.between(due, now))
             .orElse(Duration.ZERO);
     boolean declared = isDeclared(stored, table);
-    State state = !declared ? State.UNDECLARED : paused ? State.PAUSED : running(stored, late);
+    State state = !declared ? State.UNDECLARED : paused ? State.PAUSED : running(stored, now, late);
     Definition definition = stored.definition();
     return new ScheduleStatus(
         stored.name(),
@@ -75,7 +75,13 @@ public final class ScheduleOperator {
     return table.isLive(state.fingerprint()) || table.hasLiveFormer(state);
   }
 
-  private State running(ScheduleState stored, Duration late) {
+  private State running(ScheduleState stored, Instant now, Duration late) {
+    if (stored.progress().isAheadOf(now)) {
+      return State.AHEAD;
+    }
+    if (stored.progress().pending().isEmpty()) {
+      return State.ENDED;
+    }
     if (late.isPositive()
         && stored.definition().overlap() == Overlap.WAIT
         && stored.unfinished(store).isPresent()) {

@@ -1,5 +1,6 @@
 package dev.synod.patterns.schedule;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.TaskState;
@@ -63,7 +64,7 @@ record ScheduleState(
     return progress
         .last()
         .filter(last -> definition.overlap() != Overlap.ALLOW)
-        .flatMap(last -> store.find(queue, last.taskId()))
+        .flatMap(last -> SimulationHook.callStore(store, () -> store.find(queue, last.taskId())))
         .filter(task -> task.state() == TaskState.WAITING || task.state() == TaskState.RUNNING)
         .map(task -> task.age());
   }

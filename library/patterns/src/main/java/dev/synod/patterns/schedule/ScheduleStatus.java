@@ -45,6 +45,10 @@ public record ScheduleStatus(
     WAITING,
     /** The queue is paused. */
     PAUSED,
+    /** The schedule has no further occurrences. */
+    ENDED,
+    /** The database's clock has been set back, and nothing runs until it has caught up. */
+    AHEAD,
     /** An occurrence has been due for over a minute, although a process declares the schedule. */
     OVERDUE,
     /** No running process declares the schedule: it was removed, or the application is down. */

@@ -46,6 +46,14 @@ final class Scheduler implements TaskQueues.Companion {
     return !declarations.get().isEmpty();
   }
 
+  void noteInSimulation() {
+    declarations
+        .get()
+        .definitions()
+        .keySet()
+        .forEach(it -> Declarations.noteInSimulation(it, false));
+  }
+
   /** Makes the thread read the table, unless the workers are stopped. */
   void wake() {
     Run current = run;

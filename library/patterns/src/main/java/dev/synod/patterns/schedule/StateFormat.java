@@ -52,6 +52,7 @@ final class StateFormat {
       out.writeUTF(definition.rule());
       out.writeUTF(definition.zone());
       writeTime(out, definition.start());
+      writeTime(out, definition.end());
       out.writeUTF(definition.missed().name());
       out.writeUTF(definition.overlap().name());
       writeLongs(out, state.former());
@@ -77,6 +78,7 @@ final class StateFormat {
               new Definition(
                   in.readUTF(),
                   in.readUTF(),
+                  readTime(in),
                   readTime(in),
                   Missed.valueOf(in.readUTF()),
                   Overlap.valueOf(in.readUTF()));

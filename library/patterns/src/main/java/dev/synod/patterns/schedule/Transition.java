@@ -73,15 +73,13 @@ final class Transition {
    * @param overlapping whether the previous occurrence is unfinished
    */
   void advance(boolean overlapping) {
-    long skippedBefore = state.progress().skipped();
     collect(state.definition().recurrence());
     List<Instant> owed = state.progress().owed();
     if (isBehind() || owed.isEmpty()) {
       return;
     }
     Instant due = owed.getFirst();
-    boolean missed =
-        state.progress().skipped() > skippedBefore || due.plus(TOLERANCE).isBefore(now);
+    boolean missed = due.plus(TOLERANCE).isBefore(now);
     state = state.with(state.progress().owing(owed.subList(1, owed.size())));
     if (missed && state.definition().missed() == Missed.SKIP) {
       skip(Reason.MISSED, due);
@@ -130,7 +128,10 @@ final class Transition {
     if (!StoredSchedules.replace(queues.runtime().store(), revision, state, task)) {
       return false;
     }
-    task.ifPresent(added -> queues.wake(added.queue()));
+    if (task.isPresent()) {
+      queues.wake(state.queue());
+      Declarations.noteInSimulation(state.name(), true);
+    }
     skips.forEach(queues.runtime().observer()::happened);
     return true;
   }

@@ -113,11 +113,21 @@ class RecurringTasksTest {
   @Test
   void missedOccurrencesCanBeSkipped() {
     world.host.run(() -> {
-      restartAfterDowntime(every(100).withMissed(Missed.SKIP), 410);
+      restartAfterDowntime(every(100).withMissed(Missed.SKIP), 461);
       world.until(510);
 
       assertThat(world.ran).containsExactly(500L);
       assertThat(world.status().skipped()).isEqualTo(4);
+    });
+  }
+
+  @Test
+  void anOccurrenceThatIsOnTimeAfterDowntimeIsNotSkippedWithTheMissedOnes() {
+    world.host.run(() -> {
+      restartAfterDowntime(every(100).withMissed(Missed.SKIP), 401);
+
+      assertThat(world.ran).containsExactly(400L);
+      assertThat(world.status().skipped()).isEqualTo(3);
     });
   }
 

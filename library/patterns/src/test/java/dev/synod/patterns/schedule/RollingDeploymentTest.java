@@ -143,7 +143,8 @@ class RollingDeploymentTest {
   void aDefinitionThatThisProcessCannotEvaluateIsReplacedWithoutLosingItsDueOccurrence() {
     world.host.run(() -> {
       Definition cron =
-          new Definition("@daily", "UTC", Optional.empty(), Missed.LATEST, Overlap.SKIP);
+          new Definition(
+              "@daily", "UTC", Optional.empty(), Optional.empty(), Missed.LATEST, Overlap.SKIP);
       Progress due = Progress.from(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
       ScheduleState state = new ScheduleState(NAME, NAME, Optional.empty(), cron, List.of(), due);
       StoredSchedules.replace(world.store, 0, state, Optional.empty());
@@ -181,11 +182,12 @@ class RollingDeploymentTest {
             HexFormat.of()
                 .parseHex(
                     "0100067265706f72740000000a6576657279205054314d000355544380000000"
+                        + "0000000080000000"
                         + "0000000000064c41544553540004534b49500000000000000000000000000000"
                         + "0000ea60000000800000000000000000000000000000008000000000000000"));
 
     assertThat(StateFormat.schedule(NAME, stored)).contains(state);
     assertThat(StateFormat.encode(state)).isEqualTo(stored);
-    assertThat(state.fingerprint()).isEqualTo(6529429127375450789L);
+    assertThat(state.fingerprint()).isEqualTo(-6988408700728856978L);
   }
 }

@@ -44,7 +44,8 @@ class ScheduleOperatorTest {
   void aScheduleThatIsDeclaredButCannotAdvanceIsOverdue() {
     world.host.run(() -> {
       Definition cron =
-          new Definition("@daily", "UTC", Optional.empty(), Missed.LATEST, Overlap.SKIP);
+          new Definition(
+              "@daily", "UTC", Optional.empty(), Optional.empty(), Missed.LATEST, Overlap.SKIP);
       Progress due = Progress.from(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
       ScheduleState state =
           new ScheduleState(NAME, "mail", Optional.of(Bytes.utf8("x")), cron, List.of(), due);

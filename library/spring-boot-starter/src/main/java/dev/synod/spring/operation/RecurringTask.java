@@ -37,7 +37,9 @@ record RecurringTask(
   static Optional<Problem> problem(ScheduleStatus schedule) {
     String detail =
         switch (schedule.state()) {
-          case ACTIVE, WAITING, PAUSED -> "";
+          case ACTIVE, WAITING, PAUSED, ENDED -> "";
+          case AHEAD ->
+              "The database's clock has been set back, and nothing runs until it has caught up.";
           case OVERDUE -> "An occurrence has been due for " + Problem.time(schedule.late()) + ".";
           case UNDECLARED -> "No running instance declares the schedule.";
           case UNREADABLE -> "Its state is corrupt, or was written by a later release.";

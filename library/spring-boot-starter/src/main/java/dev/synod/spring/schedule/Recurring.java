@@ -59,6 +59,13 @@ public @interface Recurring {
    */
   String startingAt() default "";
 
+  /**
+   * The latest time of an occurrence, such as {@code 2027-12-31T23:59:59Z}.
+   *
+   * @see Schedule#endingAt
+   */
+  String endingAt() default "";
+
   /** What becomes of the occurrences that could not be enqueued on time. */
   Missed missed() default Missed.LATEST;
 

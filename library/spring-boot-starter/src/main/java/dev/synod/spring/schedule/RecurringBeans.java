@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.MethodIntrospector;
@@ -28,7 +30,7 @@ import org.springframework.util.ClassUtils;
  * Declares the schedules of all beans before the workers start. It examines the beans' types, so it
  * also finds the lazy beans that nothing else would create.
  */
-final class RecurringBeans implements SmartInitializingSingleton {
+final class RecurringBeans implements SmartInitializingSingleton, BeanPostProcessor {
 
   private static final Logger LOG = LoggerFactory.getLogger(RecurringBeans.class);
 
@@ -37,6 +39,9 @@ final class RecurringBeans implements SmartInitializingSingleton {
 
   /** The method that has each name. */
   private final Map<String, String> owners = new HashMap<>();
+
+  /** The examined type of each bean that did not exist yet, and may turn out to have a subtype. */
+  private final Map<String, Class<?>> predicted = new ConcurrentHashMap<>();
 
   RecurringBeans(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -49,10 +54,31 @@ final class RecurringBeans implements SmartInitializingSingleton {
     for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
       Class<?> type = ScopedProxyUtils.isScopedTarget(bean) ? null : typeOf(bean);
       if (type != null) {
+        if (!beans.containsSingleton(bean)) {
+          predicted.put(bean, type);
+        }
         methodsOf(type)
             .forEach((method, how) -> add(bean, new RecurringMethod(type, method, how, resolver)));
       }
     }
+  }
+
+  /** The declared type of a lazy bean, such as an interface, can hide its annotations. */
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    Class<?> examined = predicted.remove(name);
+    Class<?> actual = ClassUtils.getUserClass(bean);
+    if (examined != null
+        && examined != actual
+        && methodsOf(actual).size() > methodsOf(examined).size()) {
+      LOG.error(
+          "@Recurring in {} has no effect, because bean '{}' was not created at startup, and is"
+              + " declared as {}. Declare it with its class, or as a singleton with @Lazy(false)",
+          actual.getName(),
+          name,
+          examined.getName());
+    }
+    return bean;
   }
 
   private @Nullable Class<?> typeOf(String bean) {
@@ -65,8 +91,7 @@ final class RecurringBeans implements SmartInitializingSingleton {
   }
 
   private static Map<Method, Recurring> methodsOf(Class<?> type) {
-    if (type.getName().startsWith("org.springframework.")
-        || !AnnotationUtils.isCandidateClass(type, Recurring.class)) {
+    if (!AnnotationUtils.isCandidateClass(type, Recurring.class)) {
       return Map.of();
     }
     try {

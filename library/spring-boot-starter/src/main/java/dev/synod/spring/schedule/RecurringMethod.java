@@ -58,6 +58,10 @@ record RecurringMethod(
     if (!start.isEmpty()) {
       schedule = schedule.startingAt(Instant.parse(start));
     }
+    String end = resolver.apply(how.endingAt()).strip();
+    if (!end.isEmpty()) {
+      schedule = schedule.endingAt(Instant.parse(end));
+    }
     return Optional.of(schedule.withMissed(how.missed()).withOverlap(how.overlap()));
   }
 

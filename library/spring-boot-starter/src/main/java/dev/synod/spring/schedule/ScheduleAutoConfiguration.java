@@ -23,7 +23,7 @@ public final class ScheduleAutoConfiguration {
   }
 
   @Bean
-  RecurringBeans synodRecurringBeans(ConfigurableListableBeanFactory beans) {
+  static RecurringBeans synodRecurringBeans(ConfigurableListableBeanFactory beans) {
     return new RecurringBeans(beans);
   }
 

@@ -151,6 +151,7 @@ function delayedTasks(tasks) {
 }
 
 const SCHEDULE_STATES = { ACTIVE: 'active', WAITING: 'waits for the previous occurrence', PAUSED: 'paused',
+  ENDED: 'ended', AHEAD: 'ahead of the database clock',
   OVERDUE: 'overdue', UNDECLARED: 'no instance declares it', UNREADABLE: 'unreadable' };
 
 function recurringTasks(all) {

@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.annotation.ReflectiveRuntimeHintsRegistrar;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
@@ -29,6 +31,8 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Async;
@@ -177,6 +181,58 @@ class RecurringTest {
   static class ZonedInterval {
     @Recurring(every = "1d", zone = "Europe/Berlin")
     void run() {}
+  }
+
+  static class Backward {
+    @Recurring(every = "1d", startingAt = START, endingAt = "2025-01-01T00:00:00Z")
+    void run() {}
+  }
+
+  @Test
+  void anEndBeforeTheStartFailsTheStartup() {
+    Applications.withDatabase()
+        .withBean(Backward.class)
+        .run(application ->
+            assertThat(application).getFailure().hasMessageContaining("its end at 2025"));
+  }
+
+  static class Hidden implements Runnable {
+    @Override
+    @Recurring(every = "1h")
+    public void run() {}
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aLazyBeanWhoseDeclaredTypeHidesTheAnnotationIsReported(CapturedOutput output) {
+    DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+    beans.registerBeanDefinition("job", new RootBeanDefinition(Runnable.class, Hidden::new));
+    RecurringBeans recurring = new RecurringBeans(beans);
+    beans.addBeanPostProcessor(recurring);
+    recurring.afterSingletonsInstantiated();
+    beans.getBean("job");
+
+    assertThat(output).contains("RecurringTest$Hidden has no effect", "java.lang.Runnable");
+  }
+
+  /** Many applications begin as a copy of Spring's PetClinic, and keep its package. */
+  @Test
+  void aBeanInAPackageOfSpringIsExamined() {
+    Class<?> type =
+        new ByteBuddy()
+            .subclass(Object.class)
+            .name("org.springframework.samples.Job")
+            .implement(Job.class)
+            .make()
+            .load(getClass().getClassLoader())
+            .getLoaded();
+
+    assertThat(failureOf(type)).contains("org.springframework.samples.Job.work", "exactly one of");
+  }
+
+  public interface Job {
+    @Recurring
+    default void work() {}
   }
 
   static class Future {

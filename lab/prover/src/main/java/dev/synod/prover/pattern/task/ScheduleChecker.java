@@ -77,14 +77,13 @@ final class ScheduleChecker {
       through = write.readAt();
     }
     collect(write.readAt());
-    int due = owed.size();
     if (period.isPresent() && !period.get().equals(write.period())) {
       changedAt = write.readAt();
       reached(NO_PAST, "changed-schedules");
     }
     period = Optional.of(write.period());
     if (write.occurrence().filter(time -> !mayEnqueue(time)).isEmpty()) {
-      account(write, due);
+      account(write);
     }
     skipped = write.skipped();
     write.occurrence().ifPresent(time -> enqueued.put(time, Instant.MAX));
@@ -126,14 +125,14 @@ final class ScheduleChecker {
   }
 
   /** Occurrences leave in order: first the skipped ones, and then at most one that is enqueued. */
-  private void account(Write write, int due) {
+  private void account(Write write) {
     for (long count = skipped; count < write.skipped(); count++) {
       if (owed.isEmpty()) {
         trace.broke(
             ACCOUNTED, "schedule " + name, name + " skipped more occurrences than were due");
         return;
       }
-      checkSkip(owed.removeFirst(), write.readAt(), due);
+      checkSkip(owed.removeFirst(), write.readAt());
     }
     if (write.occurrence().isEmpty()) {
       return;
@@ -145,7 +144,7 @@ final class ScheduleChecker {
       broke(ACCOUNTED, owed.getFirst(), "was neither enqueued nor counted as skipped");
     } else if (missed != Missed.ALL && owed.size() > 1) {
       broke(ACCOUNTED, time, "was enqueued with Missed." + missed + " when the next one was due");
-    } else if (missed == Missed.SKIP && isMissed(time, write.readAt(), due)) {
+    } else if (missed == Missed.SKIP && isMissed(time, write.readAt())) {
       broke(ACCOUNTED, time, "was missed, but was enqueued with Missed.SKIP");
     } else if (owed.size() > 1) {
       reached(ACCOUNTED, "missed-runs-made-up");
@@ -156,9 +155,9 @@ final class ScheduleChecker {
     }
   }
 
-  private void checkSkip(Instant time, Instant readAt, int due) {
+  private void checkSkip(Instant time, Instant readAt) {
     boolean superseded = missed != Missed.ALL && !owed.isEmpty();
-    if (superseded || (missed == Missed.SKIP && isMissed(time, readAt, due))) {
+    if (superseded || (missed == Missed.SKIP && isMissed(time, readAt))) {
       reached(ACCOUNTED, "missed-runs-skipped");
     } else if (overlap == Overlap.SKIP && wasBusyAt(readAt)) {
       reached(NO_OVERLAP, "overlaps-skipped");
@@ -168,9 +167,8 @@ final class ScheduleChecker {
     }
   }
 
-  /** If several occurrences are due at once, the latest one counts as missed too. */
-  private static boolean isMissed(Instant time, Instant readAt, int due) {
-    return due > 1 || time.plus(TOLERANCE).isBefore(readAt);
+  private static boolean isMissed(Instant time, Instant readAt) {
+    return time.plus(TOLERANCE).isBefore(readAt);
   }
 
   private boolean wasBusyAt(Instant time) {

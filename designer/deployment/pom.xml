@@ -226,6 +226,7 @@
         <targetPath>dev/synod/deployment/store</targetPath>
         <includes>
           <include>R__synod_tasks.sql</include>
+          <include>afterMigrate__synod_tasks_dispatch.sql</include>
         </includes>
       </resource>
     </resources>

@@ -36,6 +36,9 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
 
   private static final String TASK_SCHEMA = "/dev/synod/deployment/store/R__synod_tasks.sql";
 
+  private static final String TASK_UPGRADE =
+      "/dev/synod/deployment/store/afterMigrate__synod_tasks_dispatch.sql";
+
   private static final String MARIADB_PRIVILEGES =
       "REPLICATION SLAVE, REPLICA MONITOR, REPLICATION SLAVE ADMIN, REPLICATION MASTER ADMIN,\n"
           + "  READ_ONLY ADMIN ON *.*";
@@ -110,10 +113,17 @@ record Mariadb(Cluster cluster, boolean mysql) implements SqlEngine, Runbook {
 
   /** The tables of the data classes, and those of the libraries' store. */
   List<BuildFile> schemas() {
-    String tasks = cluster.mayHaveTasks() ? Resources.text(Mariadb.class, TASK_SCHEMA) : "";
+    String tasks =
+        cluster.mayHaveTasks()
+            ? Resources.text(Mariadb.class, TASK_SCHEMA)
+                + Resources.text(Mariadb.class, TASK_UPGRADE)
+            : "";
     List<BuildFile> files = new ArrayList<>(databases(cluster, mysql).files());
-    files.add(
-        BuildFile.of(cluster, "store.sql", Resources.text(Mariadb.class, STORE_SCHEMA) + tasks));
+    // The script is loaded again after an upgrade of Synod, and stops at its first error.
+    String store =
+        Resources.text(Mariadb.class, STORE_SCHEMA)
+            .replace("create procedure synod_", "create procedure if not exists synod_");
+    files.add(BuildFile.of(cluster, "store.sql", store + tasks));
     return files;
   }
 

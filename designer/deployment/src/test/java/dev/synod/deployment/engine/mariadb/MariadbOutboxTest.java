@@ -59,12 +59,15 @@ class MariadbOutboxTest implements OutboxContract {
         folder.resolve("store.sql"),
         SampleTopics.files(DATABASE, Source.TASK_QUEUE).text("mariadb/store.sql"));
 
-    Program.run(
-        folder,
-        List.of("sh", "-c", "mariadb --no-defaults --socket=socket --user=root shop < store.sql"));
+    // The runbook loads the script again after each upgrade of Synod.
+    String load = "mariadb --no-defaults --socket=socket --user=root shop < store.sql";
+    Program.run(folder, List.of("sh", "-c", load + " && " + load));
 
-    assertThat(server.values("select count(*) from synod_task")).containsExactly("0");
+    assertThat(
+            server.values(
+                "select count(lane) from synod_task, synod_task_control, synod_task_schedule"))
+        .containsExactly("0");
     assertThat(server.values("select routine_name from information_schema.routines"))
-        .contains("synod_task_poll");
+        .contains("synod_task_poll", "synod_task_dispatch");
   }
 }

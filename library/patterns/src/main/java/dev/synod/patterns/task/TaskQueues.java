@@ -5,7 +5,10 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,6 +171,22 @@ public final class TaskQueues implements AutoCloseable {
           .sum();
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * Throws the store's exception if it rejects the rate limit of a handler, whose queue would then
+   * run no task. The check claims nothing, and does not call the store if there is no limit.
+   */
+  @Internal
+  public void checkRateLimits() {
+    for (Delivery<?> delivery : deliveries()) {
+      Optional<RateLimit> limit = delivery.execution().rateLimit();
+      if (limit.isPresent()) {
+        Duration lease = delivery.options().lease();
+        Poll empty = new Poll(delivery.queue(), List.of(), List.of(), lease, 0, 0);
+        runtime.store().dispatch(new Dispatch(empty, List.of(), limit));
+      }
     }
   }
 

@@ -1,7 +1,9 @@
 package dev.synod.spring.task;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TestTasks;
+import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.store.TaskDatabase;
 import java.util.List;
 import org.slf4j.Logger;
@@ -44,12 +46,29 @@ record TaskUse(
     if (!hasOwnStore()) {
       table.open(true);
     }
+    if (properties.workersEnabled() && queues.manualTime().isEmpty()) {
+      checkRateLimits();
+    }
     int transactions = queues.transactionalConcurrency();
     if (transactions > 0
         && properties.workersEnabled()
         && queues.runtime().transactions() instanceof JoinedTransactions joined) {
       joined.handlers().require();
       checkPool(transactions, table.database());
+    }
+  }
+
+  private void checkRateLimits() {
+    try {
+      queues.checkRateLimits();
+    } catch (StoreException failure) {
+      // The workers report a transient failure, and try again.
+      if (!failure.isTransient()) {
+        throw new StartRefusedException(
+            "A queue with a rate limit cannot run: " + failure.getMessage(),
+            "Upgrade the task table and apply its grants, or remove the rate limit.",
+            failure);
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -78,6 +79,25 @@ class TaskWorkersTest {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals(name))
         .collect(Collectors.toSet());
+  }
+
+  @Test
+  void aRateLimitFailsTheStartupOnlyIfTheTableLacksTheUpgrade() {
+    ApplicationContextRunner limited =
+        application().withPropertyValues("synod.tasks.queues.notes.rate-limit=5/s");
+    limited.run(application -> {
+      application.getBean(TaskWorkers.class).stop();
+      new JdbcTemplate(application.getBean(DataSource.class))
+          .execute("drop index synod_task_by_slot");
+    });
+
+    limited
+        .withPropertyValues("synod.store.create-schema=false")
+        .run(application ->
+            assertThat(application)
+                .getFailure()
+                .hasStackTraceContaining("A queue with a rate limit cannot run")
+                .hasStackTraceContaining("afterMigrate__synod_tasks_dispatch.sql"));
   }
 
   @Test

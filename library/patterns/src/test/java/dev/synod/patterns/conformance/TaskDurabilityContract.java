@@ -17,12 +17,15 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,12 +50,21 @@ public interface TaskDurabilityContract extends TaskStoreUnderTest {
     Object on(TaskStore store) throws Exception;
   }
 
-  /** A call after whose response, whether it is the first or a retry, a task is in a state. */
-  record Request(String id, TaskState state, Call call) {}
+  /**
+   * A call after whose response, whether it is the first or a retry, a condition holds.
+   *
+   * @param effect must not wait for the disk
+   */
+  record Request(String id, Predicate<TaskStore> effect, Call call) {
+    /** A call after which a task is in a state. */
+    Request(String id, TaskState state, Call call) {
+      this(id, s -> s.list(QUEUE, state, 0, 99).stream().anyMatch(t -> t.id().equals(id)), call);
+    }
+  }
 
   @Test
   default void whatRetriesAndReadsReportDuringADiskStallSurvivesACrash() throws Exception {
-    List<Request> changes = changes();
+    List<Request> changes = Stream.concat(changes().stream(), controls().stream()).toList();
     NewTask other = new NewTask("other", "claimed", null, Bytes.EMPTY, Duration.ZERO);
     add(other);
     Poll claim = new Poll(other.queue(), List.of(), List.of(), LONG, 1, 0);
@@ -129,6 +141,27 @@ public interface TaskDurabilityContract extends TaskStoreUnderTest {
             "resolved", TaskState.CANCELED, s -> s.resolve(resolved, Resolution.CANCEL, "ann")));
   }
 
+  private List<Request> controls() {
+    store().pause("resumed", "ann");
+    store().schedules().replace("deleted", 0, Bytes.EMPTY, Optional.empty());
+    long revision = store().schedules().read().entries().getFirst().revision();
+    return List.of(
+        new Request("paused", s -> isPaused(s, "paused"), s -> s.pause("paused", "ann")),
+        new Request("resumed", s -> !isPaused(s, "resumed"), s -> s.resume("resumed")),
+        new Request(
+            "scheduled",
+            TaskState.WAITING,
+            s -> s.schedules().replace("s", 0, Bytes.EMPTY, Optional.of(task("scheduled")))),
+        new Request(
+            "deleted",
+            s -> s.schedules().read().entries().stream().noneMatch(e -> e.name().equals("deleted")),
+            s -> s.schedules().delete("deleted", revision)));
+  }
+
+  private static boolean isPaused(TaskStore store, String queue) {
+    return store.pauses().stream().anyMatch(pause -> pause.queue().equals(queue));
+  }
+
   private Map<String, Request> retriesAndReads(List<Request> changes) {
     Map<String, Request> requests = new TreeMap<>();
     changes.forEach(change -> requests.put(change.id() + " again", change));
@@ -147,9 +180,7 @@ public interface TaskDurabilityContract extends TaskStoreUnderTest {
     return requests;
   }
 
-  /** Uses a list, which does not wait for the disk. */
   private boolean holds(Request request) {
-    return store().list(QUEUE, request.state(), 0, 99).stream()
-        .anyMatch(task -> task.id().equals(request.id()));
+    return request.effect().test(store());
   }
 }

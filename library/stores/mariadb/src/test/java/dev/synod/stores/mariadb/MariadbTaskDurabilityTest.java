@@ -39,7 +39,15 @@ class MariadbTaskDurabilityTest implements TaskDurabilityContract {
 
   @BeforeEach
   void open() throws SQLException {
-    database = TaskDatabase.open(server);
+    // Every call that the stall blocks holds a connection. A call that has none yet at the crash
+    // would wait for the pool's timeout.
+    database =
+        TaskDatabase.open(
+            server,
+            pool -> {
+              pool.setMaximumPoolSize(32);
+              pool.setMinimumIdle(32);
+            });
   }
 
   @AfterEach

@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import static dev.synod.stores.postgres.TaskDatabase.begin;
 import static dev.synod.stores.postgres.TaskDatabase.exercise;
+import static dev.synod.stores.postgres.TaskDatabase.exerciseUpgrade;
 import static dev.synod.stores.postgres.TaskDatabase.poll;
 import static dev.synod.stores.postgres.TaskDatabase.task;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,6 +86,7 @@ class PostgresTaskEnvironmentTest {
     try (HikariDataSource pool = pool(5, settings);
         PostgresTasks store = PostgresTasks.over(pool)) {
       exercise(store, pool, "serializable");
+      exerciseUpgrade(store, "serializable");
       exerciseConcurrently(store, SharedEngine.pool());
       int level = store.transaction(Connection::getTransactionIsolation);
       assertThat(level).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
@@ -100,6 +102,7 @@ class PostgresTaskEnvironmentTest {
       assertThat(store.watch("queue0", () -> {})).isSameAs(Scope.NONE);
 
       exerciseConcurrently(store, pool);
+      exerciseUpgrade(store, "pooled");
     }
   }
 

@@ -7,6 +7,7 @@ import static dev.synod.stores.postgres.TaskDatabase.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Dispatch;
@@ -76,6 +77,31 @@ class PostgresTaskUpgradeTest {
 
       PostgresTaskSchema.create(owner);
 
+      exerciseUpgrade(store, "q");
+    }
+  }
+
+  /** The released functions return the table's row type, which the upgrade changes. */
+  @Test
+  void statementsThatWerePreparedBeforeTheUpgradeKeepWorking() throws Exception {
+    PGSimpleDataSource database = released("tasks_prepared_before");
+    database.setPrepareThreshold(1);
+    database.setOptions("-c plan_cache_mode=force_generic_plan");
+    try (HikariDataSource pool = SharedEngine.pool(database, 2);
+        PostgresTasks store = PostgresTasks.over(pool);
+        Connection application = TaskDatabase.begin(database)) {
+      exercise(store, pool, "q");
+      store.add(application, List.of(task("kept", "a")));
+      assertThat(store.find(application, "kept", "a")).isPresent();
+      application.commit();
+
+      PostgresTaskSchema.create(database);
+
+      // The driver cannot repeat a statement in a transaction.
+      assertThat(store.add(application, List.of(task("kept", "b")))).containsExactly(true);
+      assertThat(store.find(application, "kept", "b")).isPresent();
+      application.commit();
+      exercise(store, pool, "q");
       exerciseUpgrade(store, "q");
     }
   }

@@ -181,6 +181,10 @@ class QueueCommandTest {
     url += "&options=-c%20role=" + role;
     assertThat(json("list").findValues("paused")).isEmpty();
     assertThat(task("list").err()).contains("Pauses, priorities and recurring tasks are not shown");
+
+    database.execute(
+        "grant select on synod_task_schedule to " + role, "delete from synod_task_schedule");
+    assertThat(task("list").err()).contains("Pauses, priorities and recurring tasks are not shown");
   }
 
   @Test

@@ -24,6 +24,7 @@ record CronFields(List<String> fields) {
 
   private static final Pattern STEP = Pattern.compile("/(\\d{1,9})");
   private static final Pattern NUMBERED_DAY = Pattern.compile("(^|[,-])\\d");
+  private static final Pattern LATE_WEEKDAY = Pattern.compile("(2[89]|3[01])W");
   private static final Pattern ALL_MINUTES = Pattern.compile("(\\*|0-59)(/\\d+)?|0/\\d+");
   private static final Pattern ALL_HOURS = Pattern.compile("(\\*|0-23)(/\\d+)?|0/\\d+");
 
@@ -51,6 +52,10 @@ record CronFields(List<String> fields) {
         !fields.get(DAY_OF_MONTH).equals("?")
             || !NUMBERED_DAY.matcher(fields.get(DAY_OF_WEEK)).find(),
         "day 1 of the week is Sunday in Quartz and Monday in Spring; use a name such as MON");
+    require(
+        !LATE_WEEKDAY.matcher(fields.get(DAY_OF_MONTH)).find(),
+        "Spring skips a month in which that day is the last one and a Sunday; use LW, or 27W or"
+            + " earlier");
     checkSteps(fields);
     return new CronFields(List.copyOf(fields));
   }

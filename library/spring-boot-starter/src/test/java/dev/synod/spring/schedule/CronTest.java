@@ -81,6 +81,8 @@ class CronTest {
           0 0 13 * FRI       | either day field
           0 0 * * */2        | steps through the week
           0 */90 * * * *     | exceeds the range
+          0 0 9 28W * *      | skips a month
+          0 0 9 1,31W * *    | skips a month
           0 0 25 * * *       | 25
           @reboot            | the macros are
           * *                | expected 6 fields

@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
  * therefore ends within their sum, however long its handlers take.
  */
 final class ManualRun {
+  private static final System.Logger LOG = System.getLogger(TestTasks.class.getName());
   private static final long LOOK_NANOS = Duration.ofMillis(1).toNanos();
 
   /** How long a reset waits for the sagas of a test that has failed or timed out. */
@@ -37,6 +40,7 @@ final class ManualRun {
   private final ManualTime time;
   private final OwnTasks own;
   private final Map<String, ManualWorker> workers = new TreeMap<>();
+  private final Set<String> unhandled = new TreeSet<>();
   private final AtomicBoolean inUse = new AtomicBoolean();
 
   /** What one call has run. */
@@ -89,6 +93,7 @@ final class ManualRun {
           continue;
         }
         if (!left.isPositive()) {
+          tasks.forEach(this::explainUnrun);
           return;
         }
         time.untilNextTimer().ifPresent(next::add);
@@ -142,6 +147,18 @@ final class ManualRun {
     return ran;
   }
 
+  /** A queue without a handler is no error, because another application may be its consumer. */
+  private void explainUnrun(String queue, List<StoredTask> left) {
+    if (queues.handled().contains(queue)) {
+      own.requireNotHeldBack(queue, left);
+    } else if (left.stream().anyMatch(OwnTasks::isDue) && unhandled.add(queue)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The due tasks of queue '%s' did not run, because it has no handler in this test"
+              .formatted(queue));
+    }
+  }
+
   private boolean ringTimer() throws InterruptedException {
     Optional<ManualTime.Alarm> alarm = time.takeDue();
     if (alarm.isPresent()) {
@@ -168,6 +185,7 @@ final class ManualRun {
         time.discardTimers();
       }
       workers.clear();
+      unhandled.clear();
       time.reset();
       own.reset();
     });

@@ -7,6 +7,8 @@ import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.task.TestTasks.Attempt;
 import dev.synod.patterns.task.TestTasks.Outcome;
 import java.time.Duration;
@@ -65,7 +67,7 @@ final class ManualWorker {
     held.startedAt = held.leasedAt;
     held.history = AttemptHistory.failures(task.attempt() - 1);
     Optional<Settlement> settlement = run(held);
-    settlement.ifPresent(this::settle);
+    settlement.ifPresentOrElse(this::settle, () -> requireCompleted(held));
     return Optional.of(
         new Attempt(
             delivery.queue(),
@@ -75,6 +77,23 @@ final class ManualWorker {
             began,
             settlement.map(end -> outcome(held, end)).orElse(Outcome.SUCCEEDED),
             Optional.ofNullable(held.failure)));
+  }
+
+  /** An attempt also has no settlement if it has lost its task, or if its thread has died. */
+  private void requireCompleted(HeldTask held) {
+    TaskLease lease = held.task().lease();
+    if (delivery
+        .runtime()
+        .store()
+        .find(delivery.queue(), lease.id())
+        .filter(task -> task.state() == TaskState.COMPLETED && task.token() == lease.token())
+        .isEmpty()) {
+      throw new IllegalStateException(
+          ("The attempt of %s has no result. Either a worker outside this test has taken the task"
+                  + " over, or the handler's thread has failed; see the log")
+              .formatted(delivery.name(held)),
+          held.failure);
+    }
   }
 
   private static Outcome outcome(HeldTask held, Settlement settlement) {

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
@@ -11,8 +12,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +39,9 @@ final class OwnTasks {
   private static final class Added {
     final Host.Task thread;
 
+    /** After a rollback, another process can add a task with the same ID. */
+    final long sequence;
+
     /** The connection that added the task, until its transaction is known to have ended. */
     @Nullable Connection transaction;
 
@@ -44,7 +50,8 @@ final class OwnTasks {
 
     boolean finished;
 
-    Added(Host.Task thread, Connection transaction) {
+    Added(Host.Task thread, long sequence, Connection transaction) {
+      this.sequence = sequence;
       this.thread = thread;
       this.transaction = transaction;
     }
@@ -82,7 +89,8 @@ final class OwnTasks {
     for (int index = 0; index < tasks.size(); index++) {
       if (added.get(index)) {
         NewTask task = tasks.get(index);
-        of(task.queue()).put(task.id(), new Added(host.current(), connection));
+        long sequence = store.find(connection, task.queue(), task.id()).orElseThrow().sequence();
+        of(task.queue()).put(task.id(), new Added(host.current(), sequence, connection));
       }
     }
   }
@@ -104,27 +112,61 @@ final class OwnTasks {
   /** Records a claim, and returns false if the task is not the test's. */
   boolean claimed(String queue, TaskLease lease) {
     Added added = of(queue).get(lease.id());
-    if (added != null) {
-      added.token = lease.token();
+    if (added == null || added.sequence != lease.sequence()) {
+      return false;
     }
-    return added != null;
+    added.token = lease.token();
+    return true;
+  }
+
+  private boolean isOwn(StoredTask task) {
+    Added added = of(task.queue()).get(task.id());
+    return added != null && added.sequence == task.sequence();
   }
 
   /** Fails if the queue has a task to run that is not the test's. */
   void requireOnlyOwn(String queue) {
     for (TaskState state : List.of(TaskState.WAITING, TaskState.RUNNING)) {
-      long after = 0;
-      List<StoredTask> page;
-      do {
-        page = store.list(queue, state, after, PAGE);
-        for (StoredTask task : page) {
-          if (!of(queue).containsKey(task.id())) {
-            throw foreign(queue, task.id());
-          }
-          after = task.sequence();
+      for (StoredTask task : inState(queue, state).values()) {
+        if (!isOwn(task)) {
+          throw foreign(queue, task.id());
         }
-      } while (page.size() == PAGE);
+      }
     }
+  }
+
+  /**
+   * Fails if a due task cannot run because of something that the test has not done.
+   *
+   * @param left the test's tasks of one queue, after all that could run have run
+   */
+  void requireNotHeldBack(String queue, List<StoredTask> left) {
+    List<StoredTask> due = left.stream().filter(OwnTasks::isDue).toList();
+    if (due.isEmpty()) {
+      return;
+    }
+    for (Pause pause : store.pauses()) {
+      if (pause.queue().equals(queue) && !paused.contains(queue)) {
+        throw heldBack(due.getFirst(), "the queue was paused outside this test: " + pause.note());
+      }
+    }
+    for (StoredTask dead : inState(queue, TaskState.DEAD).values()) {
+      for (StoredTask task : dead.blocksKey() && !isOwn(dead) ? due : List.<StoredTask>of()) {
+        if (Objects.equals(task.key(), dead.key())) {
+          throw heldBack(task, "another process's dead letter '" + dead.id() + "' blocks its key");
+        }
+      }
+    }
+  }
+
+  static boolean isDue(StoredTask task) {
+    return task.state() == TaskState.WAITING && task.dueIn().isZero();
+  }
+
+  private static IllegalStateException heldBack(StoredTask task, String cause) {
+    return new IllegalStateException(
+        "Cannot run task '%s' in queue '%s', because %s. Give the test a database of its own"
+            .formatted(task.id(), task.queue(), cause));
   }
 
   static IllegalStateException foreign(String queue, String id) {
@@ -146,10 +188,11 @@ final class OwnTasks {
       Map<String, Added> open = new TreeMap<>(of(queue));
       open.values().removeIf(added -> added.finished);
       boolean isHandled = handled.contains(queue);
-      Map<String, StoredTask> listed = isHandled && open.size() > 1 ? waiting(queue) : Map.of();
+      Map<String, StoredTask> listed =
+          isHandled && open.size() > 1 ? inState(queue, TaskState.WAITING) : Map.of();
       open.forEach((id, added) -> {
         Optional<StoredTask> stored =
-            Optional.ofNullable(listed.get(id)).or(() -> store.find(queue, id));
+            Optional.ofNullable(listed.get(id)).or(() -> store.find(queue, id)).filter(this::isOwn);
         if (stored.isEmpty()) {
           requireEnded(queue, id, added);
         } else if (isUnfinished(stored.get(), added, isHandled)) {
@@ -160,12 +203,12 @@ final class OwnTasks {
     return found;
   }
 
-  private Map<String, StoredTask> waiting(String queue) {
-    Map<String, StoredTask> found = new TreeMap<>();
+  private Map<String, StoredTask> inState(String queue, TaskState state) {
+    Map<String, StoredTask> found = new LinkedHashMap<>();
     long after = 0;
     List<StoredTask> page;
     do {
-      page = store.list(queue, TaskState.WAITING, after, PAGE);
+      page = store.list(queue, state, after, PAGE);
       page.forEach(task -> found.put(task.id(), task));
       after = page.isEmpty() ? after : page.getLast().sequence();
     } while (page.size() == PAGE);
@@ -191,7 +234,7 @@ final class OwnTasks {
     if (transaction != null
         && added.thread.equals(host.current())
         && isManual(transaction)
-        && store.find(transaction, queue, id).isPresent()) {
+        && store.find(transaction, queue, id).filter(this::isOwn).isPresent()) {
       throw new IllegalStateException(
           "Cannot run task '%s' in queue '%s', because its transaction has not committed"
               .formatted(id, queue));
@@ -224,11 +267,12 @@ final class OwnTasks {
 
   private void delete(String queue) {
     List<StoredTask> own = new ArrayList<>();
-    new TreeSet<>(of(queue).keySet()).forEach(id -> store.find(queue, id).ifPresent(own::add));
+    new TreeSet<>(of(queue).keySet())
+        .forEach(id -> store.find(queue, id).filter(this::isOwn).ifPresent(own::add));
     Set<String> sharedKeys = new TreeSet<>();
     if (own.stream().anyMatch(task -> task.key() != null)) {
-      for (StoredTask task : waiting(queue).values()) {
-        if (task.key() != null && !of(queue).containsKey(task.id())) {
+      for (StoredTask task : inState(queue, TaskState.WAITING).values()) {
+        if (task.key() != null && !isOwn(task)) {
           sharedKeys.add(task.key());
         }
       }

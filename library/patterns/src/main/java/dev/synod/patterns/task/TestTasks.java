@@ -131,8 +131,8 @@ public final class TestTasks implements AutoCloseable {
    * @return the attempts, in the order in which they ran
    * @throws AssertionError at the first failure of a handler or a saga's step, unless {@linkplain
    *     #allowingFailures failures are allowed}
-   * @throws IllegalStateException if the test's transaction is open, the database has tasks or
-   *     workers that are not the test's, or the {@linkplain #withLimit limit} is exceeded
+   * @throws IllegalStateException if the test's transaction is open, the database has tasks, pauses
+   *     or workers that are not the test's, or the {@linkplain #withLimit limit} is exceeded
    */
   public List<Attempt> runDue() {
     return advance(Duration.ZERO);

@@ -9,7 +9,9 @@ import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.Bytes;
@@ -250,5 +252,57 @@ class TestTasksTest {
     assertThatIllegalArgumentException().isThrownBy(() -> tasks.advance(HOUR.negated()));
     assertThatIllegalArgumentException().isThrownBy(() -> tasks.advance(Duration.ofDays(700)));
     assertThatIllegalArgumentException().isThrownBy(() -> tasks.withLimit(0));
+  }
+
+  @Test
+  void aTaskThatHasTakenTheIdOfARolledBackOneIsNeitherRunNorDeleted() throws SQLException {
+    mails.handle((mail, task) -> {});
+    try (Connection rolledBack = store.connect()) {
+      mails.in(rolledBack).add("1", MAIL);
+      rolledBack.rollback();
+    }
+    store.add(connection, List.of(new NewTask("mail", "1", null, Bytes.EMPTY, HOUR)));
+
+    assertThatIllegalStateException().isThrownBy(tasks::runDue).withMessageContaining("not add");
+    tasks.reset();
+    assertThat(store.find("mail", "1")).isPresent();
+  }
+
+  @Test
+  void aPauseThatIsNotTheTestsDoesNotPassForAnEmptyQueue() {
+    mails.handle((mail, task) -> {});
+    store.pause("mail", "ann");
+    assertThat(tasks.runDue()).isEmpty();
+    mails.add("1", MAIL);
+
+    assertThatIllegalStateException().isThrownBy(tasks::runDue).withMessageContaining("paused");
+  }
+
+  @Test
+  void aDeadLetterThatIsNotTheTestsDoesNotSilentlyHoldBackItsKey() {
+    mails.handle((mail, task) -> {});
+    store.add(connection, List.of(new NewTask("mail", "old", "ann", Bytes.EMPTY, Duration.ZERO)));
+    TaskLease lease =
+        store.poll(new Poll("mail", List.of(), List.of(), HOUR, 1, 0)).claimed().getFirst().lease();
+    Settlement dead = new Settlement.Dead(lease, true, "failed");
+    store.poll(new Poll("mail", List.of(dead), List.of(), HOUR, 0, 0));
+    mails.inOrderOf("bob").add("1", MAIL);
+    assertThat(ids(tasks.runDue())).containsExactly("1");
+    mails.inOrderOf("ann").add("2", MAIL);
+
+    assertThatIllegalStateException().isThrownBy(tasks::runDue).withMessageContaining("'old'");
+  }
+
+  @Test
+  void aTransactionalHandlerThatIsRolledBackIsNotASuccess() {
+    mails.handleInTransaction((mail, task, joined) -> {
+      long sequence = store.find("mail", "1").orElseThrow().sequence();
+      TaskLease lease = new TaskLease("1", sequence, task.fencingToken());
+      Settlement later = new Settlement.Postponed(lease, HOUR);
+      store.poll(new Poll("mail", List.of(later), List.of(), HOUR, 0, 0));
+    });
+    mails.add("1", MAIL);
+
+    assertThatIllegalStateException().isThrownBy(tasks::runDue).withMessageContaining("no result");
   }
 }

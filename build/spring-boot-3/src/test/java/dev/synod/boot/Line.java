@@ -3,6 +3,7 @@ package dev.synod.boot;
 import dev.synod.testing.Integration;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
 import org.springframework.boot.test.autoconfigure.orm.jpa.DataJpaTest;
 import org.springframework.boot.test.autoconfigure.web.servlet.AutoConfigureMockMvc;
 import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
@@ -27,4 +28,8 @@ final class Line {
   @Retention(RetentionPolicy.RUNTIME)
   @DataJpaTest(showSql = false)
   @interface JpaSlice {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @JdbcTest
+  @interface JdbcSlice {}
 }

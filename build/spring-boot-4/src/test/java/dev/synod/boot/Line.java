@@ -3,6 +3,7 @@ package dev.synod.boot;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 
@@ -25,4 +26,8 @@ final class Line {
   @Retention(RetentionPolicy.RUNTIME)
   @DataJpaTest(showSql = false)
   @interface JpaSlice {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @JdbcTest
+  @interface JdbcSlice {}
 }

@@ -17,6 +17,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.Bytes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -209,6 +211,28 @@ public final class RunTaskStore implements TaskStore {
     public boolean delete(String name, long revision) {
       return calls.call(
           "delete schedule " + name, () -> table.delete(name, revision), RunTaskStore::applied);
+    }
+  }
+
+  @Override
+  public TaskSurvey survey() {
+    return new Survey(server.survey(), calls);
+  }
+
+  private record Survey(TaskSurvey survey, StoreCalls calls) implements TaskSurvey {
+    @Override
+    public SortedMap<String, Load> loads() {
+      return calls.call("count tasks", survey::loads, loads -> null);
+    }
+
+    @Override
+    public List<Queue> examine(List<String> queues, int listed) {
+      return calls.call("survey tasks", () -> survey.examine(queues, listed), found -> null);
+    }
+
+    @Override
+    public List<Match> find(List<String> queues, String id) {
+      return calls.call("search task " + id, () -> survey.find(queues, id), found -> null);
     }
   }
 

@@ -14,6 +14,7 @@ import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.Integration;
@@ -96,6 +97,7 @@ public interface TaskUpgradeContract extends TaskStoreUnderTest {
     assertThat(store().laneOf(QUEUE, "before")).contains(Lane.DEFAULT);
     assertThat(store().outlook(List.of(QUEUE)).get(QUEUE).nextDue()).contains(Duration.ZERO);
     TaskLease before = claimOnly("before");
+    assertThat(store().survey().examine(List.of(QUEUE), 1).getFirst().running().count()).isOne();
 
     upgrade();
     TaskStore listing = forListing();
@@ -112,6 +114,10 @@ public interface TaskUpgradeContract extends TaskStoreUnderTest {
     assertThat(listing.schedules().read().entries())
         .extracting(ScheduleTable.Entry::name)
         .containsExactly("kept");
+    TaskSurvey survey = listing.survey();
+    assertThat(survey.loads()).containsKey("upgraded");
+    assertThat(survey.examine(List.of("upgraded"), 1).getFirst().running().count()).isOne();
+    assertThat(survey.find(listing.queues(), "a")).hasSize(1);
   }
 
   @Test

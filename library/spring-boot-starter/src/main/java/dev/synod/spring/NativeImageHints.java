@@ -26,6 +26,6 @@ final class NativeImageHints implements RuntimeHintsRegistrar {
         .registerPattern("dev/synod/stores/mariadb/schema.sql")
         .registerPattern("db/synod/**")
         .registerPattern("dev/synod/stores/redis/*.lua")
-        .registerPattern("dev/synod/spring/operation/page.*");
+        .registerPattern("dev/synod/spring/operation/page*");
   }
 }

@@ -136,6 +136,14 @@ record Delivery<T>(
     return runtime.host().nanoTime() - held.startedAt;
   }
 
+  Duration longestRest() {
+    return execution
+        .rateLimit()
+        .map(rate -> rate.period().dividedBy(rate.tasks()))
+        .filter(spacing -> spacing.compareTo(options.pollInterval()) > 0)
+        .orElse(options.pollInterval());
+  }
+
   String name(HeldTask held) {
     return "task '%s' in queue '%s'".formatted(held.task().lease().id(), queue);
   }

@@ -190,6 +190,17 @@ public final class TaskQueues implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns, for each handled queue, how long its poll interval or rate limit can leave a due task
+   * unclaimed.
+   */
+  @Internal
+  public Map<String, Duration> longestRests() {
+    Map<String, Duration> rests = new TreeMap<>();
+    deliveries().forEach(delivery -> rests.put(delivery.queue(), delivery.longestRest()));
+    return rests;
+  }
+
   /** Returns the time of the {@link TestTasks} that runs these queues instead of workers. */
   @Internal
   public Optional<ManualTime> manualTime() {

@@ -238,7 +238,7 @@ public final class OperationsEndpoint {
     if (message.isEmpty()) {
       return answer(CONFLICT, "The entry has changed since it was read. No action was taken.");
     }
-    LOG.warn("{} '{}' by {}", action, key, oneLine(who));
+    LOG.warn("{} '{}' by {}", action, oneLine(key), oneLine(who));
     events.publishEvent(
         new AuditApplicationEvent(
             name,

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * Decides what is wrong with one queue.
  *
  * @param counts empty if the tasks have not been counted
- * @param isHandled whether this instance has a handler for the queue
+ * @param rest how long a worker can wait for its poll or its rate limit; empty if this instance has
+ *     no handler for the queue, and so does not know
  * @param wasPaused whether the queue was paused a moment ago, so that its workers may not know yet
  * @param local the problems that this instance has with the tasks of all queues
  */
@@ -32,7 +33,7 @@ record QueueDiagnosis(
     TaskSurvey.Queue queue,
     Optional<QueueStatistics> counts,
     Optional<Pause> pause,
-    boolean isHandled,
+    Optional<Duration> rest,
     boolean wasPaused,
     List<TaskProblems> local) {
 
@@ -80,15 +81,27 @@ record QueueDiagnosis(
         Kind.PAUSED_QUEUE, backlog(), summary + (isIgnored ? ignored : ""), since.note());
   }
 
+  /** Returns the number of running tasks that lie beyond the part that the survey has examined. */
+  long unseenRunning() {
+    long running = counts.map(QueueStatistics::running).orElse(0L);
+    return queue.running().isComplete() ? 0 : Math.max(0, running - queue.running().count());
+  }
+
   private Optional<Problem> noWorker() {
-    if (wasPaused || queue.unattended().compareTo(UNATTENDED) < 0) {
+    Duration idle = queue.unattended();
+    boolean mayRest = rest.filter(time -> idle.compareTo(time.multipliedBy(2)) < 0).isPresent();
+    // Only the count of a long queue shows the tasks that have overtaken its backlog.
+    boolean mayWork = !queue.running().isComplete() && (counts.isEmpty() || unseenRunning() > 0);
+    if (wasPaused || idle.compareTo(UNATTENDED) < 0 || mayRest || mayWork) {
       return Optional.empty();
     }
-    String summary = "no worker has taken a task for " + time(queue.unattended()) + waiting();
+    String summary = "no worker has taken a task for " + time(idle) + waiting();
     String detail =
-        isHandled
-            ? "The workers may be stopped, or may wait for a rate limit or a long poll interval."
-            : "This instance has no handler for the queue. Check that another one is running it.";
+        rest.isPresent()
+            ? "The poll interval and rate limit of this instance do not explain this. Check that"
+                + " the workers are running."
+            : "This instance has no handler for the queue. Another one may be missing, or may wait"
+                + " for a rate limit or a long poll interval.";
     return Optional.of(problem(Kind.NO_WORKER, backlog(), summary, detail));
   }
 

@@ -14,7 +14,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.KeyScan;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.patterns.task.TaskQueues;
+import dev.synod.spring.task.QueuesInUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,13 +65,12 @@ record Search(String id, List<Task> tasks, List<Saga> sagas, List<String> unchec
    *
    * @throws IllegalArgumentException if no task can have the ID
    */
-  static Search run(
-      String id, Optional<TaskQueues> queues, CoordinationStore store, SagaOperator operator)
+  static Search run(String id, QueuesInUse queues, CoordinationStore store, SagaOperator operator)
       throws InterruptedException {
     NewTask.checkText("ID", id);
     Search search = new Search(id, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try {
-      queues.ifPresent(all -> search.addTasks(all.runtime().store()));
+      queues.required().ifPresent(all -> search.addTasks(all.runtime().store()));
     } catch (StoreException failure) {
       search.unchecked.add("Tasks: " + failure.getMessage());
     }

@@ -61,7 +61,7 @@ final class StatusReader {
   }
 
   private TaskReading readTasks() {
-    TaskReading reading = queues.get().map(TaskReading::of).orElse(TaskReading.NONE);
+    TaskReading reading = queues.required().map(TaskReading::of).orElse(TaskReading.NONE);
     reading.pauses().keySet().forEach(this::wasPaused);
     return reading;
   }
@@ -158,7 +158,7 @@ final class StatusReader {
                 queue,
                 TaskOverview.statistics(queue, parts.loads()),
                 Optional.ofNullable(found.pauses().get(queue.name())),
-                found.handled().contains(queue.name()),
+                Optional.ofNullable(found.handled().get(queue.name())),
                 pausedAt.containsKey(queue.name()),
                 local))
         .toList();
@@ -189,6 +189,14 @@ final class StatusReader {
                   String.join(", ", partial),
                   Problem.counted(TaskSurvey.MAX_EXAMINED, true, "task")));
     }
+    diagnoses.stream()
+        .filter(each -> each.unseenRunning() > 0)
+        .map(each ->
+            "%s: %s beyond the examined ones, which can be slow, stuck or without a worker."
+                .formatted(
+                    each.queue().name(),
+                    Problem.counted(each.unseenRunning(), true, "running task")))
+        .forEach(gaps::add);
     if (found.queues().stream()
         .flatMap(queue -> queue.running().first().stream())
         .anyMatch(task -> task.sinceClaim().isEmpty())) {

@@ -63,7 +63,7 @@ final class StoreReader {
   }
 
   Search search(String id) throws InterruptedException {
-    return Search.run(id, queues.get(), store, sagas);
+    return Search.run(id, queues, store, sagas);
   }
 
   String description() {

@@ -4,6 +4,7 @@ import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.task.TaskQueues;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,16 +15,16 @@ import java.util.TreeMap;
  * What a survey has found in the task queues, at a cost that does not depend on their size.
  *
  * @param queues those that are paused, have tasks, or have a handler in this instance, by name
- * @param handled the names of the last of these groups
+ * @param handled the last of these groups, with the time for which a worker can rest
  * @param unexamined the number of further queues that have tasks or are paused
  */
 record TaskReading(
     List<TaskSurvey.Queue> queues,
     Map<String, Pause> pauses,
-    List<String> handled,
+    Map<String, Duration> handled,
     long unexamined) {
 
-  static final TaskReading NONE = new TaskReading(List.of(), Map.of(), List.of(), 0);
+  static final TaskReading NONE = new TaskReading(List.of(), Map.of(), Map.of(), 0);
 
   static final int MAX_QUEUES = 100;
   private static final int MAX_LISTED = 20;
@@ -38,6 +39,6 @@ record TaskReading(
     names.addAll(queues.handled());
     List<String> examined = names.stream().limit(MAX_QUEUES).sorted().toList();
     return new TaskReading(
-        store.survey().examine(examined, MAX_LISTED), pauses, queues.handled(), unexamined);
+        store.survey().examine(examined, MAX_LISTED), pauses, queues.longestRests(), unexamined);
   }
 }

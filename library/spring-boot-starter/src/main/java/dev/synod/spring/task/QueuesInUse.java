@@ -1,6 +1,7 @@
 package dev.synod.spring.task;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
@@ -19,5 +20,19 @@ public record QueuesInUse(BeanFactory beans) {
     return workers == null || workers.storeInUse().isPresent()
         ? Optional.ofNullable(beans.getBeanProvider(TaskQueues.class).getIfUnique())
         : Optional.empty();
+  }
+
+  /**
+   * Like {@link #get}, for a caller that would take an empty result for the absence of tasks.
+   *
+   * @throws StoreException if the application has declared queues, but their table is not open
+   */
+  public Optional<TaskQueues> required() {
+    TaskWorkers workers = beans.getBeanProvider(TaskWorkers.class).getIfAvailable();
+    if (workers != null && workers.lacksTable()) {
+      throw new StoreException(
+          "this instance has declared queues, but has not opened the task table.", true, null);
+    }
+    return get();
   }
 }

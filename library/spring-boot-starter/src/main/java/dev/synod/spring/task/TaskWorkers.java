@@ -68,6 +68,10 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
     return isReady() ? Optional.of(queues.runtime().store()) : Optional.empty();
   }
 
+  boolean lacksTable() {
+    return !isReady() && use.isDeclared();
+  }
+
   private boolean isReady() {
     return table.isOpen() || use.hasOwnStore();
   }

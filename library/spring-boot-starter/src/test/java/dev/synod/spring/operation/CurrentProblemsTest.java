@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
+import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskSurvey;
+import dev.synod.patterns.queue.TaskSurvey.Found;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.schedule.QueueSchedules;
+import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
@@ -20,6 +26,7 @@ import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -246,12 +253,94 @@ class CurrentProblemsTest {
   void whatCannotBeReadIsReportedAsUnchecked() {
     run(() -> {
       queue("mail").add("1", new Mail("secret"));
+      tenMinutesPass();
+      sql("drop table synod_task_schedule");
+      assertThat(problems(status())).containsExactly("NO_WORKER mail");
+      assertThat(status().at("/unchecked/0").asString()).startsWith("Recurring tasks: ");
+
       sql("drop table synod_task");
 
       assertThat(json(endpoint.read(ANYONE, null, true)).at("/unchecked/0").asString())
           .startsWith("Tasks: ");
       assertThat(json(endpoint.read(ANYONE, "1", null)).at("/unchecked/0").asString())
           .contains("SYNOD_TASK");
+    });
+  }
+
+  @Test
+  void aWorkerThatWaitsForItsRateLimitIsNotMissing() {
+    run(() -> {
+      queue("slow").withRateLimit(1, HOUR).handle((mail, task) -> {}).add("1", new Mail(""));
+      queue("fast").withRateLimit(60, HOUR).handle((mail, task) -> {}).add("1", new Mail(""));
+      tenMinutesPass();
+
+      assertThat(problems(status())).containsExactly("NO_WORKER fast", "OLD_BACKLOG slow");
+    });
+  }
+
+  @Test
+  void aRunningTaskThatTheSurveyHasMissedIsNotTakenForAMissingWorker() {
+    Found<SurveyedTask> none = new Found<>(List.of(), 0, false);
+    Found<TaskSurvey.BlockedKey> noKeys = new Found<>(List.of(), 0, false);
+    TaskSurvey.Queue queue =
+        new TaskSurvey.Queue("mail", Optional.empty(), none, none, none, none, noKeys, HOUR);
+
+    for (int running = 0; running < 2; running++) {
+      Optional<QueueStatistics> counts = Optional.of(new QueueStatistics(9_000, HOUR, running, 0));
+      QueueDiagnosis diagnosis =
+          new QueueDiagnosis(queue, counts, Optional.empty(), Optional.empty(), false, List.of());
+
+      assertThat(diagnosis.problems())
+          .extracting(Problem::kind)
+          .containsExactly(running == 0 ? Problem.Kind.NO_WORKER : Problem.Kind.OLD_BACKLOG);
+    }
+  }
+
+  @Test
+  void onlyAScheduleThatCannotRunIsAProblem() {
+    run(() -> {
+      RecurringTasks recurring = application.getBean(RecurringTasks.class);
+      QueueSchedules<Mail> reports = recurring.schedulesOf("mail", Mail.class);
+      reports.put("1", Schedule.every(Duration.ofDays(9)), new Mail("secret"));
+      recurring.enqueueDue();
+      assertThat(problems(status())).isEmpty();
+      assertThat(status().at("/recurring/0/state").asString()).isEqualTo("ACTIVE");
+
+      sql("delete from synod_task_schedule where length(name) <> 6");
+      store.schedules().replace("broken", 0, Bytes.utf8("?"), Optional.empty());
+
+      assertThat(problems(status()))
+          .containsExactly("RECURRING_TASK broken", "RECURRING_TASK mail/1");
+      assertThat(status().get("recurring").findValuesAsString("state"))
+          .containsExactly("UNREADABLE", "UNDECLARED");
+    });
+  }
+
+  @Test
+  void declaredQueuesWhoseTableIsNotOpenAreReportedAsUnchecked() {
+    run(() -> {
+      assertThat(status().get("unchecked")).isEmpty();
+      assertThat(endpoint.decide(ANYONE, "pause", "task:mail", "any", "ann").getStatus())
+          .isEqualTo(400);
+
+      queue("mail");
+
+      assertThat(status().at("/unchecked/0").asString("")).startsWith("Tasks: ");
+      assertThat(json(endpoint.read(ANYONE, "1", null)).at("/unchecked/0").asString(""))
+          .startsWith("Tasks: ");
+    });
+  }
+
+  @Test
+  void aPauseAcceptsAnyReasonButOnlyAValidName() {
+    run(() -> {
+      queue("mail").add("1", new Mail("secret"));
+
+      assertThat(endpoint.decide(ANYONE, "pause", "task:a b", "any", "ann").getStatus())
+          .isEqualTo(400);
+      assertThat(endpoint.decide(ANYONE, "pause", "task:mail", "", "a\0\n".repeat(900)).getStatus())
+          .isEqualTo(200);
+      assertThat(endpoint.read(ANYONE, "x".repeat(900), null).getStatus()).isEqualTo(400);
     });
   }
 

@@ -16,6 +16,8 @@ import dev.synod.patterns.queue.Outlook;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
@@ -43,6 +45,15 @@ class PostgresTaskUpgradeTest {
     return new Poll("q", List.of(settlements), List.of(), Duration.ofHours(1), limit, 0);
   }
 
+  private static void assertCanBeSurveyed(PGSimpleDataSource database) {
+    try (TaskStore listing = PostgresTasks.forListing(database, Schema.DEFAULT)) {
+      TaskSurvey survey = listing.survey();
+      assertThat(survey.loads()).containsOnlyKeys(listing.queues());
+      assertThat(survey.examine(List.of("q"), 1).getFirst().statistics()).isPresent();
+      assertThat(survey.find(List.of("q"), "unknown")).isEmpty();
+    }
+  }
+
   private static void assertNamesTheScript(ThrowingCallable call) {
     assertThatThrownBy(call)
         .hasMessageContaining("afterMigrate__synod_tasks_dispatch.sql")
@@ -66,6 +77,7 @@ class PostgresTaskUpgradeTest {
     try (PostgresTasks store = PostgresTasks.over(application)) {
       exercise(store, application, "q");
       assertThat(store.pauses()).isEmpty();
+      assertCanBeSurveyed(application);
       assertThat(store.outlook(List.of("q"))).containsEntry("q", Outlook.UNKNOWN);
       assertNamesTheScript(() -> store.pause("q", "ann"));
       assertNamesTheScript(() -> store.schedules().read());

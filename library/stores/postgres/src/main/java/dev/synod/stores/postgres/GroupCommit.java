@@ -28,6 +28,12 @@ final class GroupCommit {
   /** The largest group. */
   static final int MOST = 64;
 
+  /**
+   * How many times longer a statement holds up the next one if the server can respond within the
+   * usual wait. A slow response then means that it is busy, and more statements would not help.
+   */
+  private static final int BUSY_FACTOR = 5;
+
   private final Function<Operation, Result> alone;
   private final Function<Collection<Operation>, Map<String, Result>> together;
   private final long longestWaitNanos;
@@ -40,6 +46,9 @@ final class GroupCommit {
   private long overdue;
 
   private @Nullable Group gathering;
+
+  /** The duration of the fastest recent statement. A lost update only delays its adjustment. */
+  private volatile long fastestNanos;
 
   private static final class Group {
     final SortedMap<String, Operation> operations = new TreeMap<>();
@@ -73,6 +82,7 @@ final class GroupCommit {
     this.alone = alone;
     this.together = together;
     this.longestWaitNanos = longestWait.toNanos();
+    this.fastestNanos = longestWaitNanos;
   }
 
   Result apply(Operation operation) {
@@ -147,7 +157,8 @@ final class GroupCommit {
   /** The caller holds the lock. */
   private void depart(Group group) {
     inFlight = group;
-    overdue = System.nanoTime() + longestWaitNanos;
+    overdue =
+        System.nanoTime() + longestWaitNanos * (fastestNanos < longestWaitNanos ? BUSY_FACTOR : 1);
     if (gathering == group) {
       gathering = null;
     }
@@ -156,12 +167,15 @@ final class GroupCommit {
   /** If this method throws, the other callers send their operations themselves. */
   private void send(Group group, Operation own) {
     Map<String, Result> results = Map.of();
+    long began = System.nanoTime();
     try {
       results =
           group.operations.size() == 1
               ? Map.of(own.key(), alone.apply(own))
               : together.apply(group.operations.values());
     } finally {
+      long earlier = fastestNanos;
+      fastestNanos = Math.min(System.nanoTime() - began, earlier + earlier / 256 + 1);
       group.results.complete(results);
     }
   }

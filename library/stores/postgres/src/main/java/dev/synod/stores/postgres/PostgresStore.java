@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresStore
     implements CoordinationStore, OrderedScan, SeveralKeys, JdbcTransactions {
 
-  /** The longest time that an operation waits for another one's statement. */
+  /** How long an operation waits for another one's statement on a distant server. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(1);
 
   private final JdbcStore rows;

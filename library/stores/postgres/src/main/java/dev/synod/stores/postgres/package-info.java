@@ -20,9 +20,9 @@
  * <p>Concurrent calls share a statement and a commit if they put a key that has no entry, or put a
  * key as its owner, with a value of up to 16 KiB. These are the two writes of an idempotent
  * request. A call that finds no such statement in flight is sent at once. Otherwise it waits until
- * that statement has ended or has run for 1 ms, and is sent together with up to 63 others. Each
- * operation is still decided on its own. If the shared statement fails, or waits 5 ms for a lock,
- * it changes nothing, and each call sends its operation alone. If it times out, all its calls
+ * that statement has ended or has run for 1 to 5 ms, and is sent together with up to 63 others.
+ * Each operation is still decided on its own. If the shared statement fails, or waits 5 ms for a
+ * lock, it changes nothing, and each call sends its operation alone. If it times out, all its calls
  * return {@code Unknown}. Calls in the caller's transaction, calls with relaxed durability and
  * calls in simulated tests are never combined.
  *

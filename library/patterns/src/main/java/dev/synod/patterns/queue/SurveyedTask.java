@@ -28,6 +28,9 @@ public record SurveyedTask(
   /** The running time from which an attempt is {@linkplain #isSlow slow}. */
   public static final Duration SLOW = Duration.ofMinutes(1);
 
+  /** How a worker begins the note of a task whose payload it cannot read. */
+  public static final String UNREADABLE = "unreadable payload, waiting";
+
   /** How all releases begin the note of an operator's retry, which voids the earlier failures. */
   private static final String RETRIED = "retry by ";
 
@@ -58,6 +61,11 @@ public record SurveyedTask(
       case RUNNING -> noted || attempts > 1;
       case DEAD, COMPLETED, CANCELED -> false;
     };
+  }
+
+  /** Returns whether the note is that of a worker that could not read the payload. */
+  public boolean wasUnreadable() {
+    return note.startsWith(UNREADABLE);
   }
 
   /** Returns whether the task has been running for at least {@link #SLOW}. This can be normal. */

@@ -8,6 +8,7 @@ import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Settlement;
+import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
@@ -77,7 +78,8 @@ record Delivery<T>(
     Duration delay = Duration.ofMillis(byAge + REREAD_MILLIS_PER_TASK * problems.waitingCount());
     String reason =
         storable(
-            "unreadable payload, waiting for a worker that can read it: "
+            SurveyedTask.UNREADABLE
+                + " for a worker that can read it: "
                 + Failure.describe(unreadable));
     problems.remind(
         Kind.UNREADABLE,

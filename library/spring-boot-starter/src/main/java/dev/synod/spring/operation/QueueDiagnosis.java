@@ -105,11 +105,12 @@ record QueueDiagnosis(
     return Optional.of(problem(Kind.NO_WORKER, backlog(), summary, detail));
   }
 
-  /** During a first attempt, a worker writes a lasting note only if the handler is stuck. */
+  /** During a first attempt, a worker writes a note only for a stuck handler or its payload. */
   private static boolean isStuck(SurveyedTask task) {
     return isLeased(task)
         && task.attempts() == 1
         && task.isFailing()
+        && !task.wasUnreadable()
         && task.sinceClaim().orElse(MARGIN).compareTo(MARGIN) >= 0;
   }
 

@@ -172,7 +172,8 @@ final class StatusReader {
     if (parts.loads().value().isEmpty() && diagnoses.stream().anyMatch(QueueDiagnosis::isPartial)) {
       gaps.add("The backlog of long queues: " + whyMissing(parts.loads()));
     }
-    gap("Recurring tasks", parts.schedules()).ifPresent(gaps::add);
+    // A store that cannot read the schedules for lack of the upgrade also lists no pauses.
+    gap("Recurring tasks and pauses", parts.schedules()).ifPresent(gaps::add);
     if (!stored.hasAllCases()) {
       gaps.add("Sagas and requests: there are too many, so only the first ones were examined.");
     }

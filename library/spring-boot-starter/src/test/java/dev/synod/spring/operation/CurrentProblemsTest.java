@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.QueueStatistics;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskLease;
+import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.queue.TaskSurvey.Found;
@@ -256,7 +257,7 @@ class CurrentProblemsTest {
       tenMinutesPass();
       sql("drop table synod_task_schedule");
       assertThat(problems(status())).containsExactly("NO_WORKER mail");
-      assertThat(status().at("/unchecked/0").asString()).startsWith("Recurring tasks: ");
+      assertThat(status().at("/unchecked/0").asString()).startsWith("Recurring tasks and pauses: ");
 
       sql("drop table synod_task");
 
@@ -293,6 +294,30 @@ class CurrentProblemsTest {
       assertThat(diagnosis.problems())
           .extracting(Problem::kind)
           .containsExactly(running == 0 ? Problem.Kind.NO_WORKER : Problem.Kind.OLD_BACKLOG);
+    }
+  }
+
+  @Test
+  void aTaskThatAnotherWorkerCouldNotReadIsNotStuckInItsFirstAttempt() {
+    Found<SurveyedTask> none = new Found<>(List.of(), 0, true);
+    Found<TaskSurvey.BlockedKey> noKeys = new Found<>(List.of(), 0, true);
+    for (String note : List.of(SurveyedTask.UNREADABLE, "timed out")) {
+      Optional<Duration> running = Optional.of(Duration.ofSeconds(5));
+      SurveyedTask task =
+          new SurveyedTask(
+              "mail", "a", null, 1, TaskState.RUNNING, 1, 1, HOUR, HOUR, running, false, note);
+      Found<SurveyedTask> one = new Found<>(List.of(task), 1, true);
+      TaskSurvey.Queue queue =
+          new TaskSurvey.Queue(
+              "mail", Optional.empty(), one, one, none, none, noKeys, Duration.ZERO);
+
+      assertThat(
+              new QueueDiagnosis(
+                      queue, Optional.empty(), Optional.empty(), Optional.empty(), false, List.of())
+                  .problems())
+          .extracting(Problem::kind)
+          .containsExactly(
+              task.wasUnreadable() ? Problem.Kind.FAILING_TASKS : Problem.Kind.STUCK_HANDLERS);
     }
   }
 

@@ -30,7 +30,7 @@ final class IdleBenchmark {
       long oneBefore = transactions(one);
       long manyBefore = transactions(many);
       Duration span = scale.seconds(SECONDS);
-      Pause.millis(Math.toIntExact(span.toMillis()));
+      Pause.millis(span.toMillis());
       double oneRate = (transactions(one) - oneBefore) * 1e3 / span.toMillis();
       double manyRate = (transactions(many) - manyBefore) * 1e3 / span.toMillis();
       print("Idle queues of one process, in transactions per second");

@@ -110,13 +110,12 @@ public record SurveyTable(TaskTable table, String byId, boolean descending)
   /** Without a backward scan, the first completion in the last ten seconds has to do. */
   @Override
   public String sinceCompletion() {
-    String completed =
-        "select %s - since from synod_task %s where queue = ? and state = 'COMPLETED'";
     String latest =
         descending
             ? " order by queue desc, state desc, since desc"
             : " and since >= " + table.now() + " - 10000000 order by queue, state, since";
-    return completed.formatted(table.now(), table.index("since")) + latest + " limit 1";
+    return "select %s - since from synod_task %s where queue = ? and state = 'COMPLETED'%s limit 1"
+        .formatted(table.now(), table.index("since"), latest);
   }
 
   @Override

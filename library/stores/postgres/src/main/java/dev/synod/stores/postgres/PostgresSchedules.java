@@ -8,6 +8,7 @@ import dev.synod.patterns.store.Bytes;
 import dev.synod.stores.jdbc.CommitBarrier;
 import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.TaskUpgrade;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -30,7 +31,7 @@ record PostgresSchedules(
     Consumer<String> onTask)
     implements ScheduleTable {
 
-  private static final String FEATURE = "recurring tasks";
+  private static final String FEATURE = "Recurring tasks";
   private static final String CLOCK =
       "select (date_part('epoch', clock_timestamp()) * 1000000)::bigint";
   private static final String ALL =

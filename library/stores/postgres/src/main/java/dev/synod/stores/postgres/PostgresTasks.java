@@ -23,6 +23,7 @@ import dev.synod.stores.jdbc.Dialect.Action;
 import dev.synod.stores.jdbc.HandlerConnection;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.TaskUpgrade;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public final class PostgresTasks implements TaskStore {
       TaskSession session, CommitBarrier barrier, boolean notifies, boolean pooled) {
     this.session = session;
     this.barrier = barrier;
-    this.upgrade = new TaskUpgrade(!barrier.equals(CommitBarrier.NONE));
+    this.upgrade = TaskControls.upgrade(!barrier.equals(CommitBarrier.NONE));
     this.notifier = new TaskNotifier(session);
     this.listener = new TaskListener(session, notifier);
     this.notifies = notifies;
@@ -107,10 +108,6 @@ public final class PostgresTasks implements TaskStore {
         connection -> {
           // Starting must not depend on a synchronous standby.
           Sql.update(connection, "set local synchronous_commit = off");
-          if (!tasks.upgrade.isUsable(connection)) {
-            String features = "priorities, tenants, pauses, rate limits and recurring tasks";
-            LOG.log(System.Logger.Level.WARNING, TaskUpgrade.missing(features));
-          }
           return tasks.sequences.check(connection);
         });
     return tasks;
@@ -145,9 +142,7 @@ public final class PostgresTasks implements TaskStore {
 
   private List<Boolean> insert(Connection connection, List<NewTask> tasks, Lane lane)
       throws SQLException {
-    if (!lane.equals(Lane.DEFAULT)) {
-      upgrade.require(connection, "priorities and tenants");
-    }
+    upgrade.requireFor(connection, lane);
     List<Long> transactions = TaskRows.add(connection, tasks, lane, sequences);
     List<Boolean> added = new ArrayList<>();
     for (int index = 0; index < tasks.size(); index++) {
@@ -260,10 +255,10 @@ public final class PostgresTasks implements TaskStore {
 
   private Dispatch.Result run(Connection connection, Dispatch dispatch) throws SQLException {
     if (dispatch.rateLimit().isPresent()) {
-      upgrade.require(connection, "a rate limit");
+      upgrade.require(connection, "Rate limits");
     }
     TaskPoll poll = new TaskPoll(dispatch);
-    return upgrade.wasUsable(connection)
+    return upgrade.isPresent(connection)
         ? poll.run(connection)
         : poll.runWithoutUpgrade(connection);
   }
@@ -273,7 +268,7 @@ public final class PostgresTasks implements TaskStore {
     return session.readCommitted(
         "poll for tasks",
         c ->
-            upgrade.wasUsable(c)
+            upgrade.isPresent(c)
                 ? TaskControls.outlook(c, queues)
                 : TaskStore.super.outlook(queues));
   }
@@ -283,7 +278,7 @@ public final class PostgresTasks implements TaskStore {
     return session.readCommitted(
         "read a task",
         c ->
-            upgrade.isUsable(c)
+            upgrade.isPresentNow(c)
                 ? TaskControls.lane(c, queue, id)
                 : TaskRows.find(c, queue, id).map(task -> Lane.DEFAULT));
   }
@@ -304,7 +299,7 @@ public final class PostgresTasks implements TaskStore {
     return session.own(
         what,
         connection -> {
-          upgrade.require(connection, "pauses");
+          upgrade.require(connection, "Pauses");
           return barrier.change(change).run(connection);
         });
   }
@@ -312,7 +307,8 @@ public final class PostgresTasks implements TaskStore {
   @Override
   public List<Pause> pauses() {
     return session.readCommitted(
-        "list the paused queues", c -> upgrade.isUsable(c) ? TaskControls.pauses(c) : List.of());
+        "list the paused queues",
+        c -> upgrade.isPresentNow(c) ? TaskControls.pauses(c) : List.of());
   }
 
   @Override

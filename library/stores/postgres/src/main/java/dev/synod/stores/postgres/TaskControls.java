@@ -6,6 +6,8 @@ import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.Outlook;
 import dev.synod.patterns.queue.Pause;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.stores.jdbc.TaskUpgrade;
+import dev.synod.stores.jdbc.TaskUpgrade.State;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,7 +38,26 @@ final class TaskControls {
 
   private static final String LANE = "select lane from synod_task_find(" + TaskRows.QUEUE + ", ?)";
 
+  /** The script runs in one transaction, so its last function stands for all its objects. */
+  private static final String USABLE =
+      """
+      select bool_and(has_table_privilege(c.oid, 'select') and (not ?
+          or has_table_privilege(c.oid, 'update') and has_function_privilege(p.oid, 'execute')))
+        from pg_proc p join pg_class c on c.relnamespace = p.pronamespace
+        where p.oid = to_regprocedure('synod_task_outlook(text[])')
+          and c.relname in ('synod_task_control', 'synod_task_schedule')
+        having count(*) > 0
+      """;
+
   private TaskControls() {}
+
+  /** Returns the check for a client that polls and changes tasks, or for one that only lists. */
+  static TaskUpgrade upgrade(boolean writes) {
+    Sql.Reader<State> reader = row -> row.getBoolean(1) ? State.PRESENT : State.HIDDEN;
+    return new TaskUpgrade(
+        "postgresql",
+        c -> Sql.query(c, USABLE, reader, writes).stream().findFirst().orElse(State.MISSING));
+  }
 
   static boolean pause(Connection connection, String queue, String note) throws SQLException {
     return !TaskRows.changes(connection, PAUSE, queue, note).isEmpty();

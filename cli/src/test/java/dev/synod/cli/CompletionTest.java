@@ -54,7 +54,7 @@ class CompletionTest {
           partition ma                            | maglev
           rehearse --only res                     | restore
           mcp install --client cu                 | cursor
-          task --store jdbc : h2 : mem : shop re  | retry
+          task --store jdbc : h2 : mem : shop re  | retry resume
           task list --state d                     | dead
           """)
   void bashCompletesTheLastWord(String words, String expected) throws IOException {

@@ -255,7 +255,8 @@ class AssistantQuestionsTest {
                 "/month")),
         ask(
             "How do we use locks in our Spring Boot service?",
-            guide("spring-boot", "DistributedLock lock", "synod-spring-boot-starter")),
+            guide("spring-boot", "(guide `distributed-lock`)", "synod-spring-boot-starter"),
+            guide("distributed-lock", "DistributedLock lock")),
         ask(
             "We use ShedLock, and keep our data in MongoDB. How do we move?",
             guide("from-shedlock", "@OnOneInstance", "(guide `spring-boot`)"),

@@ -86,7 +86,7 @@ class PostgresTaskEnvironmentTest {
     try (HikariDataSource pool = pool(5, settings);
         PostgresTasks store = PostgresTasks.over(pool)) {
       exercise(store, pool, "serializable");
-      exerciseUpgrade(store, "serializable");
+      exerciseUpgrade(store, pool, "serializable");
       exerciseConcurrently(store, SharedEngine.pool());
       int level = store.transaction(Connection::getTransactionIsolation);
       assertThat(level).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
@@ -102,7 +102,7 @@ class PostgresTaskEnvironmentTest {
       assertThat(store.watch("queue0", () -> {})).isSameAs(Scope.NONE);
 
       exerciseConcurrently(store, pool);
-      exerciseUpgrade(store, "pooled");
+      exerciseUpgrade(store, pool, "pooled");
     }
   }
 

@@ -46,7 +46,7 @@ class PostgresTaskPlanTest {
         // The session switches to cached plans after five executions.
         for (int round = 0; round < 12; round++) {
           exercise(store, pool, QUEUE);
-          TaskDatabase.exerciseUpgrade(store, QUEUE);
+          TaskDatabase.exerciseUpgrade(store, pool, QUEUE);
         }
         fill(owner, rows);
         long before = rowsRead(pool);

@@ -207,7 +207,9 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
     database.setUser("sequence_guest");
     assertThat(logOfOpening(database))
         .contains("fencing tokens", "afterMigrate__synod_tasks_sequences.sql");
-    TaskDatabase.exercise(database, Schema.DEFAULT);
+    try (PostgresTasks guest = PostgresTasks.over(database)) {
+      TaskDatabase.exercise(guest, database, "exercise");
+    }
 
     database.setUser("postgres");
     assertThat(logOfOpening(database)).doesNotContain("fencing tokens");

@@ -89,7 +89,7 @@ class PostgresTaskUpgradeTest {
 
       PostgresTaskSchema.create(owner);
 
-      exerciseUpgrade(store, "q");
+      exerciseUpgrade(store, application, "q");
     }
   }
 
@@ -114,7 +114,7 @@ class PostgresTaskUpgradeTest {
       assertThat(store.find(application, "kept", "b")).isPresent();
       application.commit();
       exercise(store, pool, "q");
-      exerciseUpgrade(store, "q");
+      exerciseUpgrade(store, database, "q");
     }
   }
 
@@ -167,7 +167,7 @@ class PostgresTaskUpgradeTest {
       assertNamesTheScript(() -> store.pause("q", "ann"));
       StoreDatabase.execute(database, "reindex index synod_task_lane");
       PostgresTaskSchema.create(database);
-      exerciseUpgrade(store, "q");
+      exerciseUpgrade(store, database, "q");
     }
   }
 }

@@ -59,14 +59,19 @@ final class TaskDatabase {
   static void exercise(DataSource connections, Schema schema) throws Exception {
     try (PostgresTasks store = PostgresTasks.over(connections, schema)) {
       exercise(store, connections, "exercise");
-      exerciseUpgrade(store, "exercise");
+      exerciseUpgrade(store, connections, "exercise");
     }
   }
 
   /** Calls every function of the upgrade on a new queue, and leaves that queue empty. */
-  static void exerciseUpgrade(TaskStore store, String queue) throws Exception {
+  static void exerciseUpgrade(TaskStore store, DataSource application, String queue)
+      throws Exception {
     Lane lane = new Lane(1, "\u20ac");
-    store.transaction(c -> store.add(c, List.of(task(queue, "a"), task(queue, "b")), lane));
+    // The driver would prepare an explicit COMMIT, which a transaction pooler then loses.
+    try (Connection connection = application.getConnection()) {
+      connection.setAutoCommit(true);
+      store.add(connection, List.of(task(queue, "a"), task(queue, "b")), lane);
+    }
     ScheduleTable schedules = store.schedules();
     assertThat(schedules.replace(queue, 0, Bytes.EMPTY, Optional.of(task(queue, "c")))).isTrue();
     assertThat(schedules.delete(queue, schedules.read().entries().getFirst().revision())).isTrue();

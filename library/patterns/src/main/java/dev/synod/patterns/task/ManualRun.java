@@ -107,7 +107,7 @@ final class ManualRun {
   }
 
   /**
-   * Runs the queues that have due tasks, in turns, until none of them can go on.
+   * Runs the queues that have due tasks, in turns, until none of them can continue.
    *
    * @param next receives the times until further tasks can run, which are valid if none has run
    * @return whether a task has run

@@ -54,7 +54,7 @@ public final class StoredTasks {
     }
   }
 
-  private static void add(TaskStore tasks, Tasks<Mail> view, String... ids) throws Exception {
+  static void add(TaskStore tasks, Tasks<Mail> view, String... ids) throws Exception {
     for (String id : ids) {
       boolean added = tasks.transaction(connection -> view.in(connection).add(id, new Mail(id)));
       assertThat(added).isTrue();

@@ -96,6 +96,14 @@ class DynamodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.tsv";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

@@ -2,6 +2,8 @@ package dev.synod.stores.h2;
 
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredDispatch;
+import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -101,15 +103,27 @@ class H2StoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.mv.db.gz";
+    }
+  }
+
   /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
     private H2Store store;
     private TaskStore tasks;
 
+    String recording() {
+      return "tasks-1.mv.db.gz";
+    }
+
     @BeforeEach
     void open() throws IOException {
-      load("tasks-1.mv.db.gz");
+      load(recording());
       upgrade();
       store = H2Store.over(database(), Durability.PROCESS_CRASH, Schema.DEFAULT);
       tasks = H2Tasks.over(database());
@@ -147,6 +161,22 @@ class H2StoredDataTest {
     }
   }
 
+  @Nested
+  class Tasks0a254c921 extends Tasks1 implements StoredDispatchContract {
+    @Override
+    String recording() {
+      return "tasks-1-0a254c921.mv.db.gz";
+    }
+  }
+
+  @Nested
+  class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
   private void createSchemas() {
     H2Store.createSchema(database(), Schema.DEFAULT);
     H2Tasks.createSchema(database());
@@ -160,6 +190,8 @@ class H2StoredDataTest {
         TaskStore tasks = H2Tasks.over(database());
         Connection connection = database().getConnection()) {
       StoredTasks.write(store, tasks);
+      StoredDispatch.write(tasks);
+      StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
     }
     save("tasks.mv.db.gz");

@@ -4,6 +4,8 @@ import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredDispatch;
+import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -117,15 +119,35 @@ class MariadbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.sql";
+    }
+  }
+
+  @Nested
+  class Release0a254c921AfterTheScript extends Release43871858AfterTheScript {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.sql";
+    }
+  }
+
   /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
     private MariadbStore store;
     private TaskStore tasks;
 
+    String recording() {
+      return "tasks-1.sql";
+    }
+
     @BeforeEach
     void open() throws IOException, SQLException {
-      load("tasks-1.sql");
+      load(recording());
       upgrade();
       store = MariadbStore.over(connections);
       tasks = MariadbTasks.over(connections);
@@ -163,6 +185,22 @@ class MariadbStoredDataTest {
     }
   }
 
+  @Nested
+  class Tasks0a254c921 extends Tasks1 implements StoredDispatchContract {
+    @Override
+    String recording() {
+      return "tasks-1-0a254c921.sql";
+    }
+  }
+
+  @Nested
+  class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
   private void createSchemas() {
     MariadbStore.createSchema(connections);
     MariadbTasks.createSchema(connections);
@@ -182,14 +220,18 @@ class MariadbStoredDataTest {
         TaskStore tasks = MariadbTasks.over(connections);
         Connection connection = connections.getConnection()) {
       StoredTasks.write(store, tasks);
+      StoredDispatch.write(tasks);
+      StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
       StringBuilder dump =
           new StringBuilder(script("schema.sql"))
               .append(script("/db/synod/tasks/mysql/R__synod_tasks.sql"))
+              .append(script("/db/synod/tasks/mysql/afterMigrate__synod_tasks_dispatch.sql"))
               .append(StoredData.dump(connection, "x'%s'", "\n//\n"));
       for (String table : List.of("synod_task_payload", "synod_task", "synod_task_queue")) {
         dump.append(StoredData.rows(connection, table, "x'%s'", "\n//\n"));
       }
+      dump.append(StoredDispatch.dump(connection, "x'%s'", "\n//\n"));
       Files.writeString(Path.of("target", "tasks.sql"), dump);
     }
   }

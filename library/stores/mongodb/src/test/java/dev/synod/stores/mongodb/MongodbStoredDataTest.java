@@ -71,6 +71,14 @@ class MongodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.jsonl";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
+import dev.synod.patterns.conformance.StoredDispatch;
+import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -111,15 +113,35 @@ class PostgresStoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.sql";
+    }
+  }
+
+  @Nested
+  class Release0a254c921AfterTheScript extends Release43871858AfterTheScript {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.sql";
+    }
+  }
+
   /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
     private PostgresStore store;
     private TaskStore tasks;
 
+    String recording() {
+      return "tasks-1.sql";
+    }
+
     @BeforeEach
     void open() throws IOException {
-      load("tasks-1.sql");
+      load(recording());
       upgrade();
       store = PostgresStore.over(connections, PostgresOptions.DEFAULT);
       tasks = PostgresTasks.over(connections);
@@ -159,6 +181,22 @@ class PostgresStoredDataTest {
         .contains(PostgresSchema.withPlainLiterals(PostgresTaskSchema.source()));
   }
 
+  @Nested
+  class Tasks0a254c921 extends Tasks1 implements StoredDispatchContract {
+    @Override
+    String recording() {
+      return "tasks-1-0a254c921.sql";
+    }
+  }
+
+  @Nested
+  class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
   private void createSchemas() {
     PostgresSchema.create(connections);
     PostgresTaskSchema.create(connections);
@@ -172,6 +210,8 @@ class PostgresStoredDataTest {
         TaskStore tasks = PostgresTasks.over(connections);
         Connection connection = connections.getConnection()) {
       StoredTasks.write(store, tasks);
+      StoredDispatch.write(tasks);
+      StoredDispatch.moveToTheFuture(connection);
       StoredData.moveToTheFuture(connection);
       StoreDatabase.execute(
           connections,
@@ -186,6 +226,7 @@ class PostgresStoredDataTest {
               + PostgresTaskSchema.script()
               + StoredData.dump(connection, "decode('%s', 'hex')", ";\n")
               + StoredData.rows(connection, "synod_task", "decode('%s', 'hex')", ";\n")
+              + StoredDispatch.dump(connection, "decode('%s', 'hex')", ";\n")
               + "select setval('synod_task_seq_seq', max(seq)),"
               + " setval('synod_task_token_seq', max(token)) from synod_task;\n");
     }

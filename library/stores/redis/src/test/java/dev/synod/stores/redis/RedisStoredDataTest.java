@@ -102,6 +102,14 @@ class RedisStoredDataTest {
     }
   }
 
+  @Nested
+  class Release0a254c921 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-0a254c921.txt";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

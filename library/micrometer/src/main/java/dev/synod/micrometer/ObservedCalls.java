@@ -28,6 +28,9 @@ public final class ObservedCalls implements Admission, Consumer<CallEvent> {
   private final AtomicLong tickets = new AtomicLong();
   private final Map<Long, OpenAttempt> attempts = new ConcurrentHashMap<>();
 
+  /** The limit's tickets of attempts that are still running after their call has moved on. */
+  private final Map<Long, Long> abandoned = new ConcurrentHashMap<>();
+
   /** A call that has begun in this thread. */
   private static final class OpenCall {
     private final ObservedCalls owner;
@@ -120,9 +123,29 @@ public final class ObservedCalls implements Admission, Consumer<CallEvent> {
   @Override
   public void leave(long id, Ending ending) {
     OpenAttempt attempt = attempts.remove(id);
-    if (attempt == null) {
-      return;
+    if (attempt != null) {
+      stop(attempt, ending);
     }
+    Long ticket = attempt == null ? abandoned.remove(id) : Long.valueOf(attempt.ticket());
+    if (limit != null && ticket != null) {
+      limit.leave(ticket, ending);
+    }
+  }
+
+  /** Ends the observation now, because only the calling thread can close its scope. */
+  @Override
+  public void abandon(long id, Ending ending) {
+    OpenAttempt attempt = attempts.remove(id);
+    if (attempt != null) {
+      abandoned.put(id, attempt.ticket());
+      stop(attempt, ending);
+      if (limit != null) {
+        limit.abandon(attempt.ticket(), ending);
+      }
+    }
+  }
+
+  private static void stop(OpenAttempt attempt, Ending ending) {
     if (attempt.scope() != null) {
       attempt.scope().close();
     }
@@ -133,9 +156,6 @@ public final class ObservedCalls implements Admission, Consumer<CallEvent> {
         .observation()
         .lowCardinalityKeyValue("ending", ending.name().toLowerCase(Locale.ROOT))
         .stop();
-    if (limit != null) {
-      limit.leave(attempt.ticket(), ending);
-    }
   }
 
   @Override

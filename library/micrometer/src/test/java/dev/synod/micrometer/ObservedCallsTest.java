@@ -8,6 +8,7 @@ import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.CallsBuilder;
 import dev.synod.patterns.limit.AdaptiveLimit;
 import dev.synod.patterns.limit.Criticality;
+import dev.synod.patterns.limit.LimitOptions;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +55,24 @@ class ObservedCallsTest {
   private Calls calls(String service, CallsBuilder settings) {
     return ObservedCalls.observe(settings.waitDuration(Duration.ZERO), service, registry, null)
         .build();
+  }
+
+  @Test
+  void anAbandonedAttemptEndsItsSpanButKeepsItsPermit() {
+    var bulkhead = new AdaptiveLimit(LimitOptions.fixed(1, 0)).admission(Criticality.CRITICAL);
+    CallsBuilder settings =
+        Calls.to("legacy").maxAttempts(1).timeoutDuration(Duration.ofMillis(20)).inOwnThreads();
+    Calls legacy = ObservedCalls.observe(settings, "legacy", registry, bulkhead).build();
+    CompletableFuture<String> response = new CompletableFuture<>();
+
+    assertThat(legacy.idempotent(response::join, failure -> "fallback")).isEqualTo("fallback");
+
+    assertThat(ended)
+        .containsExactly("synod.attempt legacy in synod.calling", "synod.calling legacy");
+    assertThat(registry.getCurrentObservation()).isNull();
+    assertThatThrownBy(() -> legacy.idempotent(() -> "more"))
+        .isInstanceOf(CallRefusedException.class);
+    response.complete("late");
   }
 
   @Test

@@ -4,6 +4,10 @@ package dev.synod.patterns.call;
  * Admission control for call attempts, such as a concurrency limit, a queue or a rate limit. {@link
  * Calls} requests admission before each attempt and reports the result afterward. Hedged attempts
  * never wait for admission. Implementations must be thread-safe.
+ *
+ * <p>An attempt stays admitted for as long as it runs. If it runs in its own thread and ignores its
+ * interrupt, that thread reports the result after the call has returned. An asynchronous attempt
+ * ends when its {@code CompletionStage} completes or is canceled.
  */
 public interface Admission {
 
@@ -34,4 +38,12 @@ public interface Admission {
    * @param ticket the value returned by {@link #enter}
    */
   void leave(long ticket, Ending ending);
+
+  /**
+   * Reports that the caller no longer waits for an attempt that is still running. Called in the
+   * thread that called {@link #enter}, and followed by {@link #leave} when the attempt ends.
+   *
+   * @param ticket the value returned by {@link #enter}
+   */
+  default void abandon(long ticket, Ending ending) {}
 }

@@ -1,7 +1,10 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.work.CallRecord;
+import dev.synod.patterns.work.UnitOfWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -11,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The asynchronous counterpart of {@link Calls}. Each call runs its attempts in a virtual thread,
- * which inherits only the caller's deadline and inheritable thread-local values. The client's
- * {@code CompletionStage} is canceled when the attempt times out, or when the caller cancels or
- * completes the returned future, for example with {@link CompletableFuture#orTimeout}.
+ * which inherits only the caller's deadline, idempotency key and inheritable thread-local values.
+ * The client's {@code CompletionStage} is canceled when the attempt times out, or when the caller
+ * cancels or completes the returned future, for example with {@link CompletableFuture#orTimeout}.
  */
 public final class AsyncCalls {
 
@@ -58,7 +61,9 @@ public final class AsyncCalls {
   private <T extends @Nullable Object> CompletableFuture<T> start(Attempt<T, Exception> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
     long now = deadlines.host().nanoTime();
-    long left = deadlines.caller().due(now) - now;
+    UnitOfWork unit = UnitOfWork.current();
+    long left = unit.limitCall(deadlines.caller().due(now) - now);
+    Scope pending = unit.calls().map(CallRecord::recordPending).orElse(Scope.NONE);
     Host.Task task =
         deadlines
             .host()
@@ -66,7 +71,13 @@ public final class AsyncCalls {
                 "call",
                 () -> {
                   try {
-                    result.complete(deadlines.within(now, left, call));
+                    T answer;
+                    Scope entered = unit.enter();
+                    try (pending;
+                        entered) {
+                      answer = deadlines.within(now, left, call);
+                    }
+                    result.complete(answer);
                   } catch (Throwable failure) { // the future gets errors too
                     result.completeExceptionally(failure);
                   }

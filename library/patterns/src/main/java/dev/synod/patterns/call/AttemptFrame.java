@@ -3,6 +3,7 @@ package dev.synod.patterns.call;
 import dev.synod.patterns.host.Host;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of an attempt that a thread is making, with its deadline. A thread has one for each
@@ -23,11 +24,8 @@ final class AttemptFrame {
 
   private static final VarHandle TURN = turnHandle();
 
-  /**
-   * Whether its deadline only limits the frames inside it. It changes only while the frame is idle,
-   * so the watch thread cannot hold an attempt for which it has read a stale value.
-   */
-  boolean isPassive;
+  /** The admission of the running attempt, if the call has a limit. Only its own thread uses it. */
+  @Nullable Permit permit;
 
   private volatile long turn;
   private long start;

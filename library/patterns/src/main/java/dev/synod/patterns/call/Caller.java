@@ -20,9 +20,6 @@ final class Caller {
   /** How many of its frames are bare deadlines, not calls. Only its own thread uses this. */
   int bareDeadlines;
 
-  /** How many of the bare deadlines never interrupt. Only its own thread uses this. */
-  int passiveDeadlines;
-
   private volatile AttemptFrame[] frames = new AttemptFrame[0];
   private int depth;
 
@@ -55,6 +52,11 @@ final class Caller {
     return depth > bareDeadlines;
   }
 
+  /** The admission of the innermost attempt, or null if its call has no limit. */
+  @Nullable Permit permit() {
+    return frames[depth - 1].permit;
+  }
+
   /** The deadline of the innermost attempt; {@link Deadlines#FAR_NANOS} ahead if there is none. */
   long due(long now) {
     return due(frames, depth, now);
@@ -85,7 +87,7 @@ final class Caller {
   long look(long now) {
     AttemptFrame[] seen = frames;
     int active = seen.length;
-    while (active > 0 && (seen[active - 1].isIdle() || seen[active - 1].isPassive)) {
+    while (active > 0 && seen[active - 1].isIdle()) {
       active--; // a call between two attempts is idle, but may have an active one inside it
     }
     if (active == 0) {
@@ -97,7 +99,7 @@ final class Caller {
     if (turn == 0 || left > 0) {
       return turn == 0 ? Deadlines.FAR_NANOS : left;
     }
-    if (!innermost.isPassive && innermost.hold(turn)) {
+    if (innermost.hold(turn)) {
       // While it is held, the attempts around it do not change either.
       left = due(seen, active, now) - now;
       if (left > 0) {

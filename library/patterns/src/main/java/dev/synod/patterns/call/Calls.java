@@ -2,6 +2,7 @@ package dev.synod.patterns.call;
 
 import dev.synod.patterns.call.CallEvent.Kind;
 import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.work.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T idempotent(Attempt<T, X> attempt)
       throws X {
-    return call(hedged(attempt), maxAttempts);
+    return call(hedged(attempt), maxAttempts, true);
   }
 
   /**
@@ -95,7 +96,7 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T keyed(
       IdempotencyKey key, KeyedAttempt<T, X> attempt) throws X {
-    return call(apart(() -> attempt.run(key)), maxAttempts);
+    return call(apart(() -> attempt.run(key)), maxAttempts, false);
   }
 
   /**
@@ -109,7 +110,7 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T once(Attempt<T, X> attempt) throws X {
     clientRetries.check(policy.service(), policy.deadlines().host());
-    return call(apart(attempt), 1);
+    return call(apart(attempt), 1, false);
   }
 
   /**
@@ -137,13 +138,14 @@ public final class Calls {
   }
 
   private <T extends @Nullable Object, X extends Exception> T call(
-      Attempt<T, X> attempt, int mostAttempts) throws X {
+      Attempt<T, X> attempt, int mostAttempts, boolean idempotent) throws X {
     Deadlines deadlines = policy.deadlines();
+    UnitOfWork unit = UnitOfWork.current();
     Caller caller = deadlines.caller();
     AttemptFrame frame = caller.enter();
-    if (!plain || caller.passiveDeadlines > 0 || policy.recentCalls().isThrottling()) {
+    if (!plain || !unit.equals(UnitOfWork.NONE) || policy.recentCalls().isThrottling()) {
       try {
-        return new RetryLoop(policy, caller, frame, mostAttempts).run(attempt);
+        return new RetryLoop(policy, caller, frame, mostAttempts, unit).run(attempt, idempotent);
       } finally {
         caller.leave();
       }
@@ -172,7 +174,7 @@ public final class Calls {
       }
       @SuppressWarnings("unchecked") // attempts throw only X or unchecked exceptions
       X exception = (X) failure;
-      RetryLoop loop = new RetryLoop(policy, caller, frame, mostAttempts);
+      RetryLoop loop = new RetryLoop(policy, caller, frame, mostAttempts, UnitOfWork.NONE);
       if (loop.shouldRetryAfterFirst(exception)) {
         return loop.repeat(attempt);
       }

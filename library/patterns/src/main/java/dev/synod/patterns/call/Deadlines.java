@@ -1,8 +1,11 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.host.SimulationHook;
+import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.UnitOfWork;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,15 +83,17 @@ public final class Deadlines {
 
   /**
    * Returns the time remaining until the calling thread's deadline, or an empty optional if it has
-   * no deadline. The result is never negative.
+   * no deadline. The timeout of a task or a saga step counts as a deadline. The result is never
+   * negative.
    */
   public Optional<Duration> remaining() {
     Caller caller = callers.get();
-    if (caller == null) {
-      return Optional.empty();
+    long left = FAR_NANOS;
+    if (caller != null) {
+      long now = host.nanoTime();
+      left = caller.due(now) - now;
     }
-    long now = host.nanoTime();
-    long left = caller.due(now) - now;
+    left = UnitOfWork.current().limitCall(left);
     return left == FAR_NANOS ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, left)));
   }
 
@@ -106,17 +111,21 @@ public final class Deadlines {
     Caller caller = caller();
     caller.bareDeadlines++;
     try {
-      return within(host.nanoTime(), Durations.nanos("time", time), work);
+      long nanos = UnitOfWork.current().limitCall(Durations.nanos("time", time));
+      return within(host.nanoTime(), nanos, work);
     } finally {
       caller.bareDeadlines--;
     }
   }
 
   /**
-   * Runs work with a deadline that applies only to its calls. Unlike {@link #within}, this method
-   * never interrupts the work between calls, so it is safe for code that does not expect
-   * interrupts, such as a request handler. A call that begins after the deadline is rejected with
-   * {@link CallRefusedException}.
+   * Runs work with a deadline that applies to its calls. Unlike {@link #within}, this method never
+   * interrupts the work between calls, so it is safe for code that does not expect interrupts, such
+   * as a request handler. A call that begins after the deadline is rejected with {@link
+   * CallRefusedException}.
+   *
+   * <p>The deadline also ends waits for a lock, a rate limit, a duplicate request and a saga. It
+   * does not apply to work that must finish, such as the compensations of a saga.
    *
    * @param time the time until the deadline; if the calling thread already has an earlier deadline,
    *     that deadline still applies
@@ -124,20 +133,10 @@ public final class Deadlines {
   public <T extends @Nullable Object, X extends Exception> T limitCalls(
       Duration time, Attempt<T, X> work) throws X {
     long nanos = Durations.nanos("time", time);
-    Caller caller = caller();
-    AttemptFrame frame = caller.enter();
-    caller.bareDeadlines++;
-    caller.passiveDeadlines++;
-    frame.isPassive = true;
-    frame.begin(host.nanoTime(), nanos);
-    try {
+    Deadline deadline = new Deadline(host, host.nanoTime() + nanos);
+    Scope unit = UnitOfWork.current().awaitedUntil(deadline).enter();
+    try (unit) {
       return work.run();
-    } finally {
-      end(caller, frame);
-      frame.isPassive = false;
-      caller.passiveDeadlines--;
-      caller.bareDeadlines--;
-      caller.leave();
     }
   }
 

@@ -22,12 +22,12 @@ record Hedge(long delayNanos, Latencies latencies) {
     long left = deadlines.caller().due(begun) - begun;
     long delay = delayNanos == 0 ? latencies.p95() : delayNanos;
     Race<T, X> race = new Race<>(deadlines, begun + left);
-    race.start(policy.service(), attempt);
+    race.startAdmitted(policy.service(), attempt);
     if (delay < left && !race.isOverBy(begun + delay)) {
       Attempt<T, X> second = admitted(policy, attempt);
       if (second != null) {
         policy.tell(Kind.HEDGED, 1, delay, null);
-        race.start(policy.service() + " again", second);
+        race.start(policy.service() + " again", second, () -> {});
       }
     }
     race.isOverBy(begun + Deadlines.FAR_NANOS);

@@ -1,6 +1,8 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.work.UnitOfWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +19,7 @@ final class Race<T extends @Nullable Object, X extends Exception> {
 
   private final Deadlines deadlines;
   private final long due;
+  private final UnitOfWork unit = UnitOfWork.current();
   private final Host.Signal changed;
   private final AtomicReference<@Nullable Answer<T>> answer = new AtomicReference<>();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -38,21 +41,47 @@ final class Race<T extends @Nullable Object, X extends Exception> {
     Deadlines deadlines = policy.deadlines();
     long now = deadlines.host().nanoTime();
     Race<T, X> race = new Race<>(deadlines, deadlines.caller().due(now));
-    race.start(policy.service(), attempt);
+    race.startAdmitted(policy.service(), attempt);
     race.isOverBy(now + Deadlines.FAR_NANOS);
     return race.result();
   }
 
-  /** Starts an attempt. */
-  void start(String name, Attempt<T, X> attempt) {
-    running.incrementAndGet();
-    tasks.add(deadlines.host().start(name, () -> run(attempt)));
+  /** Starts the attempt that the calling thread's innermost call has admitted. */
+  void startAdmitted(String name, Attempt<T, X> attempt) {
+    Permit permit = deadlines.caller().permit();
+    if (permit == null) {
+      start(name, attempt, () -> {});
+    } else {
+      permit.share();
+      start(name, attempt, permit::release);
+    }
   }
 
-  private void run(Attempt<T, X> attempt) {
+  /**
+   * Starts an attempt.
+   *
+   * @param atEnd runs once, before the caller sees the attempt's result, or if no thread starts
+   */
+  void start(String name, Attempt<T, X> attempt, Scope atEnd) {
+    running.incrementAndGet();
     try {
-      long now = deadlines.host().nanoTime();
-      answer.compareAndSet(null, new Answer<>(deadlines.within(now, due - now, attempt)));
+      tasks.add(deadlines.host().start(name, () -> run(attempt, atEnd)));
+    } catch (RuntimeException | Error noThread) {
+      atEnd.close();
+      throw noThread;
+    }
+  }
+
+  private void run(Attempt<T, X> attempt, Scope atEnd) {
+    try {
+      T value;
+      Scope entered = unit.enter();
+      try (atEnd;
+          entered) {
+        long now = deadlines.host().nanoTime();
+        value = deadlines.within(now, due - now, attempt);
+      }
+      answer.compareAndSet(null, new Answer<>(value));
     } catch (Throwable thrown) { // errors too, or the caller would wait forever
       failure.compareAndSet(null, thrown);
     } finally {

@@ -3,12 +3,15 @@ package dev.synod.patterns.call;
 import dev.synod.patterns.call.Admission.Ending;
 import dev.synod.patterns.call.CallEvent.Kind;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.work.CallRecord;
+import dev.synod.patterns.work.UnitOfWork;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the attempts of one call until one succeeds or no other may follow. It starts after the
- * first failure, or with the first attempt if the call needs admission or throttling.
+ * first failure, or with the first attempt if the call needs admission or throttling, or is part of
+ * a unit of work.
  */
 final class RetryLoop {
 
@@ -17,6 +20,7 @@ final class RetryLoop {
   private final Caller caller;
   private final AttemptFrame frame;
   private final int mostAttempts;
+  private final UnitOfWork unit;
   private int attempts;
   private long begun;
   private long due;
@@ -25,23 +29,24 @@ final class RetryLoop {
   private long next;
 
   private long lastWait;
-  private long ticket;
 
   /** Creates the loop for a call in the innermost frame. The caller has to leave that frame. */
-  RetryLoop(Policy policy, Caller caller, AttemptFrame frame, int mostAttempts) {
+  RetryLoop(Policy policy, Caller caller, AttemptFrame frame, int mostAttempts, UnitOfWork unit) {
     this.policy = policy;
     this.host = policy.deadlines().host();
     this.caller = caller;
     this.frame = frame;
     this.mostAttempts = mostAttempts;
+    this.unit = unit;
   }
 
   /** Makes a call from its beginning. */
-  <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempt) throws X {
-    boolean passive = caller.passiveDeadlines > 0;
-    start(passive || policy.isObserved() ? host.nanoTime() : policy.deadlines().reading());
+  <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempt, boolean idempotent)
+      throws X {
+    boolean limited = unit.limitsCalls();
+    start(limited || policy.isObserved() ? host.nanoTime() : policy.deadlines().reading());
     CallRefusedException refusal;
-    if (passive && due - begun <= 0) {
+    if (limited && due - begun <= 0) {
       refusal = new CallRefusedException("no time is left to call " + policy.service());
     } else if (isThrottled()) {
       refusal = new CallRefusedException(policy.service() + " is overloaded");
@@ -49,9 +54,11 @@ final class RetryLoop {
       refusal = enter();
     }
     if (refusal != null) {
+      unit.calls().ifPresent(CallRecord::recordRejected);
       over(Kind.REFUSED, refusal);
       throw refusal;
     }
+    unit.calls().ifPresent(calls -> calls.recordSent(idempotent));
     frame.count(policy.recentCalls());
     return repeat(attempt);
   }
@@ -71,7 +78,7 @@ final class RetryLoop {
   private void start(long now) {
     begun = now;
     next = now;
-    due = now + Math.min(policy.deadlineNanos(), caller.dueAround(now) - now);
+    due = now + unit.limitCall(Math.min(policy.deadlineNanos(), caller.dueAround(now) - now));
   }
 
   /** Makes attempts until one succeeds, or no other may follow. */
@@ -108,7 +115,7 @@ final class RetryLoop {
       return null;
     }
     try {
-      ticket = admission.enter(due);
+      frame.permit = new Permit(admission, admission.enter(due));
       next = host.nanoTime();
       return null;
     } catch (CallRefusedException full) {
@@ -193,9 +200,10 @@ final class RetryLoop {
   }
 
   private void leaveAdmission(Ending ending) {
-    Admission admission = policy.admission();
-    if (admission != null) {
-      admission.leave(ticket, ending);
+    Permit permit = frame.permit;
+    if (permit != null) {
+      frame.permit = null;
+      permit.leave(ending);
     }
   }
 

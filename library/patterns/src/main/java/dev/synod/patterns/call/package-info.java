@@ -46,6 +46,7 @@
  *       that block in other ways, use {@link dev.synod.patterns.call.CallsBuilder#inOwnThreads}, or
  *       set the client's timeout from {@link dev.synod.patterns.call.Deadlines#remaining}.
  *   <li>A non-idempotent call is either sent once or sent with the same key on every attempt.
+ *   <li>A concurrency limit counts every attempt until it ends, also after its caller has returned.
  *   <li>Retries do not exceed the budgeted fraction of calls, plus ten per minute.
  *   <li>A fallback is used only for transient failures.
  *   <li>Exceptions thrown by event listeners are ignored and do not affect the call.
@@ -53,11 +54,12 @@
  *
  * <h2>Performance</h2>
  *
- * <p>A successful call allocates no memory and does not read the system clock. As a result, a
- * deadline can expire early by up to one eighth of the shortest timeout in the process, or 2 ms if
- * that is longer. After a process pause, a call that was just starting can get the same amount of
- * extra time. The first call on each thread is slower because it registers the thread. One platform
- * thread monitors all deadlines.
+ * <p>A successful call without a limit allocates no memory and, outside requests, tasks, saga steps
+ * and idempotent actions, does not read the system clock. As a result, a deadline can expire early
+ * by up to one eighth of the shortest timeout in the process, or 2 ms if that is longer. After a
+ * process pause, a call that was just starting can get the same amount of extra time. The first
+ * call on each thread is slower because it registers the thread. One platform thread monitors all
+ * deadlines.
  *
  * <p>References: Beyer et al., Site Reliability Engineering, 2016, chapters 21 and 22; Brooker,
  * Exponential Backoff and Jitter, 2015; Dean and Barroso, The Tail at Scale, CACM 2013; Bronson et

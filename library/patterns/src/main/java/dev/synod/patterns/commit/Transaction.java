@@ -7,6 +7,7 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -256,7 +257,10 @@ public final class Transaction {
 
   /** Rolls back the parts that were not committed. */
   void rollBack() {
-    end(Decision.ROLLED_BACK);
+    Scope promised = UnitOfWork.current().promised().enter();
+    try (promised) {
+      end(Decision.ROLLED_BACK);
+    }
   }
 
   /** Closes all parts. */

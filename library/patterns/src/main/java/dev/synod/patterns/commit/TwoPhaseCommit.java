@@ -11,6 +11,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.UnitOfWork;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +106,9 @@ public final class TwoPhaseCommit {
         }
       }
       ending = Ending.UNDECIDED;
-      try {
+      UnitOfWork.current().recordWrite();
+      Scope promised = UnitOfWork.current().promised().enter();
+      try (promised) {
         transaction.commit(decisions);
       } catch (CommitException failed) {
         ending = Ending.valueOf(failed.outcome().name());

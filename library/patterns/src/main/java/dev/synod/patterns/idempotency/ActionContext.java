@@ -14,6 +14,7 @@ public final class ActionContext {
   private final IdempotencyKey key;
   private final long token;
   private final Optional<Lease> lease;
+  private volatile boolean startsWithCall;
 
   ActionContext(IdempotencyScope scope, IdempotencyKey key, long token, Optional<Lease> lease) {
     this.scope = scope;
@@ -52,6 +53,23 @@ public final class ActionContext {
           "the claim with token %d was lost: %s"
               .formatted(token, lease.get().lossReason().orElse("the lease has ended")));
     }
+  }
+
+  /**
+   * Declares that the action has no effect unless one of its calls is sent: it changes nothing
+   * before its first call, nor after that call is rejected. If the action then fails, and its calls
+   * were all rejected by a bulkhead, a circuit breaker or a deadline, the key is released for a
+   * retry instead of awaiting reconciliation.
+   *
+   * <p>Only calls made through {@code Calls} are known, in the action's thread or with {@code
+   * Calls.async()}. A task, a saga or a nested idempotent action counts as a call that was sent.
+   */
+  public void declareStartsWithCall() {
+    startsWithCall = true;
+  }
+
+  boolean startsWithCall() {
+    return startsWithCall;
   }
 
   /**

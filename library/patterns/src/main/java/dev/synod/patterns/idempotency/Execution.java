@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.lease.ChangeSignal;
 import dev.synod.patterns.lease.Claim;
@@ -16,6 +17,8 @@ import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
+import dev.synod.patterns.work.CallRecord;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,10 @@ final class Execution<T> {
    * it.
    */
   private static final int RACES = 1_000;
+
+  private static final String UNDECLARED =
+      "no call was sent, but the action may have had other effects; if it has none before its first"
+          + " call, declare that it starts with a call (startsWithCall): ";
 
   private final Idempotency idempotency;
   private final Leases leases;
@@ -59,7 +66,7 @@ final class Execution<T> {
   }
 
   Outcome<T> run(IdempotentAction<T> action) throws InterruptedException {
-    long end = leases.deadlineIn(options.waitTimeout());
+    long end = leases.deadlineIn(UnitOfWork.current().limitWait(options.waitTimeout()));
     Outcome<T> first = attempt(action);
     if (!(first instanceof Outcome.InProgress) || options.waitTimeout().isZero()) {
       return seen(first);
@@ -250,13 +257,45 @@ final class Execution<T> {
     RunResult<T> after(Exception thrown) {
       return new RunResult<>(stored, outcome, thrown);
     }
+
+    /** Returns another result with the exception of this one. */
+    RunResult<T> as(RunResult<T> other) {
+      return new RunResult<>(other.stored, other.outcome, failure);
+    }
   }
 
   private RunResult<T> ran(IdempotentAction<T> action, Lease lease) {
     Optional<Lease> kept = idempotency.isJoined() ? Optional.empty() : Optional.of(lease);
+    ActionContext context = new ActionContext(scope, key, lease.token(), kept);
+    UnitOfWork.current().recordWrite();
+    UnitOfWork unit = UnitOfWork.current().identifiedBy("request", storeKey);
+    RunResult<T> ran = ran(action, context, unit);
+    // The rollback of a joined transaction releases the key in any case.
+    return idempotency.isJoined() ? ran : checked(ran, context, unit.calls().orElseThrow());
+  }
+
+  /**
+   * Checks what the action has reported against what has left the process. A rejection proves only
+   * that one call had no effect, so it releases the key neither by itself nor after another call.
+   */
+  private RunResult<T> checked(RunResult<T> ran, ActionContext context, CallRecord calls) {
+    if (ran.outcome() instanceof Outcome.Retry<T>(String reason) && calls.isPartlySent()) {
+      return ran.as(unknown("a call was rejected, but another call was sent: " + reason));
+    }
+    if (ran.outcome() instanceof Outcome.Unresolved<T>(String reason) && calls.isOnlyRejected()) {
+      return ran.as(
+          context.startsWithCall()
+              ? ran(new StoredOutcome.AtWork(), new Outcome.Retry<>(reason))
+              : unknown(UNDECLARED + reason));
+    }
+    return ran;
+  }
+
+  private RunResult<T> ran(IdempotentAction<T> action, ActionContext context, UnitOfWork unit) {
     ActionResult<T> result;
-    try {
-      result = action.run(new ActionContext(scope, key, lease.token(), kept));
+    Scope entered = unit.enter();
+    try (entered) {
+      result = action.run(context);
     } catch (Exception failure) {
       if (idempotency.isJoined()) {
         throw ActionFailedException.of(failure);

@@ -9,6 +9,7 @@ import dev.synod.patterns.call.DeadlineExceededException;
 import dev.synod.patterns.call.UnavailableException;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -301,7 +302,8 @@ public final class AdaptiveLimit {
   }
 
   private long deadline(Duration timeout) {
-    return host.nanoTime() + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(timeout));
+    Duration most = UnitOfWork.current().limitWait(timeout);
+    return host.nanoTime() + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(most));
   }
 
   // ---- for metrics

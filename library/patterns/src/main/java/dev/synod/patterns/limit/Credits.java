@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,8 @@ public final class Credits {
     if (tryTake()) {
       return true;
     }
-    long deadline = host.nanoTime() + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(wait));
+    Duration most = UnitOfWork.current().limitWait(wait);
+    long deadline = host.nanoTime() + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(most));
     Host.Signal signal = host.signal();
     change(() -> waiters.add(signal));
     try {

@@ -14,6 +14,7 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +144,8 @@ public final class SharedRateLimit {
       throw new IllegalArgumentException("wait must not be negative, but was " + wait);
     }
     long now = host.nanoTime();
-    long deadline = now + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(wait));
+    Duration most = UnitOfWork.current().limitWait(wait);
+    long deadline = now + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(most));
     for (int attempt = 0; attempt < MOST_ATTEMPTS || now - deadline < 0; attempt++) {
       Batch current = batch;
       if (now - current.until < 0 && current.left.getAndDecrement() > 0) {

@@ -7,6 +7,7 @@ import dev.synod.patterns.lock.Attempt.Outcome;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +55,9 @@ final class LockAcquirer {
   }
 
   /**
-   * Acquires the lock, or gives up when the wait is over. Without a wait it tries once. A
-   * transaction keeps the lock until its end, and may acquire it again before. It does not keep
-   * shared locks, since they protect no changes.
+   * Acquires the lock, or gives up when the wait or the caller's deadline is over. Without a wait
+   * it tries once. A transaction keeps the lock until its end, and may acquire it again before. It
+   * does not keep shared locks, since they protect no changes.
    */
   Optional<LockHandle> acquire(Request request, Duration wait, Attempt attempt)
       throws InterruptedException {
@@ -84,10 +85,11 @@ final class LockAcquirer {
     String resource = request.resource();
     Observer.Span span = leases.observer().begin(new Activity.LockWait(resource));
     try {
+      Duration most = UnitOfWork.current().limitWait(wait);
       Optional<Outcome.Granted> granted =
-          wait.isZero()
+          most.isZero()
               ? once(attempt, leases.deadline())
-              : waiting(request, leases.deadlineIn(wait), attempt);
+              : waiting(request, leases.deadlineIn(most), attempt);
       Optional<LockHandle> handle = granted.map(given -> handle(request, given));
       long waited = leases.host().nanoTime() - start;
       leases

@@ -1,5 +1,6 @@
 package dev.synod.patterns.lock;
 
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 
 /** Thrown when a lock cannot be acquired in time. The action did not run. */
@@ -7,7 +8,9 @@ public final class LockNotAcquiredException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   LockNotAcquiredException(String resource, Duration wait) {
-    super("could not acquire lock '%s' within %s".formatted(resource, wait));
+    super(
+        "could not acquire lock '%s' within %s%s"
+            .formatted(resource, wait, isPastDeadline() ? " or before the caller's deadline" : ""));
   }
 
   LockNotAcquiredException(String resource) {
@@ -15,5 +18,9 @@ public final class LockNotAcquiredException extends RuntimeException {
         ("'%s' is held by the calling thread, and the lock is not reentrant;"
                 + " use DistributedLock.owner() for nested calls")
             .formatted(resource));
+  }
+
+  private static boolean isPastDeadline() {
+    return UnitOfWork.current().callersDeadline().filter(due -> due.nanosLeft() == 0).isPresent();
   }
 }

@@ -5,6 +5,8 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,7 +67,10 @@ final class GroupAttempt<T> {
       try {
         call.begin();
         Scope restored = DiagnosticContext.INSTALLED.restore(saga.name(), context);
-        try (restored) {
+        UnitOfWork own = key.identify(UnitOfWork.NONE, start.phase());
+        Scope unit = own.timingOutAt(new Deadline(host, deadline)).enter();
+        try (restored;
+            unit) {
           T data = decode(input);
           if (start.phase().isForward()) {
             result =
@@ -133,18 +138,26 @@ final class GroupAttempt<T> {
    * Waits until each branch has returned or was abandoned.
    *
    * @param grace how long a branch may take to return after its timeout
+   * @return empty if the calling thread's deadline passes first; another thread must then call this
+   *     method again
    * @throws InterruptedException after passing the interrupt on to the branches; another thread
    *     must then call this method again
    */
-  Result await(Duration grace, Limits limits) throws InterruptedException {
+  Optional<Result> await(Duration grace, Limits limits) throws InterruptedException {
     try {
       if (!expired) {
+        if (outlastsCaller(deadline)) {
+          return Optional.empty();
+        }
         for (Branch branch : branches) {
           branch.late = !branch.joinUntil(deadline);
         }
         expired = true;
         abandonAt = host.nanoTime() + grace.toNanos();
         branches.stream().filter(branch -> branch.late).forEach(Branch::timeOut);
+      }
+      if (outlastsCaller(abandonAt)) {
+        return Optional.empty();
       }
       for (Branch branch : branches) {
         branch.joinUntil(abandonAt);
@@ -153,7 +166,24 @@ final class GroupAttempt<T> {
       branches.forEach(Branch::interrupt);
       throw interrupt;
     }
-    return result(limits);
+    return Optional.of(result(limits));
+  }
+
+  /**
+   * Waits for the branches if the caller's deadline precedes an instant; true if one still runs.
+   */
+  private boolean outlastsCaller(long instant) throws InterruptedException {
+    Optional<Long> due =
+        UnitOfWork.current().callersDeadline().map(caller -> caller.nanosLeft() + host.nanoTime());
+    if (due.isEmpty() || instant - due.get() <= 0) {
+      return false;
+    }
+    for (Branch branch : branches) {
+      if (!branch.joinUntil(due.get())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Result result(Limits limits) {

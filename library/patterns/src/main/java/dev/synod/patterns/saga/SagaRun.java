@@ -16,6 +16,8 @@ import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +39,8 @@ final class SagaRun<T> {
   /** After this many refusals of a step that must succeed, the saga is parked for an operator. */
   private static final int MOST_REFUSALS = 10;
 
+  private static final long NO_BACKOFF = -1;
+
   private final SagaRunner<T> runner;
   private final Leases leases;
   private final Leases hasty;
@@ -53,7 +57,16 @@ final class SagaRun<T> {
   private Keeper keeper;
   private boolean alone;
 
-  /** The running branches, which a background thread awaits if the caller is interrupted. */
+  /** The backoff before the next attempt, which whichever thread continues has to wait for. */
+  private long backoffNanos = NO_BACKOFF;
+
+  /** The caller of {@link #run}, if it has a deadline. */
+  private @Nullable WaitingCaller caller;
+
+  /** The outcome that a background thread has reached. */
+  private volatile @Nullable SagaOutcome<T> outcomeAlone;
+
+  /** The running branches, which a background thread awaits if the caller leaves. */
   private @Nullable GroupAttempt<T> branches;
 
   /**
@@ -87,16 +100,39 @@ final class SagaRun<T> {
   }
 
   /**
-   * Runs the saga. If the thread is interrupted, the saga continues in the background.
+   * Runs the saga for a caller. The saga moves to a background thread when the caller's time is
+   * over or too short for the next step, and the caller waits for it until its deadline.
    *
    * @throws InterruptedException if the thread is interrupted; the saga continues in the background
    */
   SagaOutcome<T> run() throws InterruptedException {
+    Host host = leases.host();
+    Optional<Deadline> deadline = UnitOfWork.current().callersDeadline();
+    caller = deadline.map(due -> new WaitingCaller(host, due, runner.stepNanos)).orElse(null);
+    Optional<SagaOutcome<T>> outcome = runInThisThread();
+    if (outcome.isPresent()) {
+      return outcome.get();
+    }
+    boolean ended = start().joinUntil(host.nanoTime() + deadline.orElseThrow().nanosLeft());
+    return Objects.requireNonNullElse(
+        outcomeAlone,
+        new SagaOutcome.UnderWay<>(
+            ended
+                ? "the saga continues in another thread or process"
+                : "the caller's deadline has passed; the saga continues in the background"));
+  }
+
+  /** Returns the outcome, or empty if the saga has to leave the caller's thread. */
+  private Optional<SagaOutcome<T>> runInThisThread() throws InterruptedException {
     try {
       while (progress.phase().isUnderWay()) {
+        if (!alone && caller != null && caller.nanosLeft() <= nanosForNextStep(caller)) {
+          return Optional.empty();
+        }
+        backOff();
         step();
       }
-      return SagaOutcomes.ended(progress, () -> data);
+      return Optional.of(SagaOutcomes.ended(progress, () -> data));
     } catch (InterruptedException interrupt) {
       try {
         start();
@@ -106,11 +142,34 @@ final class SagaRun<T> {
       throw interrupt;
     } catch (RunStoppedException stopped) {
       keeper.stop();
-      return new SagaOutcome.UnderWay<>(String.valueOf(stopped.getMessage()));
+      return Optional.of(new SagaOutcome.UnderWay<>(String.valueOf(stopped.getMessage())));
     } catch (RuntimeException | Error broken) {
       keeper.stop(); // Another process takes over when the lease ends.
       throw broken;
     }
+  }
+
+  /** The time that the caller must have left for the next step to begin in its thread. */
+  private long nanosForNextStep(WaitingCaller waiting) {
+    Step<T> step = saga.steps().get(progress.index());
+    boolean holdsCaller = step instanceof Step.Single && isPromised(step);
+    return Math.max(0, backoffNanos) + (holdsCaller ? waiting.expectedNanos(describeStep()) : 0);
+  }
+
+  /**
+   * Whether the current attempt must finish, whatever the caller's deadline. Until the first
+   * attempt of the pivot has ended, the saga works only for its caller, and can still be undone.
+   */
+  private boolean isPromised(Step<T> step) {
+    return !progress.phase().isForward()
+        || step.kind() == Kind.RETRIABLE
+        || (step.kind() == Kind.PIVOT && progress.attempt().number() > 1);
+  }
+
+  private String describeStep() {
+    return "the %s of step '%s' in saga '%s'"
+        .formatted(
+            progress.phase().isForward() ? "action" : "compensation", progress.step(), saga.name());
   }
 
   /**
@@ -140,7 +199,7 @@ final class SagaRun<T> {
     alone = true;
     Scope context = DiagnosticContext.INSTALLED.restore(saga.name(), progress.texts().context());
     try {
-      run();
+      outcomeAlone = runInThisThread().orElseThrow();
     } catch (InterruptedException again) {
       // The background task continues.
     } catch (StoreException failure) {
@@ -192,8 +251,12 @@ final class SagaRun<T> {
       progress = new SagaData<>(saga.codec(), progress).recoded();
       branches = new GroupAttempt<>(leases.host(), runner.stuck, saga, group, id, progress);
     }
-    GroupAttempt.Result result = branches.await(options.lease(), limits());
+    Optional<GroupAttempt.Result> ended = branches.await(options.lease(), limits());
+    if (ended.isEmpty()) {
+      return; // The caller's deadline has passed, so a background thread awaits the branches.
+    }
     branches = null;
+    GroupAttempt.Result result = ended.get();
     Progress reached = result.progress();
     if (result.failures().isEmpty()) {
       write(reached.advanced());
@@ -210,7 +273,8 @@ final class SagaRun<T> {
         StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), call, keeper::stop);
     T result = data;
     Progress next;
-    try {
+    Scope unit = enterStep(step, key, limit.deadline());
+    try (unit) {
       call.begin();
       if (progress.phase() == Phase.FORWARD) {
         result = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
@@ -236,6 +300,18 @@ final class SagaRun<T> {
     limit.end();
     write(next);
     data = result; // only after the write: outcomes must show only stored data
+  }
+
+  /** Enters the unit of work of an attempt, which is timed if the caller has a deadline. */
+  private Scope enterStep(Step<T> step, StepKey key, Deadline timeout) {
+    boolean promised = isPromised(step);
+    Runnable timed = caller == null ? () -> {} : caller.time(describeStep(), promised && !alone);
+    UnitOfWork around = promised ? UnitOfWork.NONE : UnitOfWork.current();
+    Scope entered = key.identify(around, progress.phase()).timingOutAt(timeout).enter();
+    return () -> {
+      entered.close();
+      timed.run();
+    };
   }
 
   /** Checks the data here, because data that cannot be stored are a failure of the step. */
@@ -264,8 +340,7 @@ final class SagaRun<T> {
     throw interrupt;
   }
 
-  private void failed(Step<T> step, StepFailure failure)
-      throws InterruptedException, RunStoppedException {
+  private void failed(Step<T> step, StepFailure failure) throws RunStoppedException {
     failed(step, progress, List.of(failure));
   }
 
@@ -276,7 +351,7 @@ final class SagaRun<T> {
    * @param failures one for each failed branch; the first one decides
    */
   private void failed(Step<T> step, Progress reached, List<StepFailure> failures)
-      throws InterruptedException, RunStoppedException {
+      throws RunStoppedException {
     StepFailure first = failures.getFirst();
     String reason =
         failures.stream()
@@ -294,7 +369,7 @@ final class SagaRun<T> {
     Progress kept = reached.fitting(limits());
     if (turnsBack) {
       write(reached.undoing(lastToUndo(step), reason));
-    } else if (attempt < most || (forward && step.kind() == Kind.COMPENSABLE)) {
+    } else if (attempt < most || (forward && step.kind() == Kind.COMPENSABLE) || isCutShort(step)) {
       if (!kept.group().equals(progress.group())) {
         write(kept); // The branches that have succeeded need not run again after a crash.
       }
@@ -303,6 +378,11 @@ final class SagaRun<T> {
       Phase parked = forward ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
       write(kept.because(reason).at(parked, progress.index()));
     }
+  }
+
+  /** Whether the caller's deadline may have caused the failure, which must not park the saga. */
+  private boolean isCutShort(Step<T> step) {
+    return !alone && caller != null && !isPromised(step);
   }
 
   /**
@@ -316,10 +396,10 @@ final class SagaRun<T> {
   }
 
   /**
-   * Waits for the next attempt. If the pause is longer than the lease, nobody holds the saga
+   * Schedules the next attempt. If the pause is longer than the lease, nobody holds the saga
    * meanwhile, and this process or another one goes on after it.
    */
-  private void pause(Progress failed) throws InterruptedException, RunStoppedException {
+  private void pause(Progress failed) throws RunStoppedException {
     Host host = leases.host();
     long pause = options.backoff().pauseNanos(failed.attempt().number(), host::randomLong);
     if (pause > options.lease().toNanos()) {
@@ -330,6 +410,16 @@ final class SagaRun<T> {
       throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
+    backoffNanos = pause;
+  }
+
+  private void backOff() throws InterruptedException, RunStoppedException {
+    long pause = backoffNanos;
+    if (pause == NO_BACKOFF) {
+      return;
+    }
+    backoffNanos = NO_BACKOFF;
+    Host host = leases.host();
     if (alone && manual.isPresent()) {
       manual.get().sleep(pause);
     } else {

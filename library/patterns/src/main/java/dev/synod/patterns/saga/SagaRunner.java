@@ -21,7 +21,9 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,9 @@ final class SagaRunner<T> {
 
   /** The sagas that threads of this process are executing. */
   final AtomicInteger running = new AtomicInteger();
+
+  /** The last duration of each action and compensation, for callers that have a deadline. */
+  final Map<String, Long> stepNanos = new ConcurrentHashMap<>();
 
   final StuckSteps stuck;
   final SagaCensus census;

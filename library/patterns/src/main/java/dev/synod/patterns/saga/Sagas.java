@@ -12,6 +12,7 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -165,6 +166,11 @@ public final class Sagas<T> {
    * <p>If a saga with this ID is still retained, it is not restarted, and its outcome is returned.
    * If its process has crashed, this process takes over.
    *
+   * <p>The deadline of a request, or of {@code Deadlines.limitCalls}, bounds the calls of the steps
+   * up to the first attempt of the pivot. It never applies to compensations or to later steps. When
+   * the time is over or too short for such a step, the saga continues in a background thread, and
+   * this method returns {@link SagaOutcome.UnderWay} at the deadline.
+   *
    * @param id the saga's ID; the key {@code saga/NAME/ID} must be within the store's limits
    * @throws IllegalArgumentException if the ID or the data exceeds the store's limits
    * @throws InterruptedException if the thread is interrupted; a saga that has started continues in
@@ -175,6 +181,7 @@ public final class Sagas<T> {
    */
   public SagaOutcome<T> run(String id, T data) throws InterruptedException {
     Scope outside = FrameworkTransactions.INSTALLED.leave("Sagas.run");
+    UnitOfWork.current().recordWrite();
     runner.running.incrementAndGet();
     try (outside) {
       return runOrJoin(id, data);
@@ -318,12 +325,13 @@ public final class Sagas<T> {
    * Waits until a saga finishes or is parked, typically after {@link #run} has returned {@link
    * SagaOutcome.UnderWay}. If the saga's process has crashed, this process takes over.
    *
-   * @param atMost the maximum time to wait, after which {@link SagaOutcome.UnderWay} is returned
+   * @param atMost the maximum time to wait, after which {@link SagaOutcome.UnderWay} is returned;
+   *     the deadline of a request can shorten it
    * @return the outcome, or empty if the saga was never started or its retention has expired
    * @throws StoreException if the store does not respond
    */
   public Optional<SagaOutcome<T>> await(String id, Duration atMost) throws InterruptedException {
-    long deadline = leases.deadlineIn(atMost);
+    long deadline = leases.deadlineIn(UnitOfWork.current().limitWait(atMost));
     try (ChangeSignal changes = ChangeSignal.of(leases, runner.key(id))) {
       for (int looks = 1; ; looks++) {
         Optional<SagaOutcome<T>> outcome = look(id, !producer);

@@ -1,5 +1,7 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.work.UnitOfWork;
+
 /**
  * The idempotency key of a saga step. The step's action, its retries and its compensation all
  * receive the same key.
@@ -9,6 +11,12 @@ package dev.synod.patterns.saga;
  * @param step the name of the step
  */
 public record StepKey(String saga, String id, String step) {
+
+  /** Gives a unit the identity of this step. The action and the compensation differ in theirs. */
+  UnitOfWork identify(UnitOfWork unit, Progress.Phase phase) {
+    return unit.identifiedBy(
+        phase.isForward() ? "saga action" : "saga compensation", saga, id, step);
+  }
 
   /** Returns the key as a string that can be sent to other services as an idempotency key. */
   @Override

@@ -1,6 +1,7 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.work.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -10,6 +11,7 @@ final class StepLimit {
   private static final long PAUSE_NANOS = 100_000;
 
   private final Host host;
+  private final Deadline deadline;
   private final Host.Task thread;
   private final StuckSteps.Call call;
   private final Runnable onExpiry;
@@ -18,8 +20,9 @@ final class StepLimit {
   private boolean running = true;
   private boolean expired;
 
-  private StepLimit(Host host, StuckSteps.Call call, Runnable onExpiry) {
+  private StepLimit(Host host, Deadline deadline, StuckSteps.Call call, Runnable onExpiry) {
     this.host = host;
+    this.deadline = deadline;
     this.thread = host.current();
     this.call = call;
     this.onExpiry = onExpiry;
@@ -32,9 +35,14 @@ final class StepLimit {
    */
   static StepLimit begin(
       Host host, String step, Duration limit, StuckSteps.Call call, Runnable onExpiry) {
-    StepLimit begun = new StepLimit(host, call, onExpiry);
-    begun.cancel = host.startAt("limit " + step, host.nanoTime() + limit.toNanos(), begun::expire);
+    Deadline deadline = new Deadline(host, host.nanoTime() + limit.toNanos());
+    StepLimit begun = new StepLimit(host, deadline, call, onExpiry);
+    begun.cancel = host.startAt("limit " + step, deadline.instant(), begun::expire);
     return begun;
+  }
+
+  Deadline deadline() {
+    return deadline;
   }
 
   private void expire() {

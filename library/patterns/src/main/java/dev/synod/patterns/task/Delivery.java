@@ -13,6 +13,8 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
 import dev.synod.patterns.task.TaskProblem.Kind;
+import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -66,9 +68,17 @@ record Delivery<T>(
       return Optional.of(leaveToOthers(held, unreadable));
     }
     Scope context = DiagnosticContext.INSTALLED.restoreForTask(queue, envelope.context());
-    try (context) {
+    Scope unit = unitOf(held).enter();
+    try (context;
+        unit) {
       return attempt(held, payload);
     }
+  }
+
+  private UnitOfWork unitOf(HeldTask held) {
+    return UnitOfWork.NONE
+        .identifiedBy("task", queue, held.task().lease().id())
+        .timingOutAt(new Deadline(runtime.host(), held.startedAt + options.timeout().toNanos()));
   }
 
   /** Returns a task to the queue, because a newer instance may be able to read it. */

@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -203,6 +204,7 @@ public final class Tasks<T> {
   }
 
   private List<Boolean> insert(Connection joined, List<NewTask> tasks) {
+    UnitOfWork.current().recordWrite();
     List<Boolean> added = queues.runtime().store().add(joined, tasks, placement.lane());
     // Sagas cancel their own tasks, and expect to meet those IDs again.
     if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {

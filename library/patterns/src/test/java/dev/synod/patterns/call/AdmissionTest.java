@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of calls that ask before each attempt. */
 class AdmissionTest {
@@ -84,6 +87,43 @@ class AdmissionTest {
       }
       assertThat(events).containsExactly(Kind.ANSWERED, Kind.HEDGED, Kind.ANSWERED);
     });
+  }
+
+  /** Each first attempt takes a second, and outlasts its timeout or loses to its hedge. */
+  @ParameterizedTest
+  @ValueSource(strings = {"calling thread", "own thread", "hedged", "outrun by its hedge"})
+  void anAttemptThatIgnoresInterruptsStaysAdmittedUntilItEnds(String way) {
+    host.run(() -> {
+      Gate gate = new Gate(2);
+      CallsBuilder calls = calls(gate).maxAttempts(1).timeoutDuration(Duration.ofMillis(200));
+      switch (way) {
+        case "own thread" -> calls.inOwnThreads();
+        case "hedged" -> calls.hedgeAfter(Duration.ofMillis(500));
+        case "outrun by its hedge" -> calls.hedgeAfter(Duration.ofMillis(20));
+        default -> {}
+      }
+      AtomicInteger attempts = new AtomicInteger();
+      Attempt<Integer, RuntimeException> attempt =
+          () -> attempts.incrementAndGet() == 1 ? ignoreInterruptsForASecond() : 0;
+      host.start("caller", () -> calls.build().idempotent(attempt, failure -> 0));
+
+      host.sleep(Duration.ofMillis(900));
+      assertThat(gate.inside).isEqualTo(1);
+      host.sleep(Duration.ofMillis(200));
+      assertThat(gate.inside).isZero();
+    });
+  }
+
+  private int ignoreInterruptsForASecond() {
+    long end = host.nanoTime() + Duration.ofSeconds(1).toNanos();
+    while (host.nanoTime() - end < 0) {
+      try {
+        host.signal().awaitUntil(end);
+      } catch (InterruptedException ignored) {
+        // A JDBC driver on a platform thread does the same.
+      }
+    }
+    return 1;
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class VirtualHost implements Host {
   private final SplittableRandom random;
   private final List<Fiber> fibers = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
+  private final List<String> reports = new CopyOnWriteArrayList<>();
   private final Condition ended = lock.newCondition();
   private @Nullable Fiber running;
   private long now;
@@ -112,6 +114,16 @@ public final class VirtualHost implements Host {
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void report(String what, Throwable failure) {
+    reports.add(what);
+    Host.super.report(what, failure);
+  }
+
+  public List<String> reports() {
+    return List.copyOf(reports);
   }
 
   @Override

@@ -63,7 +63,7 @@ public final class CallAutoConfiguration {
    *
    * @param maxConcurrentCalls the size of its bulkhead; null for none
    * @param idempotent null if the HTTP method decides
-   * @param idempotencyKey whether a request without a key gets a random one
+   * @param idempotencyKey whether a request without a key gets one
    */
   @Internal
   public record Further(

@@ -32,7 +32,7 @@ public final class CallInterceptors {
    */
   public ClientHttpRequestInterceptor to(String service) {
     Dependency dependency = policies.dependency(service);
-    return new PolicyInterceptor(service, dependency::matching);
+    return new PolicyInterceptor(service, dependency::matching, new RequestKeys(service));
   }
 
   /**
@@ -42,6 +42,6 @@ public final class CallInterceptors {
    */
   public ClientHttpRequestInterceptor to(String service, String endpoint) {
     Dependency.Target target = policies.dependency(service).named(endpoint);
-    return new PolicyInterceptor(service, (method, path) -> target);
+    return new PolicyInterceptor(service, (method, path) -> target, new RequestKeys(service));
   }
 }

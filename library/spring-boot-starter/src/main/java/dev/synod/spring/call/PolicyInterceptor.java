@@ -20,7 +20,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
@@ -37,7 +36,8 @@ import org.springframework.web.client.RestClientResponseException;
  *
  * @param targets finds the settings for an HTTP method and a path
  */
-record PolicyInterceptor(String service, BiFunction<String, String, Target> targets)
+record PolicyInterceptor(
+    String service, BiFunction<String, String, Target> targets, RequestKeys keys)
     implements ClientHttpRequestInterceptor {
 
   /** RFC 9110, section 9.2.2. */
@@ -49,11 +49,15 @@ record PolicyInterceptor(String service, BiFunction<String, String, Target> targ
       HttpRequest request, byte[] body, ClientHttpRequestExecution execution) {
     String path = Objects.requireNonNullElse(request.getURI().getRawPath(), "");
     Target target = targets.apply(request.getMethod().name(), path.isEmpty() ? "/" : path);
-    if (target.addsKey() && !hasKey(request)) {
-      request.getHeaders().set(IdempotentHttp.KEY, UUID.randomUUID().toString());
-    }
+    Optional<RequestKeys.Key> key =
+        target.addsKey() && !hasKey(request)
+            ? Optional.of(keys.of(request, body))
+            : Optional.empty();
+    key.ifPresent(added -> request.getHeaders().set(IdempotentHttp.KEY, added.value()));
     try {
-      return call(target, request, () -> attempt(request, body, execution));
+      ClientHttpResponse response = call(target, request, () -> attempt(request, body, execution));
+      key.ifPresent(added -> added.onResponse().run());
+      return response;
     } catch (IOException
         | UncheckedIOException
         | RestClientResponseException

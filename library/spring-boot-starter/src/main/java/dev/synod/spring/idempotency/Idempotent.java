@@ -76,4 +76,13 @@ public @interface Idempotent {
    * a serialization failure or to raise the isolation level. Implied by {@link #key}.
    */
   boolean inTransaction() default false;
+
+  /**
+   * Whether the endpoint has no effect unless one of its calls is sent: it changes nothing before
+   * its first call through {@code CallPolicies} or {@code CallInterceptors}, nor after that call is
+   * rejected. If a bulkhead, a circuit breaker or the deadline rejects the call and the request
+   * fails, the key is then released for a retry, instead of awaiting reconciliation. A request in a
+   * transaction does not need this attribute, because its rollback releases the key.
+   */
+  boolean startsWithCall() default false;
 }

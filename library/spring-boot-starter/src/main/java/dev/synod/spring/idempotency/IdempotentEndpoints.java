@@ -1,5 +1,6 @@
 package dev.synod.spring.idempotency;
 
+import dev.synod.patterns.idempotency.ActionContext;
 import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.idempotency.IdempotencyScope;
@@ -93,7 +94,7 @@ final class IdempotentEndpoints implements HandlerAdapter, Ordered {
               ? beans
                   .transactionsOf(annotated(method, how))
                   .run(attempt -> exchange.in(attempt, run))
-              : exchange.outside(idempotency.apply(how.recovery()), run));
+              : exchange.outside(idempotency.apply(how.recovery()), how, run));
     } catch (EndpointRun.NotCommittedException rolledBack) {
       run.send();
     } catch (Exception failure) {
@@ -141,9 +142,18 @@ final class IdempotentEndpoints implements HandlerAdapter, Ordered {
   private record Exchange(
       IdempotentHttpOptions options, IdempotencyScope scope, String user, HttpRequest request) {
 
-    HttpResponse outside(Idempotency idempotency, EndpointRun run) throws Exception {
+    HttpResponse outside(Idempotency idempotency, Idempotent how, EndpointRun run)
+        throws Exception {
       return http(idempotency)
-          .handle(scope, request, (same, context) -> run.run(() -> idempotency));
+          .handle(
+              scope,
+              request,
+              (same, context) -> {
+                if (how.startsWithCall()) {
+                  context.ifPresent(ActionContext::declareStartsWithCall);
+                }
+                return run.run(() -> idempotency);
+              });
     }
 
     HttpResponse in(RecordTransactions.Attempt attempt, EndpointRun run) throws Exception {

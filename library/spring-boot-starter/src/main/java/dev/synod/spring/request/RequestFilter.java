@@ -5,6 +5,7 @@ import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.limit.AdaptiveLimit;
 import dev.synod.patterns.limit.Criticality;
+import dev.synod.patterns.work.UnitOfWork;
 import dev.synod.spring.call.CallFailedException.Reason;
 import dev.synod.spring.call.PassedOnFailure;
 import dev.synod.spring.call.Route;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.springframework.web.context.request.async.WebAsyncUtils;
 
 /**
  * Admits a request, and gives its calls a deadline. The request thread is not interrupted at the
@@ -123,6 +125,9 @@ record RequestFilter(
           .limitCalls(
               Duration.ofNanos(Math.max(0, due - System.nanoTime())),
               () -> {
+                WebAsyncUtils.getAsyncManager(request)
+                    .registerCallableInterceptor(
+                        CallableDeadline.class, new CallableDeadline(UnitOfWork.current()));
                 chain.doFilter(request, response);
                 return true;
               });

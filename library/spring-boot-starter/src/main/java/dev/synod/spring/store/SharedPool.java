@@ -2,6 +2,8 @@ package dev.synod.spring.store;
 
 import dev.synod.patterns.call.DeadlineExceededException;
 import dev.synod.patterns.call.Deadlines;
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -37,7 +39,9 @@ final class SharedPool extends DelegatingDataSource {
     if (!TransactionSynchronizationManager.isActualTransactionActive()) {
       return super.getConnection();
     }
-    try {
+    // The store must still record a result, or release a lock, after the request's deadline.
+    Scope promised = UnitOfWork.current().promised().enter();
+    try (promised) {
       return Deadlines.ofJvm().<Connection, SQLException>within(patience, super::getConnection);
     } catch (DeadlineExceededException late) {
       throw new SQLTransientConnectionException(

@@ -188,7 +188,10 @@ public final class IdempotentHttp {
       Outcome<HttpResponse> outcome, EndpointCall<?> handling) {
     return switch (outcome) {
       case Outcome.Retry<HttpResponse> retry ->
-          handling.responseOf(ResponsePolicy.Meaning.RETRYABLE);
+          // The status is a server error if the key was released because no call was sent.
+          handling
+              .responseOf(ResponsePolicy.Meaning.RETRYABLE)
+              .or(() -> handling.responseOf(ResponsePolicy.Meaning.UNKNOWN));
       case Outcome.Unresolved<HttpResponse> open ->
           handling.responseOf(ResponsePolicy.Meaning.UNKNOWN);
       case Outcome.Completed<HttpResponse> completed -> Optional.empty();

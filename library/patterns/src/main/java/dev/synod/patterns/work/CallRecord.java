@@ -1,0 +1,75 @@
+package dev.synod.patterns.work;
+
+import dev.synod.patterns.framework.Scope;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What one attempt of a unit of work has sent out of the process. This class is thread-safe. */
+public final class CallRecord {
+
+  private final List<String> identity;
+  private final Map<String, Integer> responses = new ConcurrentHashMap<>();
+  private final AtomicInteger pending = new AtomicInteger();
+  private volatile boolean sent;
+  private volatile boolean sentNonIdempotent;
+  private volatile boolean rejected;
+
+  CallRecord(List<String> identity) {
+    this.identity = identity;
+  }
+
+  /** Returns the kind of work and its key, which are the same in every attempt. */
+  public List<String> identity() {
+    return identity;
+  }
+
+  /** Records a call that is about to be sent. */
+  public void recordSent(boolean idempotent) {
+    sent = true;
+    if (!idempotent) {
+      sentNonIdempotent = true;
+    }
+  }
+
+  /** Records a call that was rejected before its first attempt. */
+  public void recordRejected() {
+    rejected = true;
+  }
+
+  /** Records that another thread may still send a call, until the scope is closed in any thread. */
+  public Scope recordPending() {
+    pending.incrementAndGet();
+    return pending::decrementAndGet;
+  }
+
+  /** Returns whether a call was rejected, and nothing was sent or can still be sent. */
+  public boolean isOnlyRejected() {
+    return pending.get() == 0 && rejected && !sent;
+  }
+
+  /** Returns whether one call was rejected, but another was sent that is unsafe to repeat. */
+  public boolean isPartlySent() {
+    return rejected && sentNonIdempotent;
+  }
+
+  /**
+   * Returns how many equal requests have had a response. A request after a response is a new one,
+   * and a request after a failure is a retry.
+   *
+   * @param request a digest of the request
+   */
+  public int responsesTo(String request) {
+    return responses.getOrDefault(request, 0);
+  }
+
+  /**
+   * Records a response.
+   *
+   * @param earlier the result of {@link #responsesTo} before the request was sent
+   */
+  public void recordResponse(String request, int earlier) {
+    responses.merge(request, earlier + 1, Math::max);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.synod.spring.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.work.UnitOfWork;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+
+@ExtendWith(OutputCaptureExtension.class)
+class RequestKeysTest {
+
+  private final RequestKeys keys = new RequestKeys("bank");
+
+  private RequestKeys.Key key(String url, String type, String body) {
+    var request = new MockClientHttpRequest(HttpMethod.POST, URI.create(url));
+    request.getHeaders().setContentType(MediaType.parseMediaType(type));
+    return keys.of(request, body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private RequestKeys.Key key(String body) {
+    return key("http://bank/charges", "application/json", body);
+  }
+
+  private static Scope attemptOf(String task) {
+    return UnitOfWork.NONE.identifiedBy("task", "charges", task).enter();
+  }
+
+  /** Returns the keys of one attempt of a task, whose requests all get a response. */
+  private List<String> attempt(String task, String... bodies) {
+    List<String> sent = new ArrayList<>();
+    try (Scope unit = attemptOf(task)) {
+      for (String body : bodies) {
+        RequestKeys.Key key = key(body);
+        key.onResponse().run();
+        sent.add(key.value());
+      }
+    }
+    return sent;
+  }
+
+  @Test
+  void aRetryThatSkipsOrReordersRequestsSendsTheKeysOfTheFirstAttempt() {
+    List<String> first = attempt("1", "{\"item\":1}", "{\"item\":2}", "{\"item\":3}");
+    assertThat(attempt("1", "{\"item\":3}", "{\"item\":2}"))
+        .containsExactly(first.get(2), first.get(1));
+    assertThat(attempt("2", "{\"item\":1}")).doesNotContainAnyElementsOf(first);
+  }
+
+  @Test
+  void anEqualRequestIsNewAfterAResponseAndARetryAfterAFailure() {
+    List<String> twice = attempt("1", "{}", "{}");
+    assertThat(twice).doesNotHaveDuplicates().isEqualTo(attempt("1", "{}", "{}"));
+    try (Scope unit = attemptOf("1")) {
+      assertThat(List.of(key("{}").value(), key("{}").value())).containsOnly(twice.getFirst());
+    }
+  }
+
+  @Test
+  void whatVariesBetweenInstancesDoesNotChangeTheKey() {
+    try (Scope unit = attemptOf("1")) {
+      assertThat(
+              key("http://a/charges?x=1&y=2", "application/json", "{\"from\":1,\"to\":2}").value())
+          .isEqualTo(
+              key("http://b/charges?y=2&x=1", "application/json", "{\"to\":2,\"from\":1}").value())
+          .isNotEqualTo(
+              key("http://a/charges?x=1&y=2", "application/json", "{\"from\":2,\"to\":1}").value())
+          .isNotEqualTo(
+              key("http://a/refunds?x=1&y=2", "application/json", "{\"from\":1,\"to\":2}").value());
+      assertThat(
+              key("http://a/", "multipart/form-data;boundary=Qx1", "--Qx1\r\nhat--Qx1--").value())
+          .isEqualTo(
+              key("http://a/", "multipart/form-data;boundary=Zy2", "--Zy2\r\nhat--Zy2--").value());
+    }
+  }
+
+  /** Instances of different releases retry each other's tasks, so the digest must not change. */
+  @Test
+  void theKeyIsAStableVersion4Uuid() {
+    UUID key = UUID.fromString(attempt("1", "{\"item\":1}").getFirst());
+    assertThat(List.of(key.version(), key.variant())).containsExactly(4, 2);
+    assertThat(key).hasToString("22ec6786-a975-4643-ae7f-46c0995e7d46");
+  }
+
+  @Test
+  void aKeyOutsideAUnitIsRandomAndReported(CapturedOutput output) {
+    assertThat(key("{}").value()).isNotEqualTo(key("{}").value());
+    assertThat(output.getOut()).containsOnlyOnce("'bank' has a random Idempotency-Key");
+  }
+}

@@ -29,6 +29,12 @@ public interface Shop {
 
   class NowAbstract {}
 
+  final class Shelf {
+    public <T extends Record> void allowedUnbounded(Class<T> type) {}
+
+    public <T> void bounded(Class<T> type) {}
+  }
+
   /** Only this package implements it. */
   sealed interface Answer {
     record Yes() implements Answer {}

@@ -27,6 +27,12 @@ public interface Shop {
 
   abstract class NowAbstract {}
 
+  final class Shelf {
+    public <T> void allowedUnbounded(Class<T> type) {}
+
+    public <T extends Record> void bounded(Class<T> type) {}
+  }
+
   /** Only this package implements it. */
   sealed interface Answer {
     String allowedAdded();

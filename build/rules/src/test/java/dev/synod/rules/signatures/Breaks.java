@@ -1,5 +1,6 @@
 package dev.synod.rules.signatures;
 
+import static japicmp.model.JApiCompatibilityChangeType.CLASS_GENERIC_TEMPLATE_CHANGED;
 import static japicmp.model.JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT;
 import static japicmp.model.JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE;
 
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import javassist.CtMethod;
+import javassist.Modifier;
 
 /** What programs that were written, or compiled, against earlier signatures would stumble over. */
 final class Breaks {
@@ -59,6 +62,7 @@ final class Breaks {
             .map(JApiCompatibilityChange::getType)
             // Harmless but for a class that gets the same method from another interface, too.
             .filter(change -> change != METHOD_ABSTRACT_NOW_DEFAULT)
+            .filter(change -> change != CLASS_GENERIC_TEMPLATE_CHANGED || !hasLostItsBound(changed))
             .filter(change -> !isSealed(type) || change != METHOD_ADDED_TO_INTERFACE)
             .forEach(change -> breaks.add(part + ": " + change)));
   }
@@ -86,6 +90,23 @@ final class Breaks {
             .getNewMethod()
             .map(each -> each.getMethodInfo().getAttribute("AnnotationDefault") != null)
             .orElse(false);
+  }
+
+  /** A method that nobody overrides accepts every earlier call without the bound of its type. */
+  private static boolean hasLostItsBound(List<? extends JApiCompatibility> parts) {
+    return parts.stream()
+        .anyMatch(part ->
+            part instanceof JApiMethod method
+                && method.getOldMethod().isPresent()
+                && method.getNewMethod().isPresent()
+                && hasLostItsBound(method.getOldMethod().get(), method.getNewMethod().get()));
+  }
+
+  private static boolean hasLostItsBound(CtMethod released, CtMethod today) {
+    return Modifier.isFinal(released.getDeclaringClass().getModifiers())
+        && String.valueOf(released.getGenericSignature())
+            .replaceFirst("^<(\\w+):L[\\w/$]+;>", "<$1:Ljava/lang/Object;>")
+            .equals(today.getGenericSignature());
   }
 
   /** Nobody else implements it, so it may get new methods. */

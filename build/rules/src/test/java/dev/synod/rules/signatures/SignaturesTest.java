@@ -94,6 +94,7 @@ class SignaturesTest {
             shop + ".added(): METHOD_ADDED_TO_INTERFACE",
             shop + "$Counter.nowAbstract(): METHOD_NOW_ABSTRACT",
             shop + "$Counter.removed(): METHOD_REMOVED",
+            shop + "$Shelf.bounded(java.lang.Class): CLASS_GENERIC_TEMPLATE_CHANGED",
             shop + "$NowAbstract: CLASS_NOW_ABSTRACT",
             shop
                 + "$OneMoreComponent.Shop$OneMoreComponent(java.lang.String): CONSTRUCTOR_REMOVED");

@@ -36,7 +36,11 @@ class NativeImageHintsTest {
 
   record Address(String street) {}
 
-  record Mail(String to) {}
+  record Mail(String to, Body body) {}
+
+  sealed interface Body {}
+
+  record Text(String text) implements Body {}
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
@@ -99,6 +103,10 @@ class NativeImageHintsTest {
     String reflection = metadata.get("reflection").toString();
 
     assertThat(reflection)
-        .contains(Order.class.getName(), Address.class.getName(), Mail.class.getName());
+        .contains(
+            Order.class.getName(),
+            Address.class.getName(),
+            Mail.class.getName(),
+            Text.class.getName());
   }
 }

@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -97,8 +99,7 @@ record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
         open(where, component);
         check(where + "." + component.getName(), component.getGenericType(), depth + 1);
       }
-    } else if (!(type instanceof Class<?> known
-        && (known.isEnum() || TEXTS.containsKey(known) || isNumber(known)))) {
+    } else if (!isScalar(type)) {
       throw new IllegalArgumentException(
           ("%s has unsupported type %s; expected boolean, int, long, double, %s,"
                       + " an enum, a record,")
@@ -106,8 +107,14 @@ record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
                       where,
                       type.getTypeName(),
                       String.join(", ", TEXTS.keySet().stream().map(Class::getSimpleName).toList()))
-              + " or a List, Set or Map of these types");
+              + " or a List, Set or Map of these types. Convert the value to one of them, such as"
+              + " its JSON in a String. Task payloads and saga data can use ResultCodec.ofJson");
     }
+  }
+
+  static boolean isScalar(Type type) {
+    return type instanceof Class<?> known
+        && (known.isEnum() || TEXTS.containsKey(known) || isNumber(known));
   }
 
   /** In a modular application, the package of the record may not be open. */
@@ -279,16 +286,23 @@ record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
     return new String(in.readNBytes(size), StandardCharsets.UTF_8);
   }
 
+  /** A type that cannot be written, but that a record has gained, is read if it has no value. */
   static @Nullable Object convert(@Nullable Object read, Type type) {
+    if (type instanceof ParameterizedType one && one.getRawType() == Optional.class) {
+      return Optional.ofNullable(convert(read, one.getActualTypeArguments()[0]));
+    }
+    if (read == null) {
+      return type instanceof Class<?> known ? Array.get(Array.newInstance(known, 1), 0) : null;
+    }
     if (type instanceof ParameterizedType many) {
-      return read == null ? null : collection((List<?>) read, many);
+      return collection((List<?>) read, many);
     }
     Class<?> known = (Class<?>) type;
-    if (read == null) {
-      return known == boolean.class ? (Object) false : known.isPrimitive() ? zero(known) : null;
-    }
     if (known.isRecord()) {
       return construct(known, (Map<?, ?>) read);
+    }
+    if (!isScalar(known)) {
+      throw new IllegalArgumentException("the record format has no values of " + known);
     }
     if (known.isEnum()) {
       return constant(known, (String) read);
@@ -322,10 +336,6 @@ record RecordCodec<R extends Record>(Class<R> type) implements ResultCodec<R> {
     return type.getRawType() == Set.class
         ? Collections.unmodifiableSet(new LinkedHashSet<>(list))
         : Collections.unmodifiableList(list);
-  }
-
-  private static Object zero(Class<?> type) {
-    return type == int.class ? (Object) 0 : type == long.class ? (Object) 0L : (Object) 0.0;
   }
 
   private static Object constant(Class<?> type, String name) {

@@ -55,6 +55,19 @@ public interface ResultCodec<T> {
   }
 
   /**
+   * Returns a codec for any class that a JSON mapper can write and read back. Encoding verifies
+   * this for each value. Decoding throws {@link VersionMismatchException} if the mapper would drop
+   * or change a stored value, such as an unknown property or enum constant, unless the class lists
+   * its path in {@link RemovedComponents}. The codec also reads what {@link #of} has written for an
+   * earlier version of the class.
+   *
+   * @throws IllegalArgumentException if the class is generic, or the mapper does not write JSON
+   */
+  static <T> ResultCodec<T> ofJson(Class<T> type, JsonMapping mapping) {
+    return new JsonCodec<>(type, mapping);
+  }
+
+  /**
    * Returns a codec for any of the component types that {@link #of} supports, such as {@code long}
    * or {@code List<UUID>}. An empty optional represents null.
    *

@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredValue(Type type, @Nullable Object tree) {
 
+  StoredValue {
+    if (type instanceof ParameterizedType one && one.getRawType() == Optional.class) {
+      type = one.getActualTypeArguments()[0];
+    }
+  }
+
   boolean isRecord() {
     return tree instanceof Map;
   }
@@ -33,6 +40,36 @@ record StoredValue(Type type, @Nullable Object tree) {
   /** Returns what the application sees of this value. */
   StoredValue view() {
     return new StoredValue(type, RecordTrees.of(RecordCodec.convert(tree, type)));
+  }
+
+  /**
+   * Returns this value with maps in place of records, for a mapper to write. The fields of the type
+   * tell which lists are maps, and which strings are dates, decimals or enum constants.
+   */
+  @Nullable Object untyped() {
+    Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+    if (tree instanceof Map<?, ?> stored) {
+      stored.forEach((name, value) -> map.put(name, new StoredValue(field(name), value).untyped()));
+      return map;
+    }
+    if (tree instanceof List && is(Map.class)) {
+      elements()
+          .forEach(each -> map.put(each.key().untyped(), each.value().orElseThrow().untyped()));
+      return map;
+    }
+    if (tree instanceof List && type instanceof ParameterizedType) {
+      return mapElements(StoredValue::untyped);
+    }
+    return tree != null && RecordCodec.isScalar(type) ? RecordCodec.convert(tree, type) : tree;
+  }
+
+  private Type field(Object name) {
+    return Stream.iterate(type, Class.class::isInstance, each -> ((Class<?>) each).getSuperclass())
+        .flatMap(each -> Arrays.stream(((Class<?>) each).getDeclaredFields()))
+        .filter(field -> field.getName().equals(name))
+        .map(Field::getGenericType)
+        .findFirst()
+        .orElse(Object.class);
   }
 
   private StoredComponents components() {

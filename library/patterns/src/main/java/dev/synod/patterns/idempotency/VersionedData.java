@@ -75,7 +75,7 @@ public record VersionedData<T>(ResultCodec<T> codec, Bytes stored, int version) 
 
   /** Returns whether a custom codec writes less than it has read, in the same format version. */
   public boolean shrinks() {
-    return !(codec instanceof RecordCodec)
+    return !(codec instanceof RecordCodec || codec instanceof JsonCodec)
         && version == codec.version()
         && codec.encode(codec.decode(stored, version)).size() < stored.size();
   }

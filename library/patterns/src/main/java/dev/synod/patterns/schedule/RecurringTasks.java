@@ -2,6 +2,7 @@ package dev.synod.patterns.schedule;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.task.StoredPayload;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import java.time.Duration;
@@ -53,8 +54,8 @@ public final class RecurringTasks {
    *
    * @param payload the payload type of the queue
    */
-  public <T extends Record> QueueSchedules<T> schedulesOf(String queue, Class<T> payload) {
-    return schedulesOf(queue, ResultCodec.of(payload));
+  public <T> QueueSchedules<T> schedulesOf(String queue, Class<T> payload) {
+    return schedulesOf(queue, StoredPayload.codec(payload, queues.runtime().json()));
   }
 
   /** Like {@link #schedulesOf(String, Class)}, for a queue with the given codec. */

@@ -55,7 +55,11 @@ record Envelope(String codec, int version, Map<String, String> context, Bytes bo
     return kept;
   }
 
-  <T> T open(ResultCodec<T> reader) {
+  <T> T open(ResultCodec<T> declared) {
+    ResultCodec<T> reader =
+        declared instanceof RecordPayloads<T> records && codec.equals(records.id())
+            ? records.readerOf(version)
+            : declared;
     if (!codec.equals(reader.id()) || version > reader.version()) {
       throw new IllegalArgumentException(
           "the payload has format '%s' version %d, expected '%s' version %d or earlier"

@@ -18,6 +18,7 @@ final class PayloadText {
       return raw(stored);
     }
     return UntypedRecord.text(envelope.codec(), envelope.body())
+        .filter(text -> envelope.version() == 1) // Version 2 is JSON.
         .orElseGet(() -> raw(envelope.body()));
   }
 

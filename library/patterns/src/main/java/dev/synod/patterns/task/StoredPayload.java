@@ -1,6 +1,7 @@
 package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.store.Bytes;
 import java.util.Map;
@@ -9,6 +10,30 @@ import java.util.Map;
 @Internal
 public final class StoredPayload {
   private StoredPayload() {}
+
+  /**
+   * Returns the codec for a payload class: the record format if it supports the class, because
+   * every release reads that format, and otherwise JSON.
+   *
+   * @throws IllegalArgumentException if the class needs a mapper and cannot use this one
+   */
+  public static <T> ResultCodec<T> codec(Class<T> type, JsonMapping mapping) {
+    if (!type.isRecord()) {
+      return ResultCodec.ofJson(type, mapping);
+    }
+    try {
+      return new RecordPayloads<>(type, ResultCodec.of(type.asSubclass(Record.class)), mapping);
+    } catch (IllegalArgumentException unsupported) {
+      try {
+        return ResultCodec.ofJson(type, mapping);
+      } catch (IllegalArgumentException unusable) {
+        throw new IllegalArgumentException(
+            "%s. It needs a mapper because %s"
+                .formatted(unusable.getMessage(), unsupported.getMessage()),
+            unusable);
+      }
+    }
+  }
 
   /**
    * Returns the stored form of a payload, without a logging or trace context.

@@ -94,18 +94,18 @@ public final class TaskQueues implements AutoCloseable {
   }
 
   /**
-   * Returns a queue whose payloads are records. This process runs its tasks only after a call to
-   * {@link Tasks#handle}.
+   * Returns a queue. This process runs its tasks only after a call to {@link Tasks#handle}.
    *
    * @param name 1 to 100 letters, digits, dots, underscores, hyphens or slashes
-   * @param payload the record type; see {@link ResultCodec#of} for the supported component types
+   * @param payload a record that {@link ResultCodec#of} supports or, with Spring Boot, any class
+   *     that {@link ResultCodec#ofJson} supports with the application's mapper
    */
-  public <T extends Record> Tasks<T> of(String name, Class<T> payload) {
-    return of(name, ResultCodec.of(payload));
+  public <T> Tasks<T> of(String name, Class<T> payload) {
+    return of(name, StoredPayload.codec(payload, runtime.json()));
   }
 
   /** Returns a queue, and runs its tasks in this process with the given handler. */
-  public <T extends Record> Tasks<T> of(String name, Class<T> payload, TaskHandler<T> handler) {
+  public <T> Tasks<T> of(String name, Class<T> payload, TaskHandler<T> handler) {
     return of(name, payload).handle(handler);
   }
 

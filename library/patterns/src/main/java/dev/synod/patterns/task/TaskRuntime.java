@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
@@ -14,9 +15,32 @@ public record TaskRuntime(
     TaskTransactions transactions,
     Host host,
     Observer observer,
-    Settings settings) {
+    Settings settings,
+    JsonMapping json) {
   public TaskRuntime {
     observer = observer.quiet();
+  }
+
+  /** Creates a runtime without a JSON mapper. */
+  public TaskRuntime(
+      TaskStore store,
+      TaskTransactions transactions,
+      Host host,
+      Observer observer,
+      Settings settings) {
+    this(
+        store,
+        transactions,
+        host,
+        observer,
+        settings,
+        new JsonMapping(value -> refuseJson(), (json, type) -> refuseJson()));
+  }
+
+  private static String refuseJson() {
+    throw new IllegalStateException(
+        "these queues have no JSON mapper. Declare the queue with ResultCodec.ofJson(type,"
+            + " mapping)");
   }
 
   /** Applies external configuration to the options of a handler. */

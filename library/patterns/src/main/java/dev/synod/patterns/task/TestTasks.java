@@ -103,7 +103,12 @@ public final class TestTasks implements AutoCloseable {
                 method.equals("timeOfDay") ? Optional.of(time.now()) : target.proceed());
     TaskRuntime runtime =
         new TaskRuntime(
-            own.recording(), real.transactions(), host, real.observer(), real.settings());
+            own.recording(),
+            real.transactions(),
+            host,
+            real.observer(),
+            real.settings(),
+            real.json());
     TaskQueues queues = new TaskQueues(runtime, Optional.of(time));
     Shared shared = new Shared(queues, time, new ManualRun(queues, time, own), check);
     return new TestTasks(shared, false, DEFAULT_LIMIT);

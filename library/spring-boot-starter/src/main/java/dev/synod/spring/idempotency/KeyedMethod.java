@@ -81,7 +81,9 @@ final class KeyedMethod implements MethodInterceptor {
     } catch (IllegalArgumentException unsupported) {
       throw method.refusal(
           "its return value cannot be stored for duplicates: " + unsupported.getMessage(),
-          "Return void, an identifier or a record.");
+          "Return void, an identifier, or a record of these types (in Kotlin, a @JvmRecord data"
+              + " class). The JSON mapper is not used, because a result that it cannot read back"
+              + " would fail only after the method has run.");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.spring.task;
 
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.task.TaskQueues;
@@ -48,6 +49,12 @@ public final class TaskAutoConfiguration {
     return new QueueSettings(properties, Binder.get(environment));
   }
 
+  @Bean
+  @ConditionalOnMissingBean
+  JsonMapping synodJsonMapping(ConfigurableListableBeanFactory beans, Environment environment) {
+    return ApplicationMapper.deferred(beans, environment);
+  }
+
   /** The workers' bean stops the queues, within the application's shutdown timeout. */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean
@@ -56,6 +63,7 @@ public final class TaskAutoConfiguration {
       TaskTable table,
       QueueSettings settings,
       Leases leases,
+      JsonMapping json,
       ConfigurableListableBeanFactory beans) {
     ClassLoader loader =
         Objects.requireNonNullElse(beans.getBeanClassLoader(), getClass().getClassLoader());
@@ -69,7 +77,8 @@ public final class TaskAutoConfiguration {
             transactions,
             new ApplicationHost(new JvmHost(), loader),
             leases.observer(),
-            settings));
+            settings,
+            json));
   }
 
   @Bean

@@ -7,9 +7,8 @@ import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.TransactionEvent.CommitEnded;
 import dev.synod.patterns.observation.TransactionEvent.Ending;
 import dev.synod.patterns.store.Capabilities;
-import dev.synod.patterns.store.Capabilities.Durability;
-import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.DataLoss;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.work.UnitOfWork;
 import java.util.List;
@@ -46,8 +45,7 @@ public final class TwoPhaseCommit {
    */
   public TwoPhaseCommit(Leases leases, CommitOptions options) {
     Capabilities store = leases.store().capabilities();
-    if (store.replication() == Replication.ASYNC_REPLICA
-        || store.durability() != Durability.POWER_LOSS) {
+    if (DataLoss.COMMIT_DECISION.forbids(leases.store())) {
       throw new IllegalArgumentException(
           ("two-phase commit cannot use a store with %s replication and %s durability, because it"
                   + " can lose a commit decision. Use a store with POWER_LOSS durability and"

@@ -2,10 +2,10 @@ package dev.synod.patterns.lock;
 
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Capabilities;
-import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.store.DataLoss;
 import java.util.Optional;
 
 /** What a lock is used for, which determines the guarantees that it requires from the store. */
@@ -44,7 +44,10 @@ public enum Purpose {
    * @throws IllegalArgumentException if the store's guarantees do not suffice
    */
   Leases of(Leases leases) {
-    check(leases.store().capabilities());
+    Capabilities store = leases.store().capabilities();
+    if (!accepts(store) && DataLoss.LOCK.forbids(leases.store())) {
+      check(store);
+    }
     return this == EFFICIENCY ? leases.unforced() : leases;
   }
 
@@ -61,7 +64,7 @@ public enum Purpose {
   }
 
   private Optional<String> objection(Capabilities store) {
-    if (keepsWhatItAcknowledged(store)) {
+    if (!DataLoss.isPossible(store)) {
       return Optional.empty();
     }
     return switch (this) {
@@ -90,13 +93,6 @@ public enum Purpose {
             .formatted(
                 store.replication(), store.durability(), store.revisions(), whatIsLost(store))
         + " Use a store that has CLOCK_SEEDED revisions or never loses acknowledged writes.";
-  }
-
-  private static boolean keepsWhatItAcknowledged(Capabilities store) {
-    // Replication does not replace durability: a restarted primary may serve clients without its
-    // last writes, before any replica takes over.
-    return store.replication() != Replication.ASYNC_REPLICA
-        && store.durability() == Durability.POWER_LOSS;
   }
 
   private static String whatIsLost(Capabilities store) {

@@ -5,12 +5,12 @@ import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.ClaimResult;
 import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.observation.TransactionEvent;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.store.Capabilities;
 import dev.synod.patterns.store.Capabilities.Revisions;
+import dev.synod.patterns.store.DataLoss;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Limits;
@@ -67,7 +67,7 @@ final class SagaRunner<T> {
   }
 
   SagaRunner(Leases leases, SagaOptions options, Definitions<T> definitions) {
-    if (!options.anyStore() && !Purpose.CORRECTNESS.accepts(leases.store().capabilities())) {
+    if (!options.anyStore() && DataLoss.SAGA.forbids(leases.store())) {
       throw new IllegalArgumentException(
           ("sagas cannot use a store with %s replication and %s durability,"
                       + " because it can lose an unfinished saga.")

@@ -26,6 +26,16 @@ public interface CoordinationStore extends AutoCloseable {
   }
 
   /**
+   * Returns the settings of the server that weaken the {@link #capabilities}, as far as the store
+   * knows them. This method may contact the engine.
+   *
+   * @throws StoreException if the store does not respond
+   */
+  default List<UnsafeSetting> unsafeSettings() {
+    return List.of();
+  }
+
+  /**
    * Atomically evaluates a guard and, if it holds, changes one entry.
    *
    * @return the result; transient failures are returned as {@link Result.Unknown} rather than

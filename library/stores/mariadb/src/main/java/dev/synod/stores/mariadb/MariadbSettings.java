@@ -6,10 +6,12 @@ import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Capabilities.Revisions;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +31,8 @@ record MariadbSettings(Map<String, String> values, int replicas) {
 
   /** A primary with such a long timeout practically never continues without a replica. */
   private static final long FOREVER_MILLIS = 24 * 60 * 60 * 1_000;
+
+  private static final String FLUSH = "innodb_flush_log_at_trx_commit";
 
   private static final String VARIABLES =
       "show global variables where variable_name like 'rpl_semi_sync_%' or variable_name in"
@@ -163,24 +167,54 @@ record MariadbSettings(Map<String, String> values, int replicas) {
   }
 
   private Durability durability() {
-    return switch ((int) number("innodb_flush_log_at_trx_commit")) {
-      case 0 -> Durability.MEMORY;
-      case 2 -> Durability.PROCESS_CRASH;
-      default -> forces() ? Durability.POWER_LOSS : Durability.PROCESS_CRASH;
-    };
+    if (number(FLUSH) == 0) {
+      return Durability.MEMORY;
+    }
+    return unsafeInCrash().isEmpty() ? Durability.POWER_LOSS : Durability.PROCESS_CRASH;
   }
 
-  /** Whether writes are forced and protected against torn pages. */
-  private boolean forces() {
+  /** The settings with which writes are not forced, or not protected against torn pages. */
+  List<UnsafeSetting> unsafeInCrash() {
+    List<UnsafeSetting> unsafe = new ArrayList<>();
+    if (number(FLUSH) == 0 || number(FLUSH) == 2) {
+      unsafe.add(setting(FLUSH, "1"));
+    }
     // DETECT_ONLY of MySQL detects torn pages but cannot repair them.
-    boolean pagesStayWhole =
-        isOnRds()
-            || Stream.of("OFF", "0", "DETECT_ONLY")
-                .noneMatch(torn -> is("innodb_doublewrite", torn));
+    if (!isOnRds()
+        && Stream.of("OFF", "0", "DETECT_ONLY").anyMatch(torn -> is("innodb_doublewrite", torn))) {
+      unsafe.add(setting("innodb_doublewrite", "ON"));
+    }
     // A binary log in InnoDB is forced together with InnoDB's log.
-    boolean logIsForced =
-        !is("log_bin", "ON") || is("binlog_storage_engine", "innodb") || number("sync_binlog") == 1;
-    return pagesStayWhole && logIsForced && !is("innodb_flush_method", "nosync");
+    if (is("log_bin", "ON")
+        && !is("binlog_storage_engine", "innodb")
+        && number("sync_binlog") != 1) {
+      unsafe.add(setting("sync_binlog", "1"));
+    }
+    if (is("innodb_flush_method", "nosync")) {
+      unsafe.add(setting("innodb_flush_method", "O_DIRECT or fsync"));
+    }
+    return unsafe;
+  }
+
+  /** The settings with which a crash or a failover loses writes. */
+  List<UnsafeSetting> unsafeSettings() {
+    List<UnsafeSetting> unsafe = unsafeInCrash();
+    if (is("wsrep_on", "ON")) {
+      unsafe.add(setting("wsrep_on", "OFF"));
+    } else if (!value("group_replication_group_name").isEmpty()) {
+      unsafe.add(setting("group_replication_group_name", "no group"));
+    } else if (replication() == Replication.ASYNC_REPLICA) {
+      String source = value("version").contains("MariaDB") ? "master" : "source";
+      unsafe.add(
+          setting(
+              "rpl_semi_sync_" + source + "_enabled",
+              "ON, with the wait point AFTER_SYNC and a timeout of at least a day"));
+    }
+    return unsafe;
+  }
+
+  private UnsafeSetting setting(String name, String required) {
+    return new UnsafeSetting(name, value(name), required);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import dev.synod.stores.jdbc.DurableEntries;
 import dev.synod.stores.jdbc.JdbcStore;
 import dev.synod.stores.jdbc.Schema;
@@ -134,6 +135,21 @@ public final class MariadbStore
   @Override
   public Capabilities capabilities() {
     return rows.capabilities();
+  }
+
+  @Override
+  public List<UnsafeSetting> unsafeSettings() {
+    try {
+      return rows.run(connection -> MariadbSettings.of(connection).unsafeSettings());
+    } catch (SQLException failure) {
+      throw MariadbDialect.ERRORS.failed("read its settings", failure);
+    }
+  }
+
+  /** Returns the settings with which a crash loses commits of a connection. */
+  @Internal
+  public static List<UnsafeSetting> unsafeSettings(Connection connection) throws SQLException {
+    return MariadbSettings.of(connection).unsafeInCrash();
   }
 
   @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,15 @@ class MariadbSettingsTest {
   })
   void durabilityIsWhatIsForcedBeforeTheAnswer(String changes, Durability expected) {
     assertThat(settings(changes, 0).capabilities().durability()).isEqualTo(expected);
+  }
+
+  @Test
+  void theSettingsThatLoseWritesAreNamed() {
+    assertThat(settings("log_bin=OFF", 0).unsafeSettings()).isEmpty();
+    assertThat(settings("innodb_flush_log_at_trx_commit=2 log_bin=ON", 1).unsafeSettings())
+        .map(UnsafeSetting::name)
+        .containsExactly(
+            "innodb_flush_log_at_trx_commit", "sync_binlog", "rpl_semi_sync_source_enabled");
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import dev.synod.patterns.store.Watch;
 import dev.synod.stores.jdbc.JdbcStore;
 import dev.synod.stores.jdbc.Schema;
@@ -185,6 +186,16 @@ public final class PostgresStore
   @Override
   public Capabilities capabilities() {
     return rows.capabilities();
+  }
+
+  @Override
+  public List<UnsafeSetting> unsafeSettings() {
+    boolean lagging = capabilities().replication() == Replication.ASYNC_REPLICA;
+    try {
+      return rows.run(connection -> PostgresDurability.unsafeSettings(connection, lagging));
+    } catch (SQLException failure) {
+      throw PostgresDialect.ERRORS.failed("read its settings", failure);
+    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.synod.patterns.store.OrderedScan;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import dev.synod.patterns.store.Watch;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
@@ -54,6 +55,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
 
   private final Server server;
   private final Capabilities capabilities;
+  private final List<UnsafeSetting> unsafeSettings;
   private final Notifier notifier;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -62,9 +64,10 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     T run(Deadline deadline) throws RedisCallException;
   }
 
-  private RedisStore(Server server, Capabilities capabilities) {
+  private RedisStore(Server server, Capabilities capabilities, List<UnsafeSetting> unsafe) {
     this.server = server;
     this.capabilities = capabilities;
+    this.unsafeSettings = unsafe;
     this.notifier = new Notifier(server);
   }
 
@@ -132,7 +135,7 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     }
     try {
       Server server = new Server(connections, settings);
-      return new RedisStore(server, look(server));
+      return inspect(server);
     } catch (RedisCallException failure) {
       connections.onClose().run();
       throw failure.toStoreException("initialize the store");
@@ -142,18 +145,20 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
     }
   }
 
-  private static Capabilities look(Server server) throws RedisCallException {
+  private static RedisStore inspect(Server server) throws RedisCallException {
     Deadline deadline = server.deadline();
     Connections connections = server.connections();
     ServerInfo info =
         ServerInfo.of(deadline.await(connections.owner().info()), settings(connections, deadline));
     info.check();
     server.run(Script.REHEARSE, ScriptOutputType.INTEGER, List.of(server.channel()), deadline);
-    return new Capabilities(
-        info.replication(connections.failsOver()),
-        Revisions.CLOCK_SEEDED,
-        info.durability(),
-        LIMITS);
+    Capabilities capabilities =
+        new Capabilities(
+            info.replication(connections.failsOver()),
+            Revisions.CLOCK_SEEDED,
+            info.durability(),
+            LIMITS);
+    return new RedisStore(server, capabilities, info.unsafeSettings(connections.failsOver()));
   }
 
   /**
@@ -174,6 +179,11 @@ public final class RedisStore implements CoordinationStore, OrderedScan, Several
   @Override
   public Capabilities capabilities() {
     return capabilities;
+  }
+
+  @Override
+  public List<UnsafeSetting> unsafeSettings() {
+    return unsafeSettings;
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.synod.stores.redis;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The information and settings that a server reports.
@@ -78,6 +81,21 @@ record ServerInfo(Map<String, String> info, Map<String, String> configuration) {
   Replication replication(boolean failsOver) {
     boolean alone = !failsOver && field("connected_slaves").equals("0");
     return alone ? Replication.SINGLE_NODE : Replication.ASYNC_REPLICA;
+  }
+
+  /** The settings with which a crash or a failover loses writes. */
+  List<UnsafeSetting> unsafeSettings(boolean failsOver) {
+    String unknown = "unreadable without CONFIG GET";
+    String rewrite = "no-appendfsync-on-rewrite";
+    return Stream.of(
+            new UnsafeSetting("appendonly", field("aof_enabled").equals("1") ? "yes" : "no", "yes"),
+            new UnsafeSetting(
+                "appendfsync", configuration.getOrDefault("appendfsync", unknown), "always"),
+            new UnsafeSetting(rewrite, configuration.getOrDefault(rewrite, unknown), "no"),
+            new UnsafeSetting("connected_slaves", field("connected_slaves"), "0"),
+            new UnsafeSetting("failover", failsOver ? "Sentinel or Cluster" : "none", "none"))
+        .filter(setting -> !setting.value().equals(setting.required()))
+        .toList();
   }
 
   /**

@@ -59,6 +59,8 @@ class CapabilitiesTest {
             Map.of("appendfsync", forced, "no-appendfsync-on-rewrite", skipping));
 
     assertThat(findings.durability()).isEqualTo(expected);
+    assertThat(findings.unsafeSettings(false).isEmpty())
+        .isEqualTo(expected == Durability.POWER_LOSS);
   }
 
   @Test

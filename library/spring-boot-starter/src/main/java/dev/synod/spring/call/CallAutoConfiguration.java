@@ -1,6 +1,7 @@
 package dev.synod.spring.call;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.spring.PropertyCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -39,10 +40,23 @@ public final class CallAutoConfiguration {
       ObjectProvider<MeterRegistry> meters,
       ObjectProvider<ObservationRegistry> observations,
       Environment environment) {
+    return policies(
+        properties, Binder.get(environment), meters.getIfUnique(), observations.getIfUnique());
+  }
+
+  @Bean
+  static PropertyCheck synodCallCheck() {
+    return (binder, leases) ->
+        policies(PropertyCheck.bind(binder, CallProperties.class), binder, null, null);
+  }
+
+  private static CallPolicies policies(
+      CallProperties properties,
+      Binder binder,
+      @Nullable MeterRegistry meters,
+      @Nullable ObservationRegistry observations) {
     Map<String, Further> further =
-        Binder.get(environment)
-            .bind("synod.calls", Bindable.mapOf(String.class, Further.class))
-            .orElse(Map.of());
+        binder.bind("synod.calls", Bindable.mapOf(String.class, Further.class)).orElse(Map.of());
     Map<String, Dependency> dependencies = new TreeMap<>();
     ServiceSettings.including(further.keySet(), properties)
         .forEach((name, service) ->
@@ -52,8 +66,8 @@ public final class CallAutoConfiguration {
                     name,
                     service,
                     further.getOrDefault(name, Further.NONE),
-                    meters.getIfUnique(),
-                    observations.getIfUnique())));
+                    meters,
+                    observations)));
     return CallPolicies.of(dependencies);
   }
 

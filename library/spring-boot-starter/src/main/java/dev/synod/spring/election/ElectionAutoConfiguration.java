@@ -4,6 +4,7 @@ import dev.synod.patterns.election.LeaderElection;
 import dev.synod.patterns.election.LeaderWork;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.lease.Leases;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -22,6 +23,17 @@ public final class ElectionAutoConfiguration {
   @Lazy
   @ConditionalOnMissingBean
   LeaderElection synodElection(Leases leases, ElectionProperties properties) {
+    return election(leases, properties);
+  }
+
+  @Bean
+  static PropertyCheck synodElectionCheck() {
+    return PropertyCheck.of(
+        ElectionProperties.class,
+        (properties, leases) -> leases.ifPresent(open -> election(open, properties)));
+  }
+
+  private static LeaderElection election(Leases leases, ElectionProperties properties) {
     return new LeaderElection(
         leases, properties.name(), JvmHost.processName(), properties.options());
   }

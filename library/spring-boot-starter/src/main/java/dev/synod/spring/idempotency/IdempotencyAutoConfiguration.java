@@ -3,11 +3,18 @@ package dev.synod.spring.idempotency;
 import dev.synod.patterns.idempotency.FailureClassifier;
 import dev.synod.patterns.idempotency.FailureClassifier.Meaning;
 import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyOptions;
 import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.store.Limits;
+import dev.synod.patterns.store.MemoryStore;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.TransactionalStore;
+import java.time.InstantSource;
 import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -76,6 +83,35 @@ public final class IdempotencyAutoConfiguration {
   Idempotency synodIdempotency(
       Leases leases, IdempotencyProperties properties, FailureClassifier classifier) {
     return new Idempotency(leases, properties.options(), classifier);
+  }
+
+  @Bean
+  static PropertyCheck synodIdempotencyCheck(ListableBeanFactory beans) {
+    return PropertyCheck.of(
+        IdempotencyProperties.class,
+        (properties, leases) -> {
+          properties.http();
+          leases.ifPresent(open -> checkLimits(open, properties.options(), beans));
+        });
+  }
+
+  /** Transactional methods store their records in the database, whose limits may be higher. */
+  private static void checkLimits(
+      Leases leases, IdempotencyOptions options, ListableBeanFactory beans) {
+    try {
+      Idempotency unused = new Idempotency(leases, options, failure -> Meaning.UNKNOWN);
+    } catch (IllegalArgumentException beyond) {
+      if (leases.store().capabilities().limits().equals(Limits.STANDARD)
+          || beans.getBeanNamesForType(TransactionalStore.class, true, false).length == 0) {
+        throw beyond;
+      }
+      checkLimits(Leases.over(new MemoryStore(InstantSource.system())), options, beans);
+      LoggerFactory.getLogger(IdempotencyAutoConfiguration.class)
+          .warn(
+              "Only transactional @Idempotent methods can run, because synod.idempotency.lease or"
+                  + " synod.idempotency.retention exceeds a limit of the store: {}",
+              beyond.getMessage());
+    }
   }
 
   /** Static and without dependencies, since Spring creates post-processors before other beans. */

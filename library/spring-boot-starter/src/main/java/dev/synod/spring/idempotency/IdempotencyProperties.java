@@ -56,6 +56,9 @@ public record IdempotencyProperties(
   }
 
   IdempotentHttpOptions http() {
+    if (maxRequestSize.toBytes() >= Integer.MAX_VALUE) {
+      throw new IllegalArgumentException("the size must be less than 2GB");
+    }
     IdempotentHttpOptions usual = IdempotentHttpOptions.documentedAt(documentation);
     return new IdempotentHttpOptions(
         usual.documentation(),

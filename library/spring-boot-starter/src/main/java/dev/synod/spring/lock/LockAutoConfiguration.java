@@ -3,11 +3,10 @@ package dev.synod.spring.lock;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.lock.Purpose;
-import dev.synod.spring.StartRefusedException;
+import dev.synod.spring.store.DurabilityPolicy;
 import dev.synod.spring.store.LockSnapshots;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.StoreDescription;
-import java.util.Locale;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,21 +24,14 @@ public final class LockAutoConfiguration {
   @Bean
   @Lazy
   @ConditionalOnMissingBean
-  DistributedLock synodLock(Leases leases, LockProperties properties, LockSnapshots snapshots) {
-    StoreDescription store = new StoreDescription(leases.store());
-    Purpose purpose = store.endsWithProcess() ? Purpose.EFFICIENCY : properties.purpose();
-    if (!purpose.accepts(leases.store().capabilities())) {
-      throw new StartRefusedException(
-          ("%s can lose a granted lock, which would let two clients hold it at"
-                  + " the same time. This is not safe with synod.lock.purpose=%s.")
-              .formatted(store, purpose.name().toLowerCase(Locale.ROOT).replace('_', '-')),
-          "Configure the engine to flush every write to disk (fsync) and never to fail over to an"
-              + " asynchronous replica. Alternatively, set synod.lock.purpose=efficiency if two"
-              + " concurrent holders are harmless, or synod.lock.purpose=guarded-correctness if the"
-              + " protected resource rejects stale fencing tokens.",
-          null);
-    }
+  DistributedLock synodLock(
+      Leases leases, LockProperties properties, LockSnapshots snapshots, DurabilityPolicy policy) {
+    // The locks in a store in memory are lost only together with all their holders.
+    boolean local = new StoreDescription(leases.store()).endsWithProcess();
+    Purpose purpose = local ? Purpose.EFFICIENCY : properties.purpose();
     boolean checked = properties.checkSnapshot() && purpose != Purpose.EFFICIENCY;
-    return new DistributedLock(checked ? snapshots.checking(leases) : leases, purpose);
+    Leases used = checked ? snapshots.checking(leases) : leases;
+    policy.govern(used.store(), leases.store());
+    return new DistributedLock(used, purpose);
   }
 }

@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -59,11 +60,12 @@ public final class ObservationAutoConfiguration {
   @Lazy(false)
   ContextPropagation.Settings synodContextPropagation(
       ObjectProvider<ObservationRegistry> observations, Environment environment) {
+    Binder binder = Binder.get(environment);
     return new ContextPropagation.Settings(
         SingletonSupplier.of(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP))
             ::obtain,
-        environment.getProperty("synod.saga.store-context", Boolean.class),
-        environment.getProperty("synod.tasks.store-context", Boolean.class, true));
+        binder.bind("synod.saga.store-context", Boolean.class).orElse(null),
+        binder.bind("synod.tasks.store-context", Boolean.class).orElseGet(() -> true));
   }
 
   /** For the definitions of sagas. */

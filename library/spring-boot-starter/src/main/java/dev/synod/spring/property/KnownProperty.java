@@ -9,6 +9,7 @@ import dev.synod.spring.lock.LockProperties;
 import dev.synod.spring.operation.OperationProperties;
 import dev.synod.spring.request.RequestProperties;
 import dev.synod.spring.saga.SagaProperties;
+import dev.synod.spring.store.DurabilityProperties;
 import dev.synod.spring.store.StoreProperties;
 import dev.synod.spring.task.TaskProperties;
 import java.lang.reflect.ParameterizedType;
@@ -36,15 +37,17 @@ import org.springframework.core.annotation.MergedAnnotations;
  * The name of a property that this version binds.
  *
  * @param elements in dashed form, with {@code *} for a map key or a list index
+ * @param type the type of the value
  */
-record KnownProperty(List<String> elements) {
+record KnownProperty(List<String> elements, Type type) {
 
-  private static final String ANY = "*";
+  static final String ANY = "*";
 
   /** Listed instead of looked up as beans, because a disabled feature has no bean. */
-  private static final List<Class<?>> TYPES =
+  static final List<Class<?>> TYPES =
       List.of(
           CallProperties.class,
+          DurabilityProperties.class,
           ElectionProperties.class,
           IdempotencyProperties.class,
           LockProperties.class,
@@ -80,7 +83,7 @@ record KnownProperty(List<String> elements) {
             each.getGenericType());
       }
     } else {
-      all.add(new KnownProperty(List.of(name.split("\\.", -1))));
+      all.add(new KnownProperty(List.of(name.split("\\.", -1)), type));
     }
   }
 
@@ -117,6 +120,16 @@ record KnownProperty(List<String> elements) {
     return shares(name, 2);
   }
 
+  /** Whether an element is at most one edit from the name of a map within a map of this section. */
+  boolean hasInnerMapLike(ConfigurationPropertyName name, String element) {
+    int key = elements.lastIndexOf(ANY);
+    if (key == elements.indexOf(ANY) || !sharesSection(name)) {
+      return false;
+    }
+    String map = uniform(elements.get(key - 1));
+    return element.equals(map) || areOneEditApart(element, map);
+  }
+
   /** Returns this property with the map keys of a name whose last element differs by one edit. */
   Optional<ConfigurationPropertyName> resembling(ConfigurationPropertyName name) {
     return name.getNumberOfElements() == elements.size()
@@ -151,7 +164,7 @@ record KnownProperty(List<String> elements) {
         || (removed.length() == 2 && added.contentEquals(new StringBuilder(removed).reverse()));
   }
 
-  private static String uniform(String dashed) {
+  static String uniform(String dashed) {
     return dashed.replace("-", "");
   }
 

@@ -1,13 +1,17 @@
 package dev.synod.spring.property;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.spring.PropertyCheck;
+import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Auto-configuration that reports unknown {@code synod.*} properties. */
+/** Auto-configuration that reports unknown and invalid {@code synod.*} properties. */
 @Internal
 @AutoConfiguration
 @ImportRuntimeHints(KnownProperty.Hints.class)
@@ -18,6 +22,21 @@ public final class PropertyCheckAutoConfiguration {
   /** Runs before any bean is created, so that a typing error cannot open the wrong store. */
   @Bean
   static BeanFactoryPostProcessor synodPropertyCheck() {
-    return beans -> new UnknownProperties(beans.getBean("environment", Environment.class)).report();
+    return beans -> {
+      var environment = beans.getBean("environment", ConfigurableEnvironment.class);
+      var aliased = new DottedKeys().addAliases(environment.getPropertySources());
+      new UnknownProperties(environment).report(aliased);
+      var checks = beans.getBeansOfType(PropertyCheck.class, false, false).values();
+      InvalidProperties invalid = new InvalidProperties(environment, List.copyOf(checks));
+      invalid.refuse(Optional.empty());
+      beans.addBeanPostProcessor(invalid);
+    };
+  }
+
+  /** Spring finds a value of the wrong type only when it creates the bean that binds the value. */
+  @Bean
+  static LazyInitializationExcludeFilter synodEagerProperties() {
+    return (name, definition, type) ->
+        KnownProperty.TYPES.contains(type) || name.equals("synodCallPolicies");
   }
 }

@@ -27,7 +27,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 final class UnknownProperties {
 
   private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
-  private static final ConfigurationPropertyName SYNOD = ConfigurationPropertyName.of("synod");
+  static final ConfigurationPropertyName SYNOD = ConfigurationPropertyName.of("synod");
 
   private final List<KnownProperty> known = KnownProperty.all();
   private final Set<ConfigurationPropertyName> reported = new HashSet<>();
@@ -37,10 +37,13 @@ final class UnknownProperties {
     this.sources = ConfigurationPropertySources.get(environment);
   }
 
-  void report() {
+  /** Reports the unknown names, except for those that are known under an alias. */
+  void report(Set<ConfigurationPropertyName> aliased) {
     for (ConfigurationPropertySource source : sources) {
       if (source instanceof IterableConfigurationPropertySource names) {
-        names.stream().filter(SYNOD::isAncestorOf).forEach(name -> check(name, source));
+        names.stream()
+            .filter(name -> SYNOD.isAncestorOf(name) && !aliased.contains(name))
+            .forEach(name -> check(name, source));
       }
     }
   }

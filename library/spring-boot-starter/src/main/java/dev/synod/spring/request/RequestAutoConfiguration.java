@@ -3,6 +3,7 @@ package dev.synod.spring.request;
 import dev.synod.micrometer.LimitMetrics;
 import dev.synod.patterns.limit.AdaptiveLimit;
 import dev.synod.patterns.limit.LimitOptions;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.call.Route;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -42,9 +44,14 @@ public final class RequestAutoConfiguration {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return Binder.get(context.getEnvironment())
-          .bind(RequestProperties.PREFIX, RequestProperties.class)
-          .isBound();
+      Binder binder = Binder.get(context.getEnvironment());
+      // An endpoint whose name has a dot is bound only after the conditions are evaluated.
+      return binder.bind(RequestProperties.PREFIX, RequestProperties.class).isBound()
+          || binder
+              .bind(
+                  RequestProperties.PREFIX + ".endpoints",
+                  Bindable.mapOf(String.class, String.class))
+              .isBound();
     }
   }
 
@@ -96,6 +103,11 @@ public final class RequestAutoConfiguration {
       registration.setOrder(ORDER);
       registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
       return registration;
+    }
+
+    @Bean
+    static PropertyCheck synodRequestCheck() {
+      return PropertyCheck.of(RequestProperties.class, (properties, leases) -> options(properties));
     }
 
     private static LimitOptions options(RequestProperties properties) {

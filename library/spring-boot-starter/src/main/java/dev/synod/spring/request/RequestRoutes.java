@@ -48,7 +48,10 @@ final class RequestRoutes {
     String section = RequestProperties.PREFIX + ".endpoints." + name;
     if (endpoint.route() == null || endpoint.deadline() == null) {
       throw new StartRefusedException(
-          section + " needs both a route and a deadline.", "Add the missing property.", null);
+          "%1$s needs both a route and a deadline: %1$s.route and %1$s.deadline."
+              .formatted(section),
+          "Add the missing property.",
+          null);
     }
     routes.add(
         new Routed(

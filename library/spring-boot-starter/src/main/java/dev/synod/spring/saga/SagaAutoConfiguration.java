@@ -1,21 +1,19 @@
 package dev.synod.spring.saga;
 
+import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
-import dev.synod.patterns.store.Capabilities;
-import dev.synod.patterns.store.Capabilities.Durability;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.store.StepTables;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.StoreDescription;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -31,34 +29,27 @@ import org.springframework.transaction.PlatformTransactionManager;
 @EnableConfigurationProperties(SagaProperties.class)
 public final class SagaAutoConfiguration {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SagaAutoConfiguration.class);
-
-  private static final String FOR_REPLICAS =
-      "If the replica only serves reads and is never promoted, or if you accept this risk, set"
-          + " synod.saga.accept-data-loss=true. Otherwise make replication synchronous.";
-  private static final String FOR_CRASHES =
-      "Make the engine flush each commit to disk (fsync), or move the store to an engine that does."
-          + " To accept this risk, set synod.saga.accept-data-loss=true.";
-
-  /** Rejects stores that may lose a saga. Lazy, since only applications with sagas need this. */
+  /** The durability policy decides whether sagas may use a store that outlives the process. */
   @Bean
   @Lazy
   @ConditionalOnMissingBean
   SagaOptions synodSagaOptions(Leases leases, SagaProperties properties) {
-    StoreDescription store = new StoreDescription(leases.store());
-    Capabilities capabilities = leases.store().capabilities();
-    boolean risky = !store.endsWithProcess() && !Purpose.CORRECTNESS.accepts(capabilities);
-    if (risky) {
-      boolean replica = capabilities.durability() == Durability.POWER_LOSS;
-      String risk =
-          "%s may lose an unfinished saga %s. Its steps would be neither completed nor compensated."
-              .formatted(store, replica ? "if an asynchronous replica is promoted" : "in a crash");
-      if (!properties.acceptDataLoss()) {
-        throw new StartRefusedException(risk, replica ? FOR_REPLICAS : FOR_CRASHES, null);
-      }
-      LOG.warn("{} Continuing because synod.saga.accept-data-loss=true.", risk);
-    }
-    return properties.options(risky || store.endsWithProcess());
+    boolean local = new StoreDescription(leases.store()).endsWithProcess();
+    return properties.options(local || properties.acceptDataLoss());
+  }
+
+  @Bean
+  static PropertyCheck synodSagaCheck() {
+    return PropertyCheck.of(
+        SagaProperties.class,
+        (properties, leases) -> {
+          PropertyCheck.requirePositive(properties.recoverEvery());
+          SagaOptions options = properties.options(true);
+          // The lease of a finished saga is its retention.
+          for (Duration lease : List.of(options.lease(), options.retention())) {
+            leases.ifPresent(open -> open.check(Claim.of("saga", "saga", lease, Duration.ZERO)));
+          }
+        });
   }
 
   @Bean

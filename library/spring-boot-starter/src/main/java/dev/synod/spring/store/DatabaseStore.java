@@ -11,7 +11,6 @@ import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.mariadb.MariadbStore;
-import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
 import java.sql.Connection;
@@ -135,14 +134,14 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
     if (properties.createSchema()) {
       PostgresSchema.create(database, schema);
     }
-    return PostgresStore.over(database, new PostgresOptions(properties.timeout(), false), schema);
+    return PostgresStore.over(database, StoreSettings.postgresOptions(properties, false), schema);
   }
 
   private CoordinationStore mariadb(Schema schema) {
     if (properties.createSchema()) {
       MariadbStore.createSchema(database, schema);
     }
-    return MariadbStore.over(database, schema, properties.timeout());
+    return MariadbStore.over(database, schema, StoreSettings.mariadbTimeout(properties));
   }
 
   /** Finds missing routines and privileges, with operations whose condition never holds. */

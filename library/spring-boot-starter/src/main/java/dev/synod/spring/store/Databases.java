@@ -135,7 +135,12 @@ final class Databases
       beans.registerDependentBean(name, "synodDatabases");
     }
     try {
-      return new TaskDatabase(joined, pool.get(), connect(pool.get()).source(), properties);
+      return new TaskDatabase(
+          joined,
+          pool.get(),
+          connect(pool.get()).source(),
+          properties,
+          beans.getBean(DurabilityPolicy.class));
     } catch (SQLException | StoreException failure) {
       throw TaskDatabase.unusable(failure);
     }

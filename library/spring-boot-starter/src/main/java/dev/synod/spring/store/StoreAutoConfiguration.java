@@ -4,12 +4,12 @@ import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.lease.LeaseOptions;
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.lock.Purpose;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
 import java.nio.file.Path;
@@ -40,13 +40,30 @@ import org.springframework.util.ClassUtils;
       "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
       "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
     })
-@EnableConfigurationProperties(StoreProperties.class)
+@EnableConfigurationProperties({StoreProperties.class, DurabilityProperties.class})
 public final class StoreAutoConfiguration {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreAutoConfiguration.class);
   private static final String IN_MEMORY = "memory:";
   private static final String TRANSACTIONS =
       "org.springframework.transaction.support.TransactionSynchronizationManager";
+
+  /** Static and without dependencies, since Spring creates post-processors before other beans. */
+  @Bean
+  static DurabilityPolicy synodDurabilityPolicy(ConfigurableListableBeanFactory beans) {
+    return new DurabilityPolicy(beans);
+  }
+
+  @Bean
+  static PropertyCheck synodStoreCheck() {
+    return PropertyCheck.of(
+        StoreProperties.class,
+        (properties, leases) -> {
+          PropertyCheck.requirePositive(properties.cleanUpEvery());
+          PropertyCheck.requirePositive(properties.timeout());
+          StoreSettings.schema(properties);
+        });
+  }
 
   @Bean
   Databases synodDatabases(ConfigurableListableBeanFactory beans, StoreProperties properties) {
@@ -70,13 +87,6 @@ public final class StoreAutoConfiguration {
         .store()
         .limitations()
         .forEach(text -> LOG.warn("Limitation of the Synod store: {}", text));
-    if (store.endsWithProcess()) {
-      LOG.warn("The Synod store is in memory and is not shared with other instances");
-    } else if (!Purpose.CORRECTNESS.accepts(store.store().capabilities())) {
-      LOG.warn(
-          "The Synod store can lose recent writes in a crash or failover, so an idempotent request"
-              + " may run twice");
-    }
   }
 
   private static CoordinationStore open(
@@ -90,11 +100,15 @@ public final class StoreAutoConfiguration {
       String namespace = Objects.requireNonNullElse(properties.namespace(), application);
       ServerStore server =
           new ServerStore(url, namespace, properties.timeout(), properties.createSchema());
-      return openOrExplain(ServerStore.withoutPassword(url), server::open);
+      return openOrExplain(
+          "%s (synod.store.url), with synod.store.namespace=%s and synod.store.timeout=%s"
+              .formatted(ServerStore.withoutPassword(url), namespace, properties.timeout()),
+          server::open);
     }
     Path file = properties.file();
     if (file != null) {
-      return openOrExplain(file.toString(), () -> H2Store.open(file, Durability.POWER_LOSS));
+      return openOrExplain(
+          file + " (synod.store.file)", () -> H2Store.open(file, Durability.POWER_LOSS));
     }
     return databases.exist() || properties.dataSource() != null
         ? databases.coordination()
@@ -122,8 +136,10 @@ public final class StoreAutoConfiguration {
   @Lazy
   @ConditionalOnSingleCandidate(DataSource.class)
   @DependsOnDatabaseInitialization
-  TransactionalStore synodTransactionalStore(Databases databases) {
-    return databases.transactional();
+  TransactionalStore synodTransactionalStore(Databases databases, DurabilityPolicy policy) {
+    TransactionalStore store = databases.transactional();
+    databases.stores().forEach(policy::report);
+    return store;
   }
 
   @Bean

@@ -2,10 +2,13 @@ package dev.synod.spring.store;
 
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.postgres.PostgresOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +78,29 @@ final class StoreSettings {
       throw new StartRefusedException(
           "synod.store.schema is invalid: " + invalid.getMessage(), "Rename the schema.", null);
     }
+  }
+
+  /** Returns what an engine derives from the timeout. Each engine has its own maximum. */
+  private static <T> T withTimeout(StoreProperties properties, Function<Duration, T> use) {
+    try {
+      return use.apply(properties.timeout());
+    } catch (IllegalArgumentException | ArithmeticException invalid) {
+      throw new StartRefusedException(
+          "The database does not support synod.store.timeout=%s: %s"
+              .formatted(properties.timeout(), invalid.getMessage()),
+          "Set a timeout from 1ms to 1h.",
+          invalid);
+    }
+  }
+
+  static PostgresOptions postgresOptions(StoreProperties properties, boolean notifications) {
+    return withTimeout(properties, timeout -> new PostgresOptions(timeout, notifications));
+  }
+
+  /** The driver takes the milliseconds as an {@code int}. */
+  static Duration mariadbTimeout(StoreProperties properties) {
+    return withTimeout(
+        properties, timeout -> Duration.ofMillis(Math.toIntExact(timeout.toMillis())));
   }
 
   /** Keys in a database have no namespace; giving them one would hide the existing rows. */

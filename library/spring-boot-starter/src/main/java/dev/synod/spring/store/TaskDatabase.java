@@ -4,10 +4,13 @@ import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.store.UnsafeSetting;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.stores.mariadb.MariadbStore;
 import dev.synod.stores.mariadb.MariadbTasks;
+import dev.synod.stores.postgres.PostgresDurability;
 import dev.synod.stores.postgres.PostgresOptions;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The one database of the application whose task table the workers poll. */
 @Internal
@@ -33,6 +37,7 @@ public final class TaskDatabase {
   private final DataSource pool;
   private final DataSource source;
   private final StoreProperties properties;
+  private final DurabilityPolicy policy;
   private final Schema schema;
   private final String product;
   private final DataSourceRouting.Location location;
@@ -46,12 +51,17 @@ public final class TaskDatabase {
    * @param source the connections for the store's own requests
    */
   TaskDatabase(
-      DataSource application, DataSource pool, DataSource source, StoreProperties properties)
+      DataSource application,
+      DataSource pool,
+      DataSource source,
+      StoreProperties properties,
+      DurabilityPolicy policy)
       throws SQLException {
     this.application = application;
     this.pool = pool;
     this.source = source;
     this.properties = properties;
+    this.policy = policy;
     this.schema = StoreSettings.schema(properties);
     this.routed = DataSourceRouting.mayRoute(application);
     try (Connection connection = source.getConnection()) {
@@ -101,6 +111,7 @@ public final class TaskDatabase {
     }
     boolean creating = create && properties.createSchema();
     try {
+      policy.reportTasks(unsafeSettings());
       TaskStore store =
           switch (product) {
             case "h2" -> h2(creating);
@@ -111,6 +122,26 @@ public final class TaskDatabase {
       return store;
     } catch (StoreException | IllegalArgumentException failure) {
       throw unusable(failure);
+    }
+  }
+
+  private List<UnsafeSetting> unsafeSettings() {
+    if (product.equals("h2")) {
+      return isInMemory() ? List.of(StoreDescription.IN_MEMORY) : List.of();
+    }
+    try (Connection connection = source.getConnection()) {
+      List<UnsafeSetting> unsafe =
+          product.equals("postgresql")
+              ? PostgresDurability.unsafeSettings(connection)
+              : MariadbStore.unsafeSettings(connection);
+      if (!connection.getAutoCommit()) {
+        connection.rollback();
+      }
+      return unsafe;
+    } catch (SQLException | IllegalArgumentException unreadable) {
+      LoggerFactory.getLogger(TaskDatabase.class)
+          .warn("Cannot check whether the database of the tasks can lose commits", unreadable);
+      return List.of();
     }
   }
 
@@ -132,7 +163,7 @@ public final class TaskDatabase {
     if (create) {
       PostgresTaskSchema.create(source, schema);
     }
-    PostgresOptions options = new PostgresOptions(properties.timeout(), notifications);
+    PostgresOptions options = StoreSettings.postgresOptions(properties, notifications);
     return PostgresTasks.over(source, options, schema);
   }
 
@@ -140,7 +171,7 @@ public final class TaskDatabase {
     if (create) {
       MariadbTasks.createSchema(source, schema);
     }
-    return MariadbTasks.over(source, schema, properties.timeout());
+    return MariadbTasks.over(source, schema, StoreSettings.mariadbTimeout(properties));
   }
 
   /** Finds missing routines and privileges, with requests that change nothing. */

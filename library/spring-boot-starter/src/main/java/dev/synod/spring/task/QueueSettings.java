@@ -7,16 +7,19 @@ import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.spring.StartRefusedException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /** Combines the options in the code with {@code synod.tasks.*}. */
 final class QueueSettings implements TaskRuntime.Settings {
+
+  private static final Backoff WIDEST_BACKOFF =
+      new Backoff(Duration.ofNanos(1), Duration.ofDays(1));
 
   private final TaskOptions defaults;
   private final Map<String, TaskProperties.Queue> queues;
@@ -26,28 +29,37 @@ final class QueueSettings implements TaskRuntime.Settings {
     this.rateLimits = RateLimits.read(binder);
     this.queues = set.queues();
     this.defaults =
-        validated(
-            "synod.tasks",
-            () ->
-                new TaskOptions(
-                    set.concurrency(),
-                    set.attempts(),
-                    new Backoff(set.minBackoff(), set.maxBackoff()),
-                    set.afterDeadLetter(),
-                    set.timeout(),
-                    set.lease(),
-                    set.pollInterval(),
-                    set.retention()));
+        new TaskOptions(
+            set.concurrency(),
+            set.attempts(),
+            new Backoff(set.minBackoff(), set.maxBackoff()),
+            set.afterDeadLetter(),
+            set.timeout(),
+            set.lease(),
+            set.pollInterval(),
+            set.retention());
+  }
+
+  /** Checks the properties of all queues, including those that are declared after the startup. */
+  void checkQueues() {
+    TaskOptions lenient = TaskOptions.DEFAULT.withBackoff(WIDEST_BACKOFF);
+    queues.values().forEach(queue -> override(lenient, queue));
   }
 
   @Override
   public TaskOptions options(String queue, Optional<TaskOptions> declared) {
     TaskOptions options = declared.orElse(defaults);
-    for (Map.Entry<String, TaskProperties.Queue> set : queues.entrySet()) {
-      if (selects(set.getKey(), queue)) {
-        TaskOptions base = options;
-        options =
-            validated("synod.tasks.queues." + set.getKey(), () -> override(base, set.getValue()));
+    // Several keys can select a queue. The first is that of the source with the highest precedence.
+    for (var set : List.copyOf(queues.entrySet()).reversed()) {
+      try {
+        options = selects(set.getKey(), queue) ? override(options, set.getValue()) : options;
+      } catch (IllegalArgumentException invalid) {
+        // After checkQueues, only the two backoffs can contradict each other.
+        throw new StartRefusedException(
+            "%1$s.min-backoff or %1$s.max-backoff does not fit the queue's other options: %2$s"
+                .formatted("synod.tasks.queues." + set.getKey(), invalid.getMessage()),
+            "Set both properties.",
+            invalid);
       }
     }
     return options;
@@ -88,16 +100,5 @@ final class QueueSettings implements TaskRuntime.Settings {
         requireNonNullElse(set.lease(), base.lease()),
         requireNonNullElse(set.pollInterval(), base.pollInterval()),
         requireNonNullElse(set.retention(), base.retention()));
-  }
-
-  private static TaskOptions validated(String prefix, Supplier<TaskOptions> options) {
-    try {
-      return options.get();
-    } catch (IllegalArgumentException invalid) {
-      throw new StartRefusedException(
-          "A property under %s is invalid: %s".formatted(prefix, invalid.getMessage()),
-          "Correct the property.",
-          invalid);
-    }
   }
 }

@@ -7,10 +7,13 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.patterns.task.TaskTransactions;
+import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.TaskDatabase;
 import java.time.Duration;
 import java.util.Objects;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -53,6 +56,22 @@ public final class TaskAutoConfiguration {
   @ConditionalOnMissingBean
   JsonMapping synodJsonMapping(ConfigurableListableBeanFactory beans, Environment environment) {
     return ApplicationMapper.deferred(beans, environment);
+  }
+
+  @Bean
+  static PropertyCheck synodTaskCheck(ListableBeanFactory beans) {
+    return (binder, leases) -> {
+      TaskProperties properties = PropertyCheck.bind(binder, TaskProperties.class);
+      new QueueSettings(properties, binder).checkQueues();
+      String name = properties.dataSource();
+      // A slice has only some of the application's beans.
+      if (name != null
+          && leases.isPresent()
+          && !beans.containsBean("synodTestSlice")
+          && !(beans.containsBean(name) && beans.isTypeMatch(name, DataSource.class))) {
+        throw new IllegalArgumentException("no DataSource bean has that name");
+      }
+    };
   }
 
   /** The workers' bean stops the queues, within the application's shutdown timeout. */

@@ -117,9 +117,10 @@ class LockAutoConfigurationTest {
     shop.setWebApplicationType(org.springframework.boot.WebApplicationType.NONE);
     org.assertj.core.api.Assertions.assertThatThrownBy(shop::run).isNotNull();
     assertThat(output)
-        .contains("Forgetful (SINGLE_NODE, MEMORY) can lose a granted lock")
+        .contains("Forgetful (SINGLE_NODE, MEMORY) can lose acknowledged writes in a crash")
         .contains("Shop.stock(")
-        .contains("synod.lock.purpose=efficiency");
+        .contains("synod.durability.accept-data-loss=true")
+        .doesNotContain("synod.lock.purpose");
   }
 
   @Test

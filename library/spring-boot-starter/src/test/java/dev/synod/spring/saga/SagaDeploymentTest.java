@@ -222,9 +222,8 @@ class SagaDeploymentTest {
             .isInstanceOfSatisfying(
                 StartRefusedException.class,
                 refusal -> {
-                  assertThat(refusal)
-                      .hasMessageContaining("if an asynchronous replica is promoted");
-                  assertThat(refusal.action()).contains("synod.saga.accept-data-loss=true");
+                  assertThat(refusal).hasMessageContaining("in a failover");
+                  assertThat(refusal.action()).contains("synod.durability.accept-data-loss=true");
                 }));
     instances
         .withPropertyValues("synod.saga.accept-data-loss=true")

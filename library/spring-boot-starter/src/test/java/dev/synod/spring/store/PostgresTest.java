@@ -2,12 +2,10 @@ package dev.synod.spring.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.spring.Applications;
-import dev.synod.spring.StartRefusedException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -61,17 +59,6 @@ class PostgresTest {
             assertThat(database.queryForObject(held, Long.class)).isOne();
           });
           assertThat(database.queryForObject(held, Long.class)).isZero();
-        });
-  }
-
-  @Test
-  void aLockThatKeepsDataRightIsRefused() {
-    instances()
-        .run(application -> {
-          assertThat(application).hasNotFailed();
-          assertThatThrownBy(() -> application.getBean(DistributedLock.class))
-              .hasRootCauseInstanceOf(StartRefusedException.class)
-              .hasStackTraceContaining("Postgres (SINGLE_NODE, MEMORY) can lose a granted lock");
         });
   }
 

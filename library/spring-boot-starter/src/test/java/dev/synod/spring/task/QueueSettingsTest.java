@@ -85,11 +85,11 @@ class QueueSettingsTest {
   }
 
   @Test
-  void anInvalidValueIsReportedWithItsPrefix() {
-    assertThatThrownBy(() -> settings(Map.of("synod.tasks.concurrency", "0")))
-        .hasMessageContainingAll("synod.tasks", "concurrency must be from 1");
-    QueueSettings settings = settings(Map.of("synod.tasks.queues.mail.lease", "1ms"));
+  void aBackoffThatContradictsTheCodeIsReportedWithItsProperty() {
+    QueueSettings settings = settings(Map.of("synod.tasks.queues.mail.max-backoff", "500ms"));
+    settings.checkQueues();
+
     assertThatThrownBy(() -> settings.options("mail", Optional.empty()))
-        .hasMessageContainingAll("synod.tasks.queues.mail", "lease must be");
+        .hasMessageContaining("synod.tasks.queues.mail.max-backoff");
   }
 }

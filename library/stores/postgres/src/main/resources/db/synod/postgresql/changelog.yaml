@@ -7,11 +7,3 @@ databaseChangeLog:
       changes:
         - sqlFile:
             path: db/synod/postgresql/R__synod.sql
-  - changeSet:
-      id: combining
-      author: synod
-      runOnChange: true
-      changes:
-        - sqlFile:
-            path: db/synod/postgresql/afterMigrate__synod_combining.sql
-            splitStatements: false

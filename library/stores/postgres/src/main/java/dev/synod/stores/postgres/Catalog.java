@@ -101,21 +101,15 @@ record Catalog(
    */
   static boolean check(Connection connection, Schema schema, String routine, String migration)
       throws SQLException {
-    if (!areBound(connection, schema, List.of(routine))) {
-      throw new SQLException(
-          "the functions in schema %s depend on search_path; run the migration %s in that schema"
-              .formatted(schema.name().orElseThrow(), migration),
-          "42000");
-    }
-    return true;
-  }
-
-  /** Returns whether the functions exist, and use the tables of their own schema. */
-  static boolean areBound(Connection connection, Schema schema, List<String> routines)
-      throws SQLException {
     try (Statement statement = connection.createStatement()) {
       Set<Routine> bound = read(statement, schema, "").functions();
-      return bound.stream().map(Routine::name).toList().containsAll(routines);
+      if (bound.stream().noneMatch(function -> function.name().equals(routine))) {
+        throw new SQLException(
+            "the functions in schema %s depend on search_path; run the migration %s in that schema"
+                .formatted(schema.name().orElseThrow(), migration),
+            "42000");
+      }
+      return true;
     }
   }
 

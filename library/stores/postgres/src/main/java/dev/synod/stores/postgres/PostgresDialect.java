@@ -14,9 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,13 +23,11 @@ import java.util.stream.Stream;
  *
  * @param session the source of connections
  * @param claiming whether the schema has {@code synod_claim}, which older scripts do not create
- * @param combining whether the schema has the functions of {@code combining.sql}
  * @param hinting whether operations notify subscribers
  * @param forcing whether a commit waits for the disk and the standby, as far as the server's
  *     settings say so
  */
-record PostgresDialect(
-    Session session, boolean claiming, boolean combining, boolean hinting, boolean forcing)
+record PostgresDialect(Session session, boolean claiming, boolean hinting, boolean forcing)
     implements Dialect {
 
   static final Errors ERRORS =
@@ -69,8 +65,6 @@ record PostgresDialect(
    */
   private record Statements(
       String also,
-      String create,
-      String combine,
       String claim,
       String apply,
       String applyAll,
@@ -83,8 +77,6 @@ record PostgresDialect(
       String answer = "outcome, now_micros, (entry).*, " + replicated(forced, repeated("?")) + also;
       return new Statements(
           also,
-          "select " + CombinedPuts.CREATE + also + filter,
-          "select " + CombinedPuts.COMBINE + also + filter,
           of("written, " + answer, "synod_claim(?, ?, ?, ?, ?, ?, ?, ?)" + filter),
           of(answer, "synod_apply(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, true, ?)" + filter),
           of(
@@ -164,7 +156,7 @@ record PostgresDialect(
 
   @Override
   public PostgresDialect unforced() {
-    return new PostgresDialect(session, claiming, combining, hinting, false);
+    return new PostgresDialect(session, claiming, hinting, false);
   }
 
   /**
@@ -179,7 +171,7 @@ record PostgresDialect(
   @Override
   public PostgresDialect inside(Connection connection) throws SQLException {
     boolean prepared = connection.isWrapperFor(Branch.class);
-    return new PostgresDialect(session, claiming, combining, hinting && !prepared, forcing);
+    return new PostgresDialect(session, claiming, hinting && !prepared, forcing);
   }
 
   /** The caller decides the durability of its own transaction. */
@@ -191,12 +183,6 @@ record PostgresDialect(
   public Result apply(Connection connection, Operation operation, boolean joined)
       throws SQLException {
     Statements calls = statements(joined);
-    if (combining && CombinedPuts.isCreation(operation)) {
-      Optional<Result> known = CombinedPuts.create(connection, calls.create(), operation, hinting);
-      if (known.isPresent()) {
-        return known.get();
-      }
-    }
     if (claiming && Arguments.isClaim(operation)) {
       return claim(connection, calls.claim(), operation);
     }
@@ -214,12 +200,6 @@ record PostgresDialect(
         return result(found);
       }
     }
-  }
-
-  /** Applies independent operations in one transaction of the store. */
-  Map<String, Result> combine(Connection connection, Collection<Operation> operations)
-      throws SQLException {
-    return CombinedPuts.combine(connection, statements(false).combine(), operations, hinting);
   }
 
   private Result claim(Connection connection, String sql, Operation operation) throws SQLException {
@@ -285,7 +265,7 @@ record PostgresDialect(
   }
 
   /** Moves to the first row, which is only missing at another isolation level. */
-  static ResultSet answer(PreparedStatement statement) throws SQLException {
+  private static ResultSet answer(PreparedStatement statement) throws SQLException {
     ResultSet found = statement.executeQuery();
     Session.checkReplicated(statement.getWarnings());
     if (!found.next()) {

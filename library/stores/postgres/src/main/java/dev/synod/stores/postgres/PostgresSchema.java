@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,13 +22,6 @@ public final class PostgresSchema {
   private static final String LOCK_TIMEOUT = "set local lock_timeout = '500ms'";
 
   private static final String LOCK_NOT_AVAILABLE = "55P03";
-
-  /**
-   * The SQL states of a missing privilege, a lock timeout, a read-only server and a large table.
-   */
-  private static final List<String> OBSTACLES =
-      List.of("42501", LOCK_NOT_AVAILABLE, "25006", "55000");
-
   private static final int ATTEMPTS = 8;
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -42,7 +34,7 @@ public final class PostgresSchema {
    * because some migration tools split a dollar-quoted body at its semicolons.
    */
   public static String script() {
-    return withPlainLiterals(source() + "\n" + combining());
+    return withPlainLiterals(source());
   }
 
   static String withPlainLiterals(String source) {
@@ -52,10 +44,6 @@ public final class PostgresSchema {
 
   static String source() {
     return SchemaScript.beside(PostgresSchema.class);
-  }
-
-  static String combining() {
-    return SchemaScript.beside(PostgresSchema.class, "combining.sql");
   }
 
   /**
@@ -72,9 +60,6 @@ public final class PostgresSchema {
    * nothing is missing or outdated, this method runs no DDL and blocks no writers. Multiple
    * processes may call it concurrently.
    *
-   * <p>The functions that combine concurrent writes follow in a second transaction. If the role may
-   * not create them, this method logs the reason and returns. The store is slower without them.
-   *
    * @param connections a data source whose user is allowed to create the missing objects, including
    *     the schema
    * @throws StoreException if the server does not respond or reports an error, or if a table is
@@ -82,23 +67,6 @@ public final class PostgresSchema {
    */
   public static void create(DataSource connections, Schema schema) {
     create(connections, schema, source());
-    createIfPossible(
-        connections, schema, combining(), "The functions that combine writes were not created");
-  }
-
-  /** Runs a script that a store can do without. */
-  static void createIfPossible(
-      DataSource connections, Schema schema, String script, String otherwise) {
-    try {
-      create(connections, schema, script);
-    } catch (StoreException failure) {
-      if (!(failure.getCause() instanceof SQLException cause
-          && OBSTACLES.contains(String.valueOf(cause.getSQLState())))) {
-        throw failure;
-      }
-      System.getLogger(PostgresSchema.class.getPackageName())
-          .log(System.Logger.Level.INFO, otherwise + ": " + cause.getMessage());
-    }
   }
 
   static void create(DataSource connections, Schema schema, String source) {

@@ -20,7 +20,6 @@ import org.postgresql.PGConnection;
  * @param senders the clients that stream the WAL from this server now
  * @param pooled whether there is a pooler in front of the server
  * @param claiming whether the schema has {@code synod_claim}, and the user may call it
- * @param combining whether the same holds for the functions of {@code combining.sql}
  */
 record PostgresSettings(
     int version,
@@ -29,8 +28,7 @@ record PostgresSettings(
     boolean forced,
     PostgresReplication senders,
     boolean pooled,
-    boolean claiming,
-    boolean combining) {
+    boolean claiming) {
 
   private static final int OLDEST = 140_000;
   private static final String UNDEFINED_TABLE = "42P01";
@@ -50,13 +48,7 @@ record PostgresSettings(
           + " (select count(*) from synod_floor) as floors,"
           + " to_regprocedure('synod_clean_up(integer)') is not null as functions,"
           + " has_function_privilege(to_regprocedure('synod_claim(bytea, bigint, bigint, integer,"
-          + " bytea, bigint, bigint, boolean)'), 'execute') is true as claiming,"
-          + " (has_function_privilege(to_regprocedure('synod_refusal(bytea, bigint, bigint)'),"
-          + " 'execute') and has_function_privilege(to_regprocedure('synod_create(bytea, bigint,"
-          + " bigint, bytea, bigint, bigint, boolean)'), 'execute')"
-          + " and has_function_privilege(to_regprocedure('synod_combine(integer, bytea[], bigint[],"
-          + " bigint[], bytea[], bigint[], bigint[], bigint[], bigint[], bigint[], boolean)'),"
-          + " 'execute')) is true as combining";
+          + " bytea, bigint, bigint, boolean)'), 'execute') is true as claiming";
 
   static PostgresSettings read(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
@@ -76,8 +68,7 @@ record PostgresSettings(
               names(found, "readers")),
           connection.isWrapperFor(PGConnection.class)
               && connection.unwrap(PGConnection.class).getBackendPID() != found.getInt("process"),
-          found.getBoolean("claiming"),
-          found.getBoolean("combining"));
+          found.getBoolean("claiming"));
     } catch (SQLException failure) {
       throw explained(failure, "synod_floor");
     }

@@ -1,7 +1,6 @@
 package dev.synod.stores.postgres;
 
 import dev.synod.patterns.api.Internal;
-import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Capabilities;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
@@ -22,12 +21,8 @@ import dev.synod.stores.jdbc.JdbcStore;
 import dev.synod.stores.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresStore
     implements CoordinationStore, OrderedScan, SeveralKeys, JdbcTransactions {
 
-  /** How long an operation waits for another one's statement on a distant server. */
-  private static final Duration LONGEST_WAIT = Duration.ofMillis(1);
-
   private final JdbcStore rows;
   private final @Nullable PostgresWatch watch;
-  private final @Nullable GroupCommit groups;
 
-  private PostgresStore(
-      JdbcStore rows, @Nullable PostgresWatch watch, @Nullable GroupCommit groups) {
+  private PostgresStore(JdbcStore rows, @Nullable PostgresWatch watch) {
     this.rows = rows;
-    this.groups = groups;
     this.watch = watch;
   }
 
@@ -56,7 +45,7 @@ public final class PostgresStore
    * Opens a store in a database that has been initialized with {@link PostgresSchema}.
    *
    * @param connections a data source for the primary, usually a pool; it stays open when the store
-   *     is closed. It must lead to the same database from every thread.
+   *     is closed
    * @throws IllegalArgumentException if the server is read-only or older than version 14
    * @throws StoreException if the tables are missing or the server does not respond
    */
@@ -70,61 +59,29 @@ public final class PostgresStore
    * @see #over(DataSource, PostgresOptions)
    */
   public static PostgresStore over(DataSource connections, PostgresOptions options, Schema schema) {
-    return over(connections, options, schema, LONGEST_WAIT);
-  }
-
-  static PostgresStore over(
-      DataSource connections, PostgresOptions options, Schema schema, Duration longestWait) {
     Session session = new Session(schema.qualifying(connections), options.callTimeout());
     PostgresSettings settings;
-    boolean combining;
     try {
       settings = session.lend(PostgresSettings::read);
       if (settings.pooled()) {
         session.stopPreparing();
       }
-      combining = settings.combining();
       if (schema.name().isPresent()) {
         session.lend(
             connection -> Catalog.check(connection, schema, "synod_apply", "R__synod.sql"));
-        combining &=
-            session.lend(
-                connection -> Catalog.areBound(connection, schema, CombinedPuts.FUNCTIONS));
       }
     } catch (SQLException failure) {
       throw PostgresDialect.ERRORS.failed("check its settings and tables", failure);
     }
     settings.check();
     PostgresDialect dialect =
-        new PostgresDialect(session, settings.claiming(), combining, options.notifications(), true);
+        new PostgresDialect(session, settings.claiming(), options.notifications(), true);
     Capabilities capabilities =
         new Capabilities(
             settings.replication(), Revisions.CLOCK_SEEDED, settings.durability(), Limits.STANDARD);
-    JdbcStore rows = new JdbcStore(dialect, capabilities, schema);
     return new PostgresStore(
-        rows,
-        options.notifications() ? new PostgresWatch(connections) : null,
-        combining
-            ? new GroupCommit(rows::apply, group -> combine(rows, dialect, group), longestWait)
-            : null);
-  }
-
-  /**
-   * After an error, each caller sends its own operation again, so the error reaches only the caller
-   * that caused it. After a timeout, that would only double the wait.
-   */
-  private static Map<String, Result> combine(
-      JdbcStore rows, PostgresDialect dialect, Collection<Operation> group) {
-    try {
-      return rows.run(connection -> dialect.combine(connection, group));
-    } catch (SQLException failure) {
-      if (!Session.isUnanswered(failure)) {
-        return Map.of();
-      }
-      String reason = PostgresDialect.ERRORS.failed("apply an operation", failure).getMessage();
-      Result unknown = new Result.Unknown(String.valueOf(reason));
-      return group.stream().collect(Collectors.toMap(Operation::key, operation -> unknown));
-    }
+        new JdbcStore(dialect, capabilities, schema),
+        options.notifications() ? new PostgresWatch(connections) : null);
   }
 
   /**
@@ -145,7 +102,7 @@ public final class PostgresStore
       throw PostgresDialect.ERRORS.failed("check its table", failure);
     }
     return JdbcStore.forListing(
-        new PostgresDialect(session, false, false, false, false), PostgresDialect.LISTING, schema);
+        new PostgresDialect(session, false, false, false), PostgresDialect.LISTING, schema);
   }
 
   /**
@@ -158,7 +115,7 @@ public final class PostgresStore
     Capabilities lagging =
         new Capabilities(
             Replication.ASYNC_REPLICA, known.revisions(), known.durability(), known.limits());
-    return new PostgresStore(rows.saying(lagging), watch, groups);
+    return new PostgresStore(rows.saying(lagging), watch);
   }
 
   /**
@@ -179,8 +136,7 @@ public final class PostgresStore
     return new PostgresStore(
         rows.unforced(
             kept == Replication.LINEARIZABLE ? Replication.ASYNC_REPLICA : kept, Durability.MEMORY),
-        watch,
-        null);
+        watch);
   }
 
   @Override
@@ -200,12 +156,7 @@ public final class PostgresStore
 
   @Override
   public Result apply(Operation operation) {
-    // Which operations meet in a group depends on real time, so a simulation could not replay it.
-    if (groups == null || !CombinedPuts.accepts(operation) || SimulationHook.current() != null) {
-      return rows.apply(operation);
-    }
-    capabilities().limits().check(operation);
-    return groups.apply(operation);
+    return rows.apply(operation);
   }
 
   @Override

@@ -1,13 +1,20 @@
 package dev.synod.stores.postgres;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 
 /** Creates the task table and its functions, for applications that do not use a migration tool. */
 public final class PostgresTaskSchema {
+
+  /**
+   * The SQL states of a missing privilege, a lock timeout, a read-only server and a large table.
+   */
+  private static final List<String> OBSTACLES = List.of("42501", "55P03", "25006", "55000");
 
   private PostgresTaskSchema() {}
 
@@ -49,9 +56,23 @@ public final class PostgresTaskSchema {
    */
   public static void create(DataSource connections, Schema schema) {
     PostgresSchema.create(connections, schema, source());
-    PostgresSchema.createIfPossible(
+    createIfPossible(
         connections, schema, triggers(), "The triggers on synod_task were not created");
-    PostgresSchema.createIfPossible(connections, schema, upgrade(), "synod_task was not upgraded");
+    createIfPossible(connections, schema, upgrade(), "synod_task was not upgraded");
+  }
+
+  private static void createIfPossible(
+      DataSource connections, Schema schema, String script, String otherwise) {
+    try {
+      PostgresSchema.create(connections, schema, script);
+    } catch (StoreException failure) {
+      if (!(failure.getCause() instanceof SQLException cause
+          && OBSTACLES.contains(String.valueOf(cause.getSQLState())))) {
+        throw failure;
+      }
+      System.getLogger(PostgresTaskSchema.class.getPackageName())
+          .log(System.Logger.Level.INFO, otherwise + ": " + cause.getMessage());
+    }
   }
 
   /** Checks that the table exists, and returns whether the connection goes through a pooler. */

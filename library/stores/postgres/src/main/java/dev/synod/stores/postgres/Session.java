@@ -110,15 +110,6 @@ final class Session {
     }
   }
 
-  /**
-   * Returns whether a call failed because the pool, the server or its standby did not respond,
-   * rather than because of an error in the statement.
-   */
-  static boolean isUnanswered(SQLException failure) {
-    String state = failure.getSQLState();
-    return state == null || state.startsWith("08") || state.equals(WARNING);
-  }
-
   /** A wait for the standby was cancelled, so the next answer of this session has to wait too. */
   private static void waitAgain(Connection connection, SQLException cancelled) {
     try (Statement statement = connection.createStatement()) {

@@ -17,17 +17,8 @@
  * transaction ID and write no WAL. A multi-key operation writes its keys in sorted order, also in
  * one round trip.
  *
- * <p>Concurrent calls share a statement and a commit if they put a key that has no entry, or put a
- * key as its owner, with a value of up to 16 KiB. These are the two writes of an idempotent
- * request. A call that finds no such statement in flight is sent at once. Otherwise it waits until
- * that statement has ended or has run for 1 to 5 ms, and is sent together with up to 63 others.
- * Each operation is still decided on its own. If the shared statement fails, or waits 5 ms for a
- * lock, it changes nothing, and each call sends its operation alone. If it times out, all its calls
- * return {@code Unknown}. Calls in the caller's transaction, calls with relaxed durability and
- * calls in simulated tests are never combined.
- *
  * <p>The store also works with an older version of the schema. Run the current schema script to get
- * the faster claims and the shared statements.
+ * the faster claims.
  *
  * <p>After a crash, a server with {@code synchronous_standby_names} exposes commits that may not be
  * on any standby. The first call on each connection therefore writes a few bytes of WAL and waits

@@ -8,12 +8,3 @@ databaseChangeLog:
         - sqlFile:
             path: db/synod/grants/postgresql/R__synod_grants.sql
             splitStatements: false
-  - changeSet:
-      id: combining-grants
-      author: synod
-      runAlways: true
-      runOnChange: true
-      changes:
-        - sqlFile:
-            path: db/synod/grants/postgresql/afterMigrate__synod_grants.sql
-            splitStatements: false

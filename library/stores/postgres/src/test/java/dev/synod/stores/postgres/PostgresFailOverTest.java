@@ -17,12 +17,10 @@ import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.stores.jdbc.Schema;
 import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -46,7 +44,6 @@ class PostgresFailOverTest implements StoreUnderTest {
   private final PostgresServer engine = StoreDatabase.start("max_prepared_transactions=2");
   private final HikariDataSource pool = SharedEngine.pool(engine.dataSource());
   private final PostgresStore store = PostgresStore.over(pool, PATIENT);
-  private final HeldUpStore groups = new HeldUpStore(pool, PATIENT, Schema.DEFAULT);
 
   @AfterEach
   void close() {
@@ -72,8 +69,6 @@ class PostgresFailOverTest implements StoreUnderTest {
 
     assertThat(store.apply(claim("other", 2))).isInstanceOf(Result.Unknown.class);
     assertThat(store.apply(claim("key", 2))).isInstanceOf(Result.Unknown.class);
-    assertThat(groups.together(create("other", 2), create("key", 2)))
-        .hasOnlyElementsOfType(Result.Unknown.class);
     assertThat(store.applyAll(List.of(claim("other", 2), claim("key", 3))))
         .isInstanceOf(Answer.Unknown.class);
     assertFailsForNow(() -> store.read("key"));
@@ -128,21 +123,6 @@ class PostgresFailOverTest implements StoreUnderTest {
   }
 
   @Test
-  void aGroupWhoseWaitForAStandbyIsCancelledIsUnknownToAll() {
-    waitForAMissingStandby();
-
-    assertThat((List<?>) unanswered(() -> groups.together(create("a", 1), create("b", 2))))
-        .hasOnlyElementsOfType(Result.Unknown.class);
-    assertThat(unanswered(() -> store.apply(create("a", 1))))
-        .as("a retry waits again")
-        .isInstanceOf(Result.Unknown.class);
-  }
-
-  private static Operation create(String key, long nonce) {
-    return StoreUnderTest.put(key, nonce, Guard.absent(), "");
-  }
-
-  @Test
   void whatNeedNotBeForcedWaitsForNoStandby() {
     waitForAMissingStandby();
     CoordinationStore unforced = store.unforced();
@@ -167,7 +147,6 @@ class PostgresFailOverTest implements StoreUnderTest {
 
     assertThat(unanswered(() -> store.apply(claim("key", 1)))).isInstanceOf(Result.Unknown.class);
     assertThat(unanswered(() -> store.apply(claim("key", 2)))).isInstanceOf(Result.Unknown.class);
-    assertThat(unanswered(() -> store.apply(create("key", 2)))).isInstanceOf(Result.Unknown.class);
     for (Supplier<Object> read :
         List.<Supplier<Object>>of(
             () -> store.read("key"),

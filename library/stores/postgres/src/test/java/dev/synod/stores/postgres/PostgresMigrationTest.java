@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.UsesSharedServer;
-import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
@@ -65,37 +63,13 @@ class PostgresMigrationTest {
       end';
       """;
 
-  private static final String CALLBACK =
-      """
-      -- Generated from combining.sql by PostgresMigrationTest. Do not edit.
-      --
-      -- For Flyway, this is a callback, because a migration in its history would fail the
-      -- validation of an earlier release. It runs after every migrate, and locks no table. The
-      -- store works without these functions, so an obstacle does not fail the upgrade.
-      do $install$
-      begin
-      set local lock_timeout = '2s';
-      perform pg_advisory_xact_lock(1398361679, 'synod_entry'::regclass::oid::integer);
-      if exists (select from pg_proc p join pg_class c on c.relnamespace = p.pronamespace
-          where c.oid = 'synod_entry'::regclass and p.proname = 'synod_combine') then
-        return;
-      end if;
-
-      %s
-      %s
-      exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
-          or undefined_table then
-        raise warning 'The functions that combine writes were not created: %%', sqlerrm;
-      end $install$;
-      """;
-
   /** After a change of {@code schema.sql}, run this test with {@code -Dsynod.write=true}. */
   @Test
   void theMigrationIsGeneratedFromTheScript() throws IOException {
     String text =
         "-- Generated from schema.sql and StepGuard.DDL by PostgresMigrationTest. Do not edit.\n"
             + "set local lock_timeout = '2s';\n\n"
-            + PostgresSchema.withPlainLiterals(PostgresSchema.source())
+            + PostgresSchema.script()
             + "\n"
             + StepGuard.DDL.replace(", ", ",\n  ")
             + ";\n\n"
@@ -104,21 +78,6 @@ class PostgresMigrationTest {
       Files.writeString(MIGRATION, text);
     }
     assertThat(Files.readString(MIGRATION)).isEqualTo(text);
-  }
-
-  /** After a change of {@code combining.sql}, run this test with {@code -Dsynod.write=true}. */
-  @Test
-  void theCallbackIsGeneratedFromItsScript() throws IOException {
-    String bind =
-        BIND.replace(
-            "starts_with(p.proname, ''synod_'')",
-            "p.proname in\n        (''" + String.join("'', ''", CombinedPuts.FUNCTIONS) + "'')");
-    String text = CALLBACK.formatted(PostgresSchema.combining(), bind);
-    Path callback = MIGRATION.resolveSibling("afterMigrate__synod_combining.sql");
-    if (Boolean.getBoolean("synod.write")) {
-      Files.writeString(callback, text);
-    }
-    assertThat(Files.readString(callback)).isEqualTo(text);
   }
 
   @BeforeAll
@@ -147,46 +106,10 @@ class PostgresMigrationTest {
     Schema app = Schema.named("app");
     PostgresSchema.create(database, app); // The role could not run any DDL.
     use(PostgresStore.over(database, PostgresOptions.DEFAULT, app), database);
-    assertThat(combines(database, app)).isTrue();
 
     database.setCurrentSchema("app");
     PostgresSchema.create(database);
     step(database);
-  }
-
-  private static boolean combines(DataSource database, Schema schema) throws SQLException {
-    try (Connection connection = schema.qualifying(database).getConnection()) {
-      return PostgresSettings.read(connection).combining()
-          && Catalog.areBound(connection, schema, CombinedPuts.FUNCTIONS);
-    }
-  }
-
-  @Test
-  void aRestrictedRoleWorksWithoutTheFunctionsThatCombineWrites() throws SQLException {
-    PGSimpleDataSource database = newDatabase("released");
-    PostgresSchema.create(database, Schema.DEFAULT, PostgresSchema.source());
-    StoreDatabase.execute(database, "grant all on synod_entry, synod_floor to " + USER);
-    database.setUser(USER);
-
-    PostgresSchema.create(database);
-
-    assertThat(combines(database, Schema.DEFAULT)).isFalse();
-    use(PostgresStore.over(database, PostgresOptions.DEFAULT), database);
-  }
-
-  /** An earlier release binds only its own functions to their schema. */
-  @Test
-  void combiningFunctionsThatUseTheSearchPathAreNotCalled() throws SQLException {
-    PGSimpleDataSource database = newDatabase("half_bound");
-    PostgresSchema.create(database);
-    StoreDatabase.execute(
-        database, "create schema plain; set search_path = plain;" + PostgresSchema.script());
-    Schema plain = Schema.named("plain");
-    PostgresSchema.create(database, plain, PostgresSchema.source());
-
-    use(PostgresStore.over(database, PostgresOptions.DEFAULT, plain), database);
-
-    assertThat(PostgresStore.over(database, PostgresOptions.DEFAULT).byKey("", "", 10)).isEmpty();
   }
 
   @Test
@@ -306,10 +229,6 @@ class PostgresMigrationTest {
     assertThat(store.apply(Operation.release(held, new Nonce(2, 2))))
         .isInstanceOf(Result.Applied.class);
     store.severalKeys().orElseThrow().applyAll(List.of(claim("b"), claim("c")));
-    assertThat(store.apply(StoreUnderTest.put("b", 1, Guard.absent(), "")))
-        .isInstanceOf(Result.Refused.class);
-    assertThat(store.apply(StoreUnderTest.put("e", 1, Guard.absent(), "")))
-        .isInstanceOf(Result.Applied.class);
     assertThat(store.cleanUp(10)).isOne();
     try (Connection open = application.getConnection()) {
       join(store, open).apply(claim("d"));
@@ -317,7 +236,7 @@ class PostgresMigrationTest {
     }
     assertThat(store.orderedScan().orElseThrow().byKey("", "", 10))
         .extracting(Entry::key)
-        .containsExactly("b", "c", "d", "e");
+        .containsExactly("b", "c", "d");
   }
 
   private static CoordinationStore join(CoordinationStore store, Connection connection)

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.UsesSharedServer;
-import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.Entry;
-import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
-import dev.synod.stores.jdbc.Schema;
 import dev.synod.testing.RequiresTool;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,16 +48,6 @@ class PostgresPoolerTest {
         assertThat(results.get()).hasSize(2 * ROUNDS).hasOnlyElementsOfType(Result.Applied.class);
       }
       assertThat(store.byKey(prefix, "", 100)).hasSize(CLIENTS);
-
-      HeldUpStore held = new HeldUpStore(pool, PostgresOptions.DEFAULT, Schema.DEFAULT);
-      for (int round = 0; round < CLIENTS; round++) {
-        assertThat(
-                held.together(
-                    StoreUnderTest.put(prefix + "a" + round, 1, Guard.absent(), ""),
-                    StoreUnderTest.put(prefix + "b" + round, 2, Guard.absent(), "")))
-            .hasOnlyElementsOfType(Result.Applied.class);
-      }
-      assertThat(held.roundTrips()).isOne();
     }
   }
 

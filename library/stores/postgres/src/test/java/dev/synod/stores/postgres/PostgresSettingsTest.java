@@ -97,7 +97,7 @@ class PostgresSettingsTest {
         new PostgresReplication(
             names, Stream.ofNullable(standby).toList(), Stream.ofNullable(reader).toList());
     PostgresSettings settings =
-        new PostgresSettings(180_000, false, commit, forced, senders, false, true, true);
+        new PostgresSettings(180_000, false, commit, forced, senders, false, true);
 
     assertThat(settings.durability()).isEqualTo(durability);
     assertThat(settings.replication()).isEqualTo(replication);

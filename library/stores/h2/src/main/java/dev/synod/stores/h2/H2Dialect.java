@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +25,15 @@ import org.jspecify.annotations.Nullable;
  * operations of locks are tried first as an {@link Overwrite}.
  *
  * @param sessions of the database
- * @param sync group commit of all writers of this store
+ * @param syncs the group commit of this store's writers, by the URL of their database. A data
+ *     source can route between databases, and a force covers only the database of its connection.
  * @param forcing whether an answer waits until it is on the device. H2 itself, when it commits,
  *     gives the data to the operating system and no further.
  * @param known the entries known to be durable, if other sessions write to the file: H2 shows their
- *     commits before it writes them, and {@code sync} knows only this store's commits
+ *     commits before it writes them, and a group commit knows only this store's commits
  */
-record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing, @Nullable Known known)
+record H2Dialect(
+    Sessions sessions, Function<String, GroupSync> syncs, boolean forcing, @Nullable Known known)
     implements Dialect {
 
   /**
@@ -87,7 +90,7 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing, @Nullable K
 
   @Override
   public H2Dialect unforced() {
-    return new H2Dialect(sessions, sync, false, known);
+    return new H2Dialect(sessions, syncs, false, known);
   }
 
   @Override
@@ -131,6 +134,7 @@ record H2Dialect(Sessions sessions, GroupSync sync, boolean forcing, @Nullable K
 
   /** Commits, and waits until the written or read data is on the device. */
   private void finish(Connection connection, boolean wrote) throws SQLException {
+    GroupSync sync = syncs.apply(connection.getMetaData().getURL());
     if (!wrote) {
       connection.commit();
       if (forcing) {

@@ -21,7 +21,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 /**
@@ -48,10 +50,11 @@ public final class H2Store
             Replication.SINGLE_NODE, Revisions.CLOCK_SEEDED, durability, Limits.STANDARD);
     boolean forcing = durability == Durability.POWER_LOSS;
     boolean sharedFile = durability != Durability.MEMORY && sessions instanceof BorrowedSessions;
+    Map<String, GroupSync> syncs = new ConcurrentHashMap<>();
     H2Dialect dialect =
         new H2Dialect(
             sessions,
-            new GroupSync(sessions::yieldToOthers),
+            url -> syncs.computeIfAbsent(url, first -> new GroupSync(sessions::yieldToOthers)),
             forcing,
             sharedFile ? new H2Dialect.Known() : null);
     return new H2Store(new JdbcStore(dialect, capabilities, schema), sessions);

@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -64,6 +65,29 @@ final class LogFlush {
       MariadbDialect.rollBackAfter(connection, failure);
       throw failure;
     }
+  }
+
+  /** Throws unless a flush on the store's connection covers what the caller's has seen. */
+  static void checkSameServer(Connection own, Connection callers) throws SQLException {
+    String flushed = server(own);
+    String read = server(callers);
+    if (!flushed.equals(read)) {
+      throw new StoreException(
+          ("Cannot make a read durable: the read-only transaction runs on %s, but the store's data"
+                  + " source leads to %s. Use a read-write transaction, or a store on the"
+                  + " transaction's server.")
+              .formatted(read, flushed),
+          false,
+          null);
+    }
+  }
+
+  private static String server(Connection connection) throws SQLException {
+    return Sql.query(
+            connection,
+            "select @@hostname, @@port, @@datadir",
+            row -> row.getString(1) + ":" + row.getString(2) + " (" + row.getString(3) + ")")
+        .getFirst();
   }
 
   /**

@@ -197,6 +197,7 @@ record MariadbDialect(
       }
       // Only the statement has failed, so the caller's transaction continues.
       run(own -> {
+        LogFlush.checkSameServer(own, connection);
         makeDurable(own, seen, false);
         return true;
       });

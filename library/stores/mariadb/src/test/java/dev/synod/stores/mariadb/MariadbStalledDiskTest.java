@@ -192,6 +192,22 @@ class MariadbStalledDiskTest {
       }
     }
 
+    @Test
+    void aReadOnlyTransactionOnAnotherServerIsNotCoveredByTheStoresFlush() throws SQLException {
+      try (MysqlServer tenant = start()) {
+        tenant.administer("create database tenant");
+        MariadbStore.createSchema(tenant.source("tenant"));
+        MariadbStore.over(tenant.source("tenant")).apply(claim("key", 1));
+        try (Connection connection = tenant.connect("tenant")) {
+          connection.setAutoCommit(false);
+          Sql.update(connection, "start transaction read only");
+
+          assertThatThrownBy(() -> store.joiningAtHigherIsolation(connection).read("key"))
+              .hasMessageContaining("Use a read-write transaction");
+        }
+      }
+    }
+
     /** MySQL's driver rejects the write itself, without the server's error code. */
     @Test
     void aReadOnlyConnectionOfMysqlsDriverFlushesOnAnotherConnection() throws SQLException {

@@ -67,7 +67,10 @@ public final class DataSourceRouting {
     return HAS_SPRING_JDBC ? Routers.resourceKey(database) : database;
   }
 
-  /** Returns whether two connections of a data source may point to different databases. */
+  /**
+   * Returns whether two connections of a data source may point to different databases. Any wrapper,
+   * subclass or unknown class may route.
+   */
   static boolean mayRoute(DataSource database) {
     return HAS_SPRING_JDBC && Routers.mayRoute(database);
   }
@@ -130,7 +133,7 @@ public final class DataSourceRouting {
     }
 
     static boolean mayRoute(DataSource database) {
-      return router(database) != null || SameDatabase.isCustom(withoutProxies(database));
+      return !StoreConnections.isPlainHikari(withoutProxies(database));
     }
 
     static DataSource resourceKey(DataSource database) {

@@ -11,9 +11,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.stores.postgres.PostgresSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -163,5 +165,39 @@ class RoutingTest {
           assertThatThrownBy(() -> locked(application, "stock", () -> {}))
               .hasMessageContaining("synod.store.data-source");
         });
+  }
+
+  @Test
+  void aWriteDuringATransactionDoesNotBypassARouterOfUnknownClass() {
+    PostgresSchema.create(tenant);
+    Services.on(Services.hiddenRouter(main, tenant))
+        .run(application -> {
+          CoordinationStore store = application.getBean(CoordinationStore.class);
+          Services.TENANT.set("a");
+
+          store.apply(Services.claim("outside"));
+          transaction(application).execute(status -> store.apply(Services.claim("inside")));
+
+          assertThat(keys(tenant, "synod_entry")).containsExactlyInAnyOrder("outside", "inside");
+          assertThat(keys(main, "synod_entry")).isEmpty();
+        });
+  }
+
+  @Test
+  void aWrappedHikariPoolKeepsAConnectionFreeForTheStore() {
+    main.setMaximumPoolSize(2);
+    Services.on(new DelegatingDataSource(main))
+        .run(application ->
+            transaction(application)
+                .executeWithoutResult(status -> {
+                  locked(application, "first", () -> {});
+                  Runnable second = () -> locked(application, "second", () -> {});
+                  assertThat(
+                          CompletableFuture.runAsync(() ->
+                              transaction(application).executeWithoutResult(t -> second.run())))
+                      .failsWithin(1, TimeUnit.MINUTES)
+                      .withThrowableThat()
+                      .withMessageContaining("maximumPoolSize=2");
+                }));
   }
 }

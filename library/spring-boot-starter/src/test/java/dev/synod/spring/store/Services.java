@@ -19,6 +19,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.spring.Applications;
 import dev.synod.spring.job.OnOneInstance;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,20 @@ final class Services {
     router.setDefaultTargetDataSource(byDefault);
     router.afterPropertiesSet();
     return router;
+  }
+
+  /** Routes like {@link #router}, but no class shows it. */
+  static DataSource hiddenRouter(DataSource byDefault, DataSource tenant) {
+    return (DataSource)
+        Proxy.newProxyInstance(
+            Services.class.getClassLoader(),
+            new Class<?>[] {DataSource.class},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "equals" -> System.identityHashCode(proxy) == arguments[0].hashCode();
+                  case "hashCode" -> System.identityHashCode(proxy);
+                  default -> method.invoke(TENANT.get() == null ? byDefault : tenant, arguments);
+                });
   }
 
   static TransactionTemplate transaction(ApplicationContext application) {

@@ -222,6 +222,23 @@ class TaskDatabaseTest {
   }
 
   @Test
+  void aTenantsTransactionIsRejectedBehindARouterOfUnknownClass() {
+    H2Tasks.createSchema(other);
+    withTasks(Services.hiddenRouter(main, other))
+        .run(application -> {
+          assertAtomicAndRun(application);
+
+          Services.TENANT.set("a");
+          assertThatThrownBy(() ->
+                  transaction(application).execute(status -> notes(application).add("a", NOTE)))
+              .hasMessageContaining("no worker polls");
+          assertThatThrownBy(() -> notes(application).add("alone", NOTE))
+              .hasMessageContaining("no worker polls");
+          assertThat(new JdbcTemplate(other).queryForList("select * from synod_task")).isEmpty();
+        });
+  }
+
+  @Test
   void withoutAutoCommitATaskCommitsUnlessTheCallersChangesWouldNot() {
     main.setAutoCommit(false);
     withTasks(main)

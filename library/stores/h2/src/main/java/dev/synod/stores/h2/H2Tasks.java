@@ -129,17 +129,16 @@ public final class H2Tasks implements TaskStore {
 
   /**
    * Creates the given schema and the task tables, or upgrades them. If they are up to date, this
-   * method runs no DDL. An upgrade that lacks a lock or a privilege is logged, and left out.
+   * method runs no DDL. An upgrade that fails is logged, and left out.
    *
    * @throws StoreException if they cannot be created
    */
   public static void createSchema(DataSource connections, Schema schema) {
     String script = SchemaScript.beside(H2Tasks.class, "/db/synod/tasks/h2/R__synod_tasks.sql");
-    new H2Tasks(connections, schema, CommitBarrier.NONE)
-        .own(
-            "create the task tables",
-            connection ->
-                H2Schema.create(connection, schema, script) && H2Upgrade.run(connection, schema));
+    H2Tasks tasks = new H2Tasks(connections, schema, CommitBarrier.NONE);
+    tasks.own("create the task tables", c -> H2Schema.create(c, schema, script));
+    TaskUpgrade.attempt(
+        H2Upgrade.ENGINE, () -> tasks.own("upgrade the tables", c -> H2Upgrade.run(c, schema)));
   }
 
   @Override

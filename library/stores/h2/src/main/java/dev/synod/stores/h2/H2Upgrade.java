@@ -1,5 +1,6 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
@@ -23,8 +24,8 @@ final class H2Upgrade {
 
   private H2Upgrade() {}
 
-  /** Runs the script, which skips what exists. Returns false after logging an obstacle. */
-  static boolean run(Connection connection, Schema schema) throws SQLException {
+  /** Runs the script, which skips what exists. An obstacle is not retried. */
+  static boolean run(Connection connection, Schema schema) {
     String script = SchemaScript.beside(H2Upgrade.class, "/" + TaskUpgrade.script(ENGINE));
     try (Statement statement = connection.createStatement()) {
       for (String sql : SchemaScript.statements(script)) {
@@ -32,11 +33,7 @@ final class H2Upgrade {
       }
       return true;
     } catch (SQLException failure) {
-      if (connection.isClosed()) {
-        throw failure;
-      }
-      TaskUpgrade.logFailure(ENGINE, String.valueOf(failure.getMessage()));
-      return false;
+      throw new StoreException(String.valueOf(failure.getMessage()), false, failure);
     }
   }
 

@@ -92,6 +92,28 @@ class H2MigrationTest {
   }
 
   @Test
+  void liquibasePassesOverAFailedUpgradeAndItsGrants() throws Exception {
+    try (Connection keptOpen = source("obstacle").getConnection()) {
+      Sql.update(keptOpen, "create user " + USER + " password ''");
+      Sql.update(
+          keptOpen, SchemaScript.beside(H2Tasks.class, "/db/synod/tasks/h2/R__synod_tasks.sql"));
+      // The script skips the table whose name differs only in case, and then fails at the column.
+      Sql.update(
+          keptOpen,
+          "create table \"synod_task_control\" (n int); alter table synod_task add lane int");
+      JdbcDataSource restricted = source("obstacle");
+      restricted.setUser(USER);
+
+      liquibase(source("obstacle"), "PUBLIC");
+      assertThat(H2Tasks.over(restricted).pauses()).isEmpty();
+
+      Sql.update(keptOpen, "drop table \"synod_task_control\"; alter table synod_task drop lane");
+      liquibase(source("obstacle"), "PUBLIC");
+      useTasks(H2Tasks.over(restricted));
+    }
+  }
+
+  @Test
   void schemasAreSeparateAndAStartDoesNotWaitForAnOpenTransaction() throws SQLException {
     DataSource database = source("neighbors");
     try (Connection open = database.getConnection()) {

@@ -52,13 +52,13 @@ public final class TaskUpgrade {
     return "db/synod/tasks/" + engine + "/afterMigrate__synod_tasks_dispatch.sql";
   }
 
-  /** Logs why the script has not run to its end. */
-  public static void logFailure(String engine, String reason) {
-    LOG.log(
-        Level.WARNING,
-        ("The task tables were not upgraded: %s. Tasks still run, but priorities, tenants, pauses,"
-                + " rate limits and recurring tasks require %s.")
-            .formatted(reason, script(engine)));
+  /** Runs an engine's script as an {@link OptionalScript}. */
+  public static void attempt(String engine, Runnable upgrade) {
+    new OptionalScript(
+            script(engine),
+            "Tasks still run, but priorities, tenants, pauses, rate limits and recurring tasks are"
+                + " unavailable")
+        .attempt(upgrade);
   }
 
   /** Returns whether the objects existed at most 2 seconds ago. For frequent calls. */

@@ -177,18 +177,22 @@ public final class MariadbTasks implements TaskStore {
   /**
    * Creates the given database and its task tables and procedures, if they are missing. If all of
    * them exist, this method runs no DDL and waits for no locks. It upgrades the tables of an
-   * earlier version online. An upgrade that lacks a lock or a privilege is logged, and left out.
+   * earlier version online. An upgrade that fails is logged, and left out.
    *
    * @throws StoreException if the objects cannot be created
    */
   public static void createSchema(DataSource connections, Schema schema) {
-    new MariadbTasks(connections, schema, Duration.ZERO, "", false, MariadbUpgrade.of(schema))
-        .own(
-            "create the task tables and procedures",
-            connection -> {
-              MariadbSchema.createTasks(connection, schema);
-              return MariadbUpgrade.run(connection, schema);
-            });
+    MariadbTasks tasks =
+        new MariadbTasks(connections, schema, Duration.ZERO, "", false, MariadbUpgrade.of(schema));
+    tasks.own(
+        "create the task tables and procedures",
+        connection -> {
+          MariadbSchema.createTasks(connection, schema);
+          return true;
+        });
+    TaskUpgrade.attempt(
+        MariadbUpgrade.ENGINE,
+        () -> tasks.own("upgrade the tables", c -> MariadbUpgrade.run(c, schema)));
   }
 
   @Override

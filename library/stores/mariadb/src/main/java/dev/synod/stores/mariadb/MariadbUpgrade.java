@@ -1,5 +1,6 @@
 package dev.synod.stores.mariadb;
 
+import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.jdbc.TaskUpgrade;
@@ -13,7 +14,7 @@ import java.util.TreeSet;
 
 /** The objects for lanes, pauses, rate limits and schedules. */
 final class MariadbUpgrade {
-  private static final String ENGINE = "mysql";
+  static final String ENGINE = "mysql";
 
   private static final String SCRIPT = MariadbSchema.taskScript("/" + TaskUpgrade.script(ENGINE));
 
@@ -33,28 +34,22 @@ final class MariadbUpgrade {
     return new TaskUpgrade(ENGINE, connection -> probe(connection, schema, tables));
   }
 
-  /** Creates the missing objects. Returns false after logging an obstacle. */
+  /** Creates the missing objects. An obstacle is not retried. */
   static boolean run(Connection connection, Schema schema) throws SQLException {
     if (probe(connection, schema) == State.PRESENT) {
       return true;
     }
-    String obstacle;
     try (Statement statement = connection.createStatement()) {
       MariadbSchema.createObjects(connection, schema, SCRIPT);
       statement.execute("call " + PROCEDURE + "()");
       SQLWarning warning = statement.getWarnings();
-      if (hasIndex(connection, schema)) {
-        return true;
+      if (!hasIndex(connection, schema)) {
+        throw warning == null ? new SQLException("the index is missing") : warning;
       }
-      obstacle = warning == null ? "the index is missing" : warning.getMessage();
+      return true;
     } catch (SQLException failure) {
-      if (connection.isClosed()) {
-        throw failure;
-      }
-      obstacle = failure.getMessage();
+      throw new StoreException(String.valueOf(failure.getMessage()), false, failure);
     }
-    TaskUpgrade.logFailure(ENGINE, String.valueOf(obstacle));
-    return false;
   }
 
   /** Looks for everything that a store uses. The server hides objects without privileges. */

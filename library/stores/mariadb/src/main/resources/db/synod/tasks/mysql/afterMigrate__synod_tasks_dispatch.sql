@@ -411,7 +411,7 @@ begin
   end;
   set lock_wait_timeout = former_wait;
   if reason is not null then
-    set reason = left(concat('The task table has no lanes yet: ', reason), 128);
+    set reason = left(concat('Upgrade skipped; run CALL synod_task_upgrade(): ', reason), 128);
     signal sqlstate '01000' set message_text = reason;
   end if;
 end

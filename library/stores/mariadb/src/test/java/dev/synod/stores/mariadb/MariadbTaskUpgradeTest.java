@@ -10,9 +10,11 @@ import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.flywaydb.core.Flyway;
@@ -116,5 +118,38 @@ class MariadbTaskUpgradeTest implements TaskUpgradeContract {
       open.commit();
     }
     assertThat(ids(claimAll())).containsExactly("urgent", "plain");
+  }
+
+  /** The upgrade waits two seconds for its lock, and the driver then has closed the connection. */
+  @Test
+  void aSocketTimeoutDuringTheUpgradeDoesNotStopTheStart() throws SQLException {
+    try (Connection open = connection()) {
+      store.add(open, List.of(task("plain")));
+
+      MariadbTasks.createSchema(new MariaDbDataSource(server.url(NAME) + "&socketTimeout=1500"));
+
+      open.commit();
+    }
+    assertThat(ids(claimAll())).containsExactly("plain");
+  }
+
+  @Test
+  void aStatementTimeoutDuringTheUpgradeIsAWarningThatNamesTheManualProcedure()
+      throws SQLException {
+    upgrade();
+    server.execute(NAME, "alter table synod_task drop key by_slot");
+    try (Connection open = connection();
+        Connection migration = owner.getConnection();
+        Statement statement = migration.createStatement()) {
+      store.add(open, List.of(task("plain")));
+      Sql.update(
+          migration,
+          "set /*M! max_statement_time = 0.5, */ /*!80000 max_execution_time = 500, */ @unused ="
+              + " 0");
+
+      statement.execute("call synod_task_upgrade()");
+
+      assertThat(statement.getWarnings().getMessage()).contains("CALL synod_task_upgrade()");
+    }
   }
 }

@@ -1,20 +1,20 @@
 package dev.synod.stores.postgres;
 
-import dev.synod.patterns.store.StoreException;
+import dev.synod.stores.jdbc.OptionalScript;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.jdbc.TaskUpgrade;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import javax.sql.DataSource;
 
 /** Creates the task table and its functions, for applications that do not use a migration tool. */
 public final class PostgresTaskSchema {
 
-  /**
-   * The SQL states of a missing privilege, a lock timeout, a read-only server and a large table.
-   */
-  private static final List<String> OBSTACLES = List.of("42501", "55P03", "25006", "55000");
+  private static final OptionalScript TRIGGERS =
+      new OptionalScript(
+          "db/synod/tasks/postgresql/afterMigrate__synod_tasks_sequences.sql",
+          "Tasks still run, but fencing tokens can fall after a failover or a restore");
 
   private PostgresTaskSchema() {}
 
@@ -49,30 +49,14 @@ public final class PostgresTaskSchema {
    * {@link PostgresSchema#create(DataSource, Schema)}. The coordination store's tables are neither
    * needed nor created.
    *
-   * <p>If an existing table lacks the triggers on its sequences or the objects for priorities,
-   * pauses and schedules, and the role may not create them, the table stays locked, or it is too
-   * large to be indexed while writers wait, this method logs the reason and returns. The store
-   * works without them, and warns of what it cannot guarantee.
+   * <p>The triggers on the table's sequences, and the objects for priorities, pauses and schedules,
+   * are optional. If they cannot be created for any reason, this method logs a warning and returns.
+   * The store works without them, and warns of what it cannot guarantee.
    */
   public static void create(DataSource connections, Schema schema) {
     PostgresSchema.create(connections, schema, source());
-    createIfPossible(
-        connections, schema, triggers(), "The triggers on synod_task were not created");
-    createIfPossible(connections, schema, upgrade(), "synod_task was not upgraded");
-  }
-
-  private static void createIfPossible(
-      DataSource connections, Schema schema, String script, String otherwise) {
-    try {
-      PostgresSchema.create(connections, schema, script);
-    } catch (StoreException failure) {
-      if (!(failure.getCause() instanceof SQLException cause
-          && OBSTACLES.contains(String.valueOf(cause.getSQLState())))) {
-        throw failure;
-      }
-      System.getLogger(PostgresTaskSchema.class.getPackageName())
-          .log(System.Logger.Level.INFO, otherwise + ": " + cause.getMessage());
-    }
+    TRIGGERS.attempt(() -> PostgresSchema.create(connections, schema, triggers()));
+    TaskUpgrade.attempt("postgresql", () -> PostgresSchema.create(connections, schema, upgrade()));
   }
 
   /** Checks that the table exists, and returns whether the connection goes through a pooler. */

@@ -487,7 +487,10 @@ begin
   end loop;
 end';
 
-exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
-    or undefined_table or object_not_in_prerequisite_state then
-  raise warning 'synod_task was not upgraded: %', sqlerrm;
+exception when others or query_canceled then
+  raise warning 'synod_task was not upgraded. Tasks still run, but priorities, tenants,'
+    ' pauses, rate limits and recurring tasks are unavailable. As the table''s owner, run'
+    ' afterMigrate__synod_tasks_dispatch.sql in a session without timeouts. For a large'
+    ' table, first run its ALTER TABLE, and its CREATE INDEX statements with CONCURRENTLY.'
+    ' Cause: %', sqlerrm;
 end $install$;

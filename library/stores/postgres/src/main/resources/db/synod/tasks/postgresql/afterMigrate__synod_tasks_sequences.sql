@@ -59,7 +59,9 @@ create or replace trigger "synod_task_advance_seq" before insert on synod_task
 create or replace trigger "synod_task_advance_token" before update of token on synod_task
   for each statement execute function synod_task_advance('token', 2000);
 
-exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
-    or undefined_table then
-  raise warning 'The triggers on synod_task were not created: %', sqlerrm;
+exception when others or query_canceled then
+  raise warning 'The triggers on synod_task were not created. Tasks still run, but fencing'
+    ' tokens can fall after a failover or a restore. As the table''s owner, run'
+    ' afterMigrate__synod_tasks_sequences.sql in a session without timeouts. Cause: %',
+    sqlerrm;
 end $install$;

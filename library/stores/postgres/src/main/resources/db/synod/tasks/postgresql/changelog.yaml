@@ -7,9 +7,11 @@ databaseChangeLog:
       changes:
         - sqlFile:
             path: db/synod/tasks/postgresql/R__synod_tasks.sql
+  # The store works without the next two scripts. They skip an obstacle, so they run every time.
   - changeSet:
       id: task-sequences
       author: synod
+      runAlways: true
       runOnChange: true
       changes:
         - sqlFile:

@@ -56,9 +56,11 @@ class PostgresTaskMigrationTest {
       end if;
 
       %s
-      exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
-          or undefined_table then
-        raise warning 'The triggers on synod_task were not created: %%', sqlerrm;
+      exception when others or query_canceled then
+        raise warning 'The triggers on synod_task were not created. Tasks still run, but fencing'
+          ' tokens can fall after a failover or a restore. As the table''s owner, run'
+          ' afterMigrate__synod_tasks_sequences.sql in a session without timeouts. Cause: %%',
+          sqlerrm;
       end $install$;
       """;
 
@@ -80,9 +82,12 @@ class PostgresTaskMigrationTest {
 
       %s
       %s
-      exception when insufficient_privilege or lock_not_available or read_only_sql_transaction
-          or undefined_table or object_not_in_prerequisite_state then
-        raise warning 'synod_task was not upgraded: %%', sqlerrm;
+      exception when others or query_canceled then
+        raise warning 'synod_task was not upgraded. Tasks still run, but priorities, tenants,'
+          ' pauses, rate limits and recurring tasks are unavailable. As the table''s owner, run'
+          ' afterMigrate__synod_tasks_dispatch.sql in a session without timeouts. For a large'
+          ' table, first run its ALTER TABLE, and its CREATE INDEX statements with CONCURRENTLY.'
+          ' Cause: %%', sqlerrm;
       end $install$;
       """;
 

@@ -21,14 +21,20 @@ import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The task table before and after {@code task-dispatch.sql}. */
@@ -168,6 +174,80 @@ class PostgresTaskUpgradeTest {
       StoreDatabase.execute(database, "reindex index synod_task_lane");
       PostgresTaskSchema.create(database);
       exerciseUpgrade(store, database, "q");
+    }
+  }
+
+  /** Runs a PL/pgSQL statement before the DDL that only the optional scripts contain. */
+  private static void obstruct(DataSource database, String obstacle) {
+    StoreDatabase.execute(
+        database,
+        """
+        create schema test;
+        create function test.obstruct() returns event_trigger language plpgsql
+          as $$ begin %s; end $$;
+        create event trigger obstacle on ddl_command_start
+          when tag in ('CREATE TRIGGER', 'ALTER TABLE') execute function test.obstruct()
+        """
+            .formatted(obstacle));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sequences", "dispatch"})
+  void aCallbackThatTimesOutWarnsAndNamesTheManualProcedure(String name) throws SQLException {
+    DataSource database = released("tasks_timeout_" + name);
+    obstruct(database, "perform pg_sleep(60)");
+    String script = "afterMigrate__synod_tasks_" + name + ".sql";
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("set statement_timeout = 500");
+
+      statement.execute(SchemaScript.beside(getClass(), "/db/synod/tasks/postgresql/" + script));
+
+      assertThat(statement.getWarnings().getMessage()).contains(script, "statement timeout");
+    }
+  }
+
+  @ParameterizedTest
+  @Integration
+  @CsvSource({
+    "flyway, canceled, raise query_canceled",
+    "flyway, full, raise disk_full",
+    "liquibase, canceled, raise query_canceled",
+    "liquibase, full, raise disk_full",
+    "store, canceled, raise query_canceled",
+    "store, full, raise disk_full",
+    "store, lost, perform pg_terminate_backend(pg_backend_pid())"
+  })
+  void anyObstacleLetsTasksRunAndTheNextStartUpgrades(String tool, String name, String obstacle)
+      throws Exception {
+    DataSource database = PostgresMigrationTest.newDatabase("tasks_%s_%s".formatted(tool, name));
+    obstruct(
+        database,
+        "if current_query() ~ 'synod_task_advance|lane' then %s; end if".formatted(obstacle));
+
+    start(tool, database);
+
+    try (PostgresTasks store = PostgresTasks.over(database);
+        Connection connection = database.getConnection()) {
+      exercise(store, database, "q");
+      assertNamesTheScript(() -> store.pause("q", "ann"));
+
+      StoreDatabase.execute(database, "drop event trigger obstacle");
+      start(tool, database);
+
+      exerciseUpgrade(store, database, "q");
+      String triggers = "select count(*) from pg_trigger where tgrelid = 'synod_task'::regclass";
+      assertThat(Sql.numbers(connection, triggers)).containsExactly(2L);
+    }
+  }
+
+  private static void start(String tool, DataSource database) throws Exception {
+    if (tool.equals("store")) {
+      PostgresTaskSchema.create(database);
+    } else {
+      List<String> directories =
+          List.of("db/synod/tasks/postgresql", "db/synod/tasks/grants/postgresql");
+      PostgresMigrationTest.migrate(tool, database, "public", "postgres", directories);
     }
   }
 }

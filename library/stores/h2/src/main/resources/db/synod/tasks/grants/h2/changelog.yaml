@@ -8,10 +8,12 @@ databaseChangeLog:
         - sqlFile:
             path: db/synod/tasks/grants/h2/R__synod_tasks_grants.sql
             splitStatements: false
+  # These objects are missing after a skipped upgrade. Liquibase then tries again at its next run.
   - changeSet:
       id: dispatch-grants
       author: synod
       runOnChange: true
+      failOnError: false
       changes:
         - sqlFile:
             path: db/synod/tasks/grants/h2/afterMigrate__synod_tasks_grants.sql

@@ -7,10 +7,12 @@ databaseChangeLog:
       changes:
         - sqlFile:
             path: db/synod/tasks/grants/mysql/R__synod_tasks_grants.sql
+  # These objects are missing after a skipped upgrade. Liquibase then tries again at its next run.
   - changeSet:
       id: dispatch-grants
       author: synod
       runOnChange: true
+      failOnError: false
       changes:
         - sqlFile:
             path: db/synod/tasks/grants/mysql/afterMigrate__synod_tasks_grants.sql

@@ -18,4 +18,7 @@ begin
   loop
     execute format(''grant %s to "${synod_user}"'', object);
   end loop;
+exception when others or query_canceled then
+  raise warning ''The privileges for priorities, pauses and schedules were not granted. As the''
+    '' tables'''' owner, run afterMigrate__synod_tasks_grants.sql. Cause: %'', sqlerrm;
 end';

@@ -133,6 +133,14 @@ public final class JdbcStore
         Answer.Unknown::new);
   }
 
+  /**
+   * Runs an engine's own statements in a transaction of the store. As for an operation, a lost race
+   * or an interrupt repeats them.
+   */
+  public <T> T run(Dialect.Action<T> action) throws SQLException {
+    return attempts(() -> dialect.run(action));
+  }
+
   private <T> T write(String what, Dialect.Action<T> action, Function<String, T> unknown) {
     try {
       return attempts(() -> joined == null ? dialect.run(action) : dialect.join(joined, action));

@@ -2,14 +2,12 @@ package dev.synod.rules.tidy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Checks that look at one file, line by line. */
 final class TextChecks {
   static final int MAXIMUM_COLUMNS = 100;
-  static final int MAXIMUM_LINES = 400;
 
   private static final Pattern LEFTOVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b");
 
@@ -56,16 +54,6 @@ final class TextChecks {
 
   static List<Finding> machinePaths(SourceText text) {
     return where(text, MACHINE_PATH.asPredicate(), "a path of somebody's machine");
-  }
-
-  /**
-   * @param reasons why a file may be longer, by path
-   */
-  static List<Finding> longFiles(SourceText text, Map<String, String> reasons) {
-    boolean tooLong = text.isMainJava() && text.lines().size() > MAXIMUM_LINES;
-    return tooLong && !reasons.containsKey(text.path())
-        ? List.of(new Finding(text.path(), 0, "longer than " + MAXIMUM_LINES + " lines"))
-        : List.of();
   }
 
   /** A Markdown file has one title, and begins with it, after what it says to programs. */

@@ -2,7 +2,6 @@ package dev.synod.rules.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,19 +51,6 @@ class TextChecksTest {
   void pathsOfSomebodysMachineAreFound(String path) {
     assertThat(TextChecks.machinePaths(SourceText.of("a.sh", "cd " + path))).hasSize(1);
     assertThat(TextChecks.machinePaths(SourceText.of("a.sh", "cd docs" + path))).isEmpty();
-  }
-
-  @Test
-  void aFileOfMainCodeHasAtMostFourHundredLinesUnlessItIsListed() {
-    String path = "core/src/main/java/A.java";
-    SourceText fits = SourceText.of(path, "\n".repeat(400));
-    SourceText tooLong = SourceText.of(path, "\n".repeat(401));
-
-    assertThat(TextChecks.longFiles(fits, Map.of())).isEmpty();
-    assertThat(TextChecks.longFiles(tooLong, Map.of()))
-        .extracting(Finding::toString)
-        .containsExactly(path + ": longer than 400 lines");
-    assertThat(TextChecks.longFiles(tooLong, Map.of(path, "a table"))).isEmpty();
   }
 
   @Test

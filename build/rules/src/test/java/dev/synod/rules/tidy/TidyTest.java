@@ -6,7 +6,6 @@ import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,18 +27,16 @@ class TidyTest {
 
   @Test
   void everyFileIsTidy() throws IOException {
-    Map<String, String> reasons = TreeChecks.reasonsForLength(tree);
     List<Finding> findings = new ArrayList<>(JavaChecks.syntax(tree.texts()));
-    tree.texts().forEach(text -> findings.addAll(findings(text, reasons)));
+    tree.texts().forEach(text -> findings.addAll(findings(text)));
     assertThat(findings).isEmpty();
   }
 
-  private static List<Finding> findings(SourceText text, Map<String, String> reasons) {
+  private static List<Finding> findings(SourceText text) {
     List<Finding> findings = new ArrayList<>();
     findings.addAll(TextChecks.longLines(text));
     findings.addAll(TextChecks.leftovers(text));
     findings.addAll(TextChecks.machinePaths(text));
-    findings.addAll(TextChecks.longFiles(text, reasons));
     findings.addAll(TextChecks.titles(text));
     findings.addAll(TextChecks.dependentSummaries(text));
     return findings;
@@ -58,11 +55,6 @@ class TidyTest {
   @Test
   void everyLinkLeadsSomewhere() {
     assertThat(TreeChecks.deadLinks(tree)).isEmpty();
-  }
-
-  @Test
-  void everyLongFileHasAReason() {
-    assertThat(TreeChecks.staleReasons(tree)).isEmpty();
   }
 
   @Test

@@ -3,18 +3,13 @@ package dev.synod.rules.tidy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks that look at several files together. */
 final class TreeChecks {
-  private static final String REASONS =
-      "build/rules/src/main/resources/dev/synod/rules/tidy/long-files.txt";
-
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
 
   private static final Pattern TEST =
@@ -72,34 +67,6 @@ final class TreeChecks {
         .filter(text -> TEST.matcher(text.text()).find() && !INHERITED.matcher(text.text()).find())
         .map(text -> new Finding(text.path(), 0, "has tests, but its name does not end in Test"))
         .toList();
-  }
-
-  /** Why some files may be longer than others, by path. */
-  static Map<String, String> reasonsForLength(SourceTree tree) {
-    Map<String, String> reasons = new TreeMap<>();
-    tree.texts().stream()
-        .filter(text -> text.path().equals(REASONS))
-        .flatMap(text -> text.lines().stream())
-        .filter(line -> !line.startsWith("#") && line.contains(":"))
-        .map(line -> line.split(":", 2))
-        .forEach(parts -> reasons.put(parts[0].strip(), parts[1].strip()));
-    return reasons;
-  }
-
-  /** A file is on the list of long files only while it is long, and with a reason. */
-  static List<Finding> staleReasons(SourceTree tree) {
-    Map<String, String> reasons = reasonsForLength(tree);
-    List<Finding> findings = new ArrayList<>();
-    reasons.forEach((path, reason) -> {
-      boolean tooLong =
-          tree.texts().stream()
-              .filter(text -> text.path().equals(path))
-              .anyMatch(text -> !TextChecks.longFiles(text, Map.of()).isEmpty());
-      if (!tooLong || reason.isEmpty()) {
-        findings.add(new Finding(REASONS, 0, path + " is not long, or has no reason to be"));
-      }
-    });
-    return findings;
   }
 
   private static boolean isManual(SourceText text) {

@@ -2,7 +2,6 @@ package dev.synod.rules.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TreeChecksTest {
@@ -63,26 +62,6 @@ class TreeChecksTest {
     SourceTree tree = SourceTree.of(SourceText.of("README.md", "```\n[x](nowhere.md)\n```"));
 
     assertThat(TreeChecks.deadLinks(tree)).isEmpty();
-  }
-
-  @Test
-  void aReasonForAFileThatIsNotLongIsFound() {
-    SourceText longFile = SourceText.of("a/src/main/java/Long.java", "\n".repeat(401));
-    SourceText shortFile = SourceText.of("a/src/main/java/Short.java", "\n".repeat(400));
-
-    assertThat(TreeChecks.staleReasons(listing("Long.java: a table", longFile))).isEmpty();
-    assertThat(TreeChecks.staleReasons(listing("Long.java:", longFile))).hasSize(1);
-    assertThat(TreeChecks.staleReasons(listing("Short.java: a table", shortFile))).hasSize(1);
-    assertThat(TreeChecks.staleReasons(listing("Gone.java: a table"))).hasSize(1);
-  }
-
-  private static SourceTree listing(String entry, SourceText... texts) {
-    SourceText list =
-        SourceText.of(
-            "build/rules/src/main/resources/dev/synod/rules/tidy/long-files.txt",
-            "# path: reason\na/src/main/java/" + entry);
-    return SourceTree.of(
-        Stream.concat(Stream.of(list), Stream.of(texts)).toArray(SourceText[]::new));
   }
 
   private static SourceText classIn(String folder) {

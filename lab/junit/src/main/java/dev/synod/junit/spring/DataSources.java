@@ -3,6 +3,7 @@ package dev.synod.junit.spring;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.patterns.host.SimulationHook;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -201,7 +202,8 @@ final class DataSources {
     if (method.getName().equals("getConnection")) {
       onConnect.run();
     } else if (method.getName().equals("isWrapperFor") && StarterBeans.isCaller()) {
-      return false;
+      // The starter must not take a change of the clone for routing between databases.
+      return SimulationHook.class.equals(call.getArguments()[0]);
     }
     try {
       Object result = standard.invoke(wrapper, call.getArguments());

@@ -1,6 +1,7 @@
 package dev.synod.spring.store;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.SimulationHook;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -133,7 +134,18 @@ public final class DataSourceRouting {
     }
 
     static boolean mayRoute(DataSource database) {
-      return !StoreConnections.isPlainHikari(withoutProxies(database));
+      DataSource pool = withoutProxies(database);
+      return router(database) != null
+          || !(StoreConnections.isPlainHikari(pool) || isSimulated(pool));
+    }
+
+    /** A simulation moves the application and its workers to a new clone for each test. */
+    private static boolean isSimulated(DataSource pool) {
+      try {
+        return pool.isWrapperFor(SimulationHook.class);
+      } catch (SQLException | UnsupportedOperationException noWrapper) {
+        return false;
+      }
     }
 
     static DataSource resourceKey(DataSource database) {

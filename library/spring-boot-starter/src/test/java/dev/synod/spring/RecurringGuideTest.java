@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.Occurrence;
+import dev.synod.patterns.schedule.Overlap;
 import dev.synod.patterns.schedule.QueueSchedules;
 import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.RunPeriod;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.schedule.ScheduleOperator;
 import dev.synod.patterns.schedule.ScheduleStatus;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.schedule.Recurring;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -21,6 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 /** The code of the guide to recurring tasks. */
@@ -33,6 +39,20 @@ class RecurringGuideTest {
     @Recurring(name = "report", cron = "0 0 2 * * *", zone = "Europe/Berlin")
     void writeReport(Occurrence occurrence) {
       writeReportUpTo(occurrence.scheduledAt());
+    }
+
+    @Recurring(
+        name = "billing",
+        cron = "@daily",
+        missed = Missed.ALL,
+        overlap = Overlap.WAIT,
+        inTransaction = true)
+    void bill(RunPeriod period) {
+      billUsage(period.start().orElseThrow(), period.end());
+    }
+
+    void billUsage(Instant start, Instant end) {
+      done.add(Duration.between(start, end));
     }
 
     record Digest(String customer) {}
@@ -62,6 +82,8 @@ class RecurringGuideTest {
   @Test
   void aDeclaredScheduleAndACustomersScheduleRun() {
     Applications.withDatabase()
+        .withConfiguration(
+            AutoConfigurations.of(DataSourceTransactionManagerAutoConfiguration.class))
         .withUserConfiguration(Reports.class)
         .run(application -> {
           @SuppressWarnings("unchecked") // The application has one such bean.
@@ -72,8 +94,11 @@ class RecurringGuideTest {
           digests.put(digest.customer(), Schedule.cron("0 0 8 * * MON", zone), digest);
 
           Reports reports = application.getBean(Reports.class);
-          runAll(application.getBean(TaskStore.class), 2, reports);
-          assertThat(reports.done).contains(digest).hasAtLeastOneElementOfType(Instant.class);
+          runAll(application.getBean(TaskStore.class), 3, reports);
+          assertThat(reports.done)
+              .contains(digest)
+              .hasAtLeastOneElementOfType(Instant.class)
+              .hasAtLeastOneElementOfType(Duration.class);
         });
   }
 

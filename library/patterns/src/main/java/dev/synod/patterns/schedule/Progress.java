@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param next the first occurrence after {@code through}
  * @param owed the occurrences that are due and not yet enqueued, ascending
  * @param last the occurrence that was enqueued last
+ * @param covered where the period of the next run starts; empty if it is unknown
  * @param skipped the number of occurrences that were skipped
  */
 record Progress(
@@ -17,11 +18,13 @@ record Progress(
     Optional<Instant> next,
     List<Instant> owed,
     Optional<Occurrence> last,
+    Optional<Instant> covered,
     long skipped,
     Optional<Instant> lastSkipped) {
 
-  static Progress from(Instant through, Optional<Instant> next) {
-    return new Progress(through, next, List.of(), Optional.empty(), 0, Optional.empty());
+  static Progress from(Instant origin, Instant through, Optional<Instant> next) {
+    return new Progress(
+        through, next, List.of(), Optional.empty(), Optional.of(origin), 0, Optional.empty());
   }
 
   /** Returns the earliest occurrence that is neither enqueued nor skipped. */
@@ -39,18 +42,25 @@ record Progress(
   }
 
   Progress at(Instant time, Optional<Instant> following) {
-    return new Progress(time, following, owed, last, skipped, lastSkipped);
+    return new Progress(time, following, owed, last, covered, skipped, lastSkipped);
   }
 
   Progress owing(List<Instant> times) {
-    return new Progress(through, next, List.copyOf(times), last, skipped, lastSkipped);
+    return new Progress(through, next, List.copyOf(times), last, covered, skipped, lastSkipped);
   }
 
-  Progress enqueued(Occurrence occurrence) {
-    return new Progress(through, next, owed, Optional.of(occurrence), skipped, lastSkipped);
+  Progress enqueued(Occurrence occurrence, RunPeriod period) {
+    return new Progress(
+        through,
+        next,
+        owed,
+        Optional.of(occurrence),
+        Optional.of(period.end()),
+        skipped,
+        lastSkipped);
   }
 
   Progress skipping(Instant time) {
-    return new Progress(through, next, owed, last, skipped + 1, Optional.of(time));
+    return new Progress(through, next, owed, last, covered, skipped + 1, Optional.of(time));
   }
 }

@@ -1,11 +1,16 @@
 package dev.synod.patterns.schedule;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.task.StoredPayload;
+import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -63,6 +68,31 @@ public final class RecurringTasks {
     String name = queues.of(queue, codec).name();
     scheduler.declare(own -> own.withQueue(name));
     return new QueueSchedules<>(queues, scheduler, name, codec);
+  }
+
+  /**
+   * Returns the period that an occurrence of a declared or run-time schedule has to cover. This
+   * reads the task from the database.
+   *
+   * @throws IllegalArgumentException if the task is not a stored occurrence
+   */
+  public RunPeriod periodOf(Task task) {
+    TaskStore store = queues.runtime().store();
+    Optional<Occurrence> occurrence = Occurrence.of(task);
+    Optional<StoredTask> stored =
+        queues.runtime().transactions().hasCurrent()
+            ? queues
+                .runtime()
+                .transactions()
+                .reading(joined -> store.find(joined, task.queue(), task.id()))
+            : SimulationHook.callStore(store, () -> store.find(task.queue(), task.id()));
+    if (occurrence.isEmpty() || stored.isEmpty()) {
+      throw new IllegalArgumentException(
+          "task '%s' in queue '%s' is not a stored occurrence of a schedule"
+              .formatted(task.id(), task.queue()));
+    }
+    Optional<String> start = StoredPayload.context(stored.get().payload(), RunPeriod.START);
+    return RunPeriod.of(start.map(Instant::parse), occurrence.get());
   }
 
   /** Returns whether this process has any schedules to run. */

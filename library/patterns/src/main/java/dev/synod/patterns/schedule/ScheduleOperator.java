@@ -134,7 +134,7 @@ public final class ScheduleOperator {
         throw cannotRun(name, "its task '%s' has not finished".formatted(previous));
       }
       Occurrence extra = new Occurrence(name, table.now(), true);
-      ScheduleState after = state.with(state.progress().enqueued(extra));
+      ScheduleState after = state.enqueued(extra);
       if (StoredSchedules.replace(store, row.revision(), after, Optional.of(state.task(extra)))) {
         return extra.taskId();
       }

@@ -31,9 +31,10 @@ record ScheduleState(
 
   static ScheduleState create(
       String name, String queue, Optional<Bytes> payload, Definition definition, Instant now) {
-    Instant through =
-        definition.start().filter(now::isAfter).map(start -> start.minusMillis(1)).orElse(now);
-    Progress progress = Progress.from(through, definition.recurrence().next(through));
+    Optional<Instant> past = definition.start().filter(now::isAfter);
+    Instant through = past.map(start -> start.minusMillis(1)).orElse(now);
+    Progress progress =
+        Progress.from(past.orElse(now), through, definition.recurrence().next(through));
     return new ScheduleState(name, queue, payload, definition, List.of(), progress);
   }
 
@@ -54,9 +55,30 @@ record ScheduleState(
     return new ScheduleState(name, queue, Optional.of(other), definition, former, progress);
   }
 
+  /** Returns the state after an occurrence has been enqueued as its {@link #task}. */
+  ScheduleState enqueued(Occurrence occurrence) {
+    return with(progress.enqueued(occurrence, period(occurrence)));
+  }
+
   NewTask task(Occurrence occurrence) {
-    Bytes stored = payload.orElseGet(() -> StoredPayload.of(OCCURRENCES, occurrence));
+    Bytes plain = payload.orElseGet(() -> StoredPayload.of(OCCURRENCES, occurrence));
+    Bytes stored =
+        period(occurrence)
+            .start()
+            .map(start -> StoredPayload.withContext(plain, RunPeriod.START, start.toString()))
+            .orElse(plain);
     return new NewTask(queue, occurrence.taskId(), null, stored, Duration.ZERO);
+  }
+
+  /** The definition's start can change until the first run, so it is applied only then. */
+  private RunPeriod period(Occurrence occurrence) {
+    Optional<Instant> begun =
+        definition
+            .start()
+            .filter(start -> progress.last().isEmpty() && !start.isAfter(occurrence.scheduledAt()));
+    return RunPeriod.of(
+        progress.covered().map(covered -> begun.filter(covered::isBefore).orElse(covered)),
+        occurrence);
   }
 
   /** Returns the age of the last occurrence's task, if the next occurrence must not overlap it. */

@@ -13,11 +13,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The stored form of schedules and heartbeats. Times are milliseconds since the epoch. */
 final class StateFormat {
   private static final int FORMAT = 1;
   private static final long NO_TIME = Long.MIN_VALUE;
+
+  /**
+   * Precedes {@link Progress#covered} in the list of former definitions. Earlier releases reject a
+   * further field, but keep these two numbers as fingerprints that no process declares.
+   */
+  private static final long COVERED = 0x636f_7665_7265_6421L;
 
   private interface Writer {
     void write(DataOutputStream out) throws IOException;
@@ -55,8 +62,10 @@ final class StateFormat {
       writeTime(out, definition.end());
       out.writeUTF(definition.missed().name());
       out.writeUTF(definition.overlap().name());
-      writeLongs(out, state.former());
       Progress progress = state.progress();
+      List<Long> former = new ArrayList<>(state.former());
+      progress.covered().ifPresent(time -> former.addAll(List.of(COVERED, time.toEpochMilli())));
+      writeLongs(out, former);
       out.writeLong(progress.through().toEpochMilli());
       writeTime(out, progress.next());
       writeLongs(out, progress.owed().stream().map(Instant::toEpochMilli).toList());
@@ -82,18 +91,33 @@ final class StateFormat {
                   readTime(in),
                   Missed.valueOf(in.readUTF()),
                   Overlap.valueOf(in.readUTF()));
-          return new ScheduleState(
-              name, queue, payload, definition, readLongs(in), readProgress(name, in));
+          List<Long> former = readLongs(in);
+          Progress progress = readProgress(name, takeCovered(former), in);
+          return new ScheduleState(name, queue, payload, definition, former, progress);
         });
   }
 
-  private static Progress readProgress(String name, DataInputStream in) throws IOException {
+  private static Optional<Instant> takeCovered(List<Long> former) {
+    int index = former.indexOf(COVERED);
+    if (index < 0 || index == former.size() - 1) {
+      return Optional.empty();
+    }
+    former.remove(index);
+    return Optional.of(Instant.ofEpochMilli(former.remove(index)));
+  }
+
+  private static Progress readProgress(String name, Optional<Instant> stored, DataInputStream in)
+      throws IOException {
     Instant through = Instant.ofEpochMilli(in.readLong());
     Optional<Instant> next = readTime(in);
     List<Instant> owed = readLongs(in).stream().map(Instant::ofEpochMilli).toList();
     boolean manual = in.readBoolean();
     Optional<Occurrence> last = readTime(in).map(time -> new Occurrence(name, time, manual));
-    return new Progress(through, next, owed, last, in.readLong(), readTime(in));
+    // An earlier release advances only the last occurrence.
+    Optional<Instant> covered =
+        Stream.concat(stored.stream(), last.map(Occurrence::scheduledAt).stream())
+            .max(Instant::compareTo);
+    return new Progress(through, next, owed, last, covered, in.readLong(), readTime(in));
   }
 
   private static Bytes write(Writer writer) {

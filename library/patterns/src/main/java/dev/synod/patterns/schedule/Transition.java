@@ -88,7 +88,7 @@ final class Transition {
     } else {
       Occurrence occurrence = new Occurrence(state.name(), due, false);
       task = Optional.of(state.task(occurrence));
-      state = state.with(state.progress().enqueued(occurrence));
+      state = state.enqueued(occurrence);
     }
   }
 

@@ -15,6 +15,7 @@
  *   <li>No occurrence is enqueued before its time on the database's clock.
  *   <li>One definition of a schedule is in effect at a time, and it has occurrences only while it
  *       is in effect.
+ *   <li>The {@linkplain RunPeriod periods} of the enqueued runs have no gap and no overlap.
  *   <li>A dead letter does not hold back later occurrences.
  * </ul>
  *

@@ -4,7 +4,9 @@ import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.store.Bytes;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 
 /** Encodes payloads for tasks that reach the store without {@link Tasks#add}. */
 @Internal
@@ -42,5 +44,17 @@ public final class StoredPayload {
    */
   public static <T> Bytes of(ResultCodec<T> codec, T payload) {
     return Envelope.of(codec, payload, Map.of()).encode();
+  }
+
+  /** Returns a stored payload whose context is the given entry. */
+  public static Bytes withContext(Bytes stored, String key, String value) {
+    Envelope plain = Envelope.decode(stored);
+    Map<String, String> context = Collections.singletonMap(key, value);
+    return new Envelope(plain.codec(), plain.version(), context, plain.body()).encode();
+  }
+
+  /** Returns an entry of a stored payload's context. */
+  public static Optional<String> context(Bytes stored, String key) {
+    return Optional.ofNullable(Envelope.decode(stored).context().get(key));
   }
 }

@@ -17,6 +17,11 @@ public interface TaskTransactions {
     return inCurrent(work);
   }
 
+  /** Returns whether the calling thread is known to have a transaction that can still roll back. */
+  default boolean hasCurrent() {
+    return false;
+  }
+
   /** Runs a handler in a new transaction, which rolls back after any exception. */
   <R> R inNew(TransactionWork<R> work) throws Exception;
 

@@ -145,7 +145,8 @@ class RollingDeploymentTest {
       Definition cron =
           new Definition(
               "@daily", "UTC", Optional.empty(), Optional.empty(), Missed.LATEST, Overlap.SKIP);
-      Progress due = Progress.from(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
+      Progress due =
+          Progress.from(Instant.EPOCH, Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
       ScheduleState state = new ScheduleState(NAME, NAME, Optional.empty(), cron, List.of(), due);
       StoredSchedules.replace(world.store, 0, state, Optional.empty());
       world.until(10);
@@ -186,8 +187,10 @@ class RollingDeploymentTest {
                         + "0000000000064c41544553540004534b49500000000000000000000000000000"
                         + "0000ea60000000800000000000000000000000000000008000000000000000"));
 
-    assertThat(StateFormat.schedule(NAME, stored)).contains(state);
-    assertThat(StateFormat.encode(state)).isEqualTo(stored);
+    ScheduleState read = StateFormat.schedule(NAME, stored).orElseThrow();
+    assertThat(read).usingRecursiveComparison().ignoringFields("progress.covered").isEqualTo(state);
+    assertThat(read.progress().covered()).isEmpty();
+    assertThat(StateFormat.encode(read)).isEqualTo(stored);
     assertThat(state.fingerprint()).isEqualTo(-6988408700728856978L);
   }
 }

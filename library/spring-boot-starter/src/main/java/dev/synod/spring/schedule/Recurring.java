@@ -3,6 +3,7 @@ package dev.synod.spring.schedule;
 import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.Occurrence;
 import dev.synod.patterns.schedule.Overlap;
+import dev.synod.patterns.schedule.RunPeriod;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.task.Task;
 import java.lang.annotation.Documented;
@@ -22,8 +23,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * }</pre>
  *
  * <p>The method returns {@code void}, and can have parameters of the types {@link Occurrence},
- * {@link java.time.Instant} (the scheduled time) and {@link Task}. It is called through the bean's
- * proxy. All string attributes can contain property placeholders.
+ * {@link RunPeriod}, {@link java.time.Instant} (the scheduled time) and {@link Task}. It is called
+ * through the bean's proxy. All string attributes can contain property placeholders.
  */
 @Documented
 @Reflective

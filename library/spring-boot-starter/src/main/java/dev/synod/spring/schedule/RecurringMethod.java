@@ -2,6 +2,7 @@ package dev.synod.spring.schedule;
 
 import dev.synod.patterns.schedule.Occurrence;
 import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.RunPeriod;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.Tasks;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
@@ -79,11 +81,11 @@ record RecurringMethod(
         "it replaces @Scheduled and @OnOneInstance, and cannot be combined with them");
     for (Class<?> parameter : method.getParameterTypes()) {
       require(
-          List.of(Occurrence.class, Instant.class, Task.class).contains(parameter)
+          List.of(Occurrence.class, RunPeriod.class, Instant.class, Task.class).contains(parameter)
               || (parameter == Connection.class && how.inTransaction()),
-          "a parameter has the type %s, expected Occurrence, Instant, Task or, with inTransaction,"
+          "a parameter has the type %s, expected Occurrence, RunPeriod, Instant, Task or, with"
                   .formatted(parameter.getSimpleName())
-              + " Connection");
+              + " inTransaction, Connection");
     }
   }
 
@@ -101,17 +103,29 @@ record RecurringMethod(
     Tasks<Occurrence> queue = recurring.declare(name(), schedule);
     if (how.inTransaction()) {
       queue.handleInTransaction((due, task, connection) ->
-          invoke(bean, invocable, List.of(due, due.scheduledAt(), task, connection)));
+          invoke(
+              bean,
+              invocable,
+              List.of(due, due.scheduledAt(), task, connection),
+              () -> recurring.periodOf(task)));
     } else {
-      queue.handle((due, task) -> invoke(bean, invocable, List.of(due, due.scheduledAt(), task)));
+      queue.handle((due, task) ->
+          invoke(
+              bean,
+              invocable,
+              List.of(due, due.scheduledAt(), task),
+              () -> recurring.periodOf(task)));
     }
   }
 
-  private static void invoke(Object bean, Method method, List<Object> available) throws Exception {
+  /** The period takes a query, so it is read only for a parameter of its type. */
+  private static void invoke(
+      Object bean, Method method, List<Object> available, Supplier<RunPeriod> period)
+      throws Exception {
     Object[] arguments =
         Stream.of(method.getParameterTypes())
             .map(parameter -> available.stream().filter(parameter::isInstance).findFirst())
-            .map(Optional::orElseThrow)
+            .map(found -> found.orElseGet(period))
             .toArray();
     try {
       method.invoke(bean, arguments);

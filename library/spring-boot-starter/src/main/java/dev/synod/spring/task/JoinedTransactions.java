@@ -103,6 +103,13 @@ final class JoinedTransactions implements TaskTransactions {
     };
   }
 
+  @Override
+  public boolean hasCurrent() {
+    ThreadTransaction current = ThreadTransaction.current();
+    return !(current instanceof ThreadTransaction.None
+        || current instanceof ThreadTransaction.Ended);
+  }
+
   private boolean holdsTasks(ThreadTransaction.Jdbc open) {
     if (tenants.obtain()) {
       return on(open.source(), table.database()::isLocationOf);

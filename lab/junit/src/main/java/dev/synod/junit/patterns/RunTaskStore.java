@@ -200,6 +200,16 @@ public final class RunTaskStore implements TaskStore {
     }
 
     @Override
+    public Snapshot readForUpdate(String name) {
+      return calls.call("read schedules", () -> table.readForUpdate(name), all -> null);
+    }
+
+    @Override
+    public ScheduleTable in(Connection transaction) {
+      return new Schedules(table.in(transaction), calls);
+    }
+
+    @Override
     public boolean replace(String name, long revision, Bytes state, Optional<NewTask> task) {
       return calls.call(
           "advance schedule " + name + task.map(added -> " to " + added.id()).orElse(""),

@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory task store for tests and simulations. Its transactions behave like those of a
- * database at READ COMMITTED, but cover only tasks. Its contents are lost when the process exits.
+ * database at READ COMMITTED, but cover only tasks and schedules. Its contents are lost when the
+ * process exits.
  */
 public final class MemoryTaskStore implements TaskStore {
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(50);
@@ -138,12 +140,17 @@ public final class MemoryTaskStore implements TaskStore {
 
   private boolean whenUnlocked(
       MemoryTransaction transaction, String queue, String id, Supplier<Boolean> change) {
+    return whenUnlocked(
+        "task '" + id + "'", () -> isLocked(transaction, queue(queue).tasks.get(id)), change);
+  }
+
+  <R> R whenUnlocked(String row, BooleanSupplier isLocked, Supplier<R> change) {
     long deadline = host.nanoTime() + LOCK_TIMEOUT.toNanos();
     while (true) {
       Host.Signal ended;
       lock.lock();
       try {
-        if (!isLocked(transaction, queue(queue).tasks.get(id))) {
+        if (!isLocked.getAsBoolean()) {
           return locked(change);
         }
         ended = host.signal();
@@ -153,11 +160,11 @@ public final class MemoryTaskStore implements TaskStore {
       }
       try {
         if (!ended.awaitUntil(deadline)) {
-          throw new StoreException("timed out waiting for task '" + id + "'", true, null);
+          throw new StoreException("timed out waiting for " + row, true, null);
         }
       } catch (InterruptedException interrupt) {
         host.current().interrupt();
-        throw new StoreException("interrupted waiting for task '" + id + "'", true, interrupt);
+        throw new StoreException("interrupted waiting for " + row, true, interrupt);
       }
     }
   }
@@ -178,6 +185,7 @@ public final class MemoryTaskStore implements TaskStore {
         wakeUps.addAll(commit ? listeners(row.task.queue()) : List.of());
       }
       transaction.written.clear();
+      schedules.end(transaction, commit);
       waiters.forEach(waiter -> wakeUps.add(waiter::raise));
       waiters.clear();
     } finally {

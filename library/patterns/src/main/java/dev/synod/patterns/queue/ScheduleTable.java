@@ -1,6 +1,8 @@
 package dev.synod.patterns.queue;
 
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.StoreException;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,26 @@ public interface ScheduleTable {
 
   /** Reads all schedules. */
   Snapshot read();
+
+  /**
+   * Reads all schedules in order to change one. In a caller's transaction, this locks that
+   * schedule, and returns its current state even if it is newer than the snapshot, or throws.
+   */
+  default Snapshot readForUpdate(String name) {
+    return read();
+  }
+
+  /**
+   * Returns a view whose calls run in the connection's transaction, as {@link TaskStore#add} does.
+   * Call {@link #readForUpdate} before a change. Other writers of that schedule then wait until the
+   * transaction ends.
+   */
+  default ScheduleTable in(Connection transaction) {
+    throw new StoreException(
+        getClass().getName() + " cannot change a schedule in a transaction; change it outside one",
+        false,
+        null);
+  }
 
   /**
    * Replaces a state and adds a task, atomically. A task whose ID is already stored is left out.

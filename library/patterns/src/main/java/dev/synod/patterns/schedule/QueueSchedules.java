@@ -1,21 +1,31 @@
 package dev.synod.patterns.schedule;
 
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.observation.SkippedOccurrences;
+import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.schedule.StoredSchedules.Row;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.task.StoredPayload;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TaskTransactions;
+import java.sql.Connection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules that the application creates at run time for one queue, such as one per customer.
  * They are stored until they are removed. A handler obtains the scheduled time with {@link
- * Occurrence#of}. This class is thread-safe.
+ * Occurrence#of}, and its period with {@link RecurringTasks#periodOf}. This class is thread-safe.
  *
- * <p>Each change commits by itself, outside the caller's transaction. After a {@link
- * dev.synod.patterns.store.StoreException} it may have been applied, and it is safe to repeat.
+ * <p>With the Spring Boot starter, a change joins the current transaction as {@link
+ * dev.synod.patterns.task.Tasks#add} does, or commits immediately if there is none. Without the
+ * starter, it commits immediately unless you call {@link #in} first. After a {@link
+ * dev.synod.patterns.store.StoreException}, roll the transaction back; a change is safe to repeat.
  *
  * @param <T> the payload type
  */
@@ -27,13 +37,26 @@ public final class QueueSchedules<T> {
   private final Scheduler scheduler;
   private final String queue;
   private final ResultCodec<T> codec;
+  private final @Nullable Connection connection;
 
-  QueueSchedules(TaskQueues queues, Scheduler scheduler, String queue, ResultCodec<T> codec) {
+  QueueSchedules(
+      TaskQueues queues,
+      Scheduler scheduler,
+      String queue,
+      ResultCodec<T> codec,
+      @Nullable Connection connection) {
     this.queues = queues;
     this.store = queues.runtime().store();
     this.scheduler = scheduler;
     this.queue = queue;
     this.codec = codec;
+    this.connection = connection;
+  }
+
+  /** Returns a view that uses the given connection's transaction, and never ends or closes it. */
+  public QueueSchedules<T> in(Connection transaction) {
+    Objects.requireNonNull(transaction, "the connection is null");
+    return new QueueSchedules<>(queues, scheduler, queue, codec, transaction);
   }
 
   /**
@@ -56,29 +79,54 @@ public final class QueueSchedules<T> {
           "the payload of schedule '%s' has %d bytes, expected at most %d"
               .formatted(name, stored.size(), MAX_PAYLOAD_BYTES));
     }
-    boolean done;
-    do {
-      done = tryPut(name, definition, stored);
-    } while (!done);
+    List<SkippedOccurrences> skips =
+        edit(name, (editor, table) -> tryPut(editor, table, definition, stored));
     Declarations.noteInSimulation(name, false);
-    scheduler.wake();
+    queues
+        .runtime()
+        .transactions()
+        .afterCommit(() -> {
+          skips.forEach(queues.runtime().observer()::happened);
+          scheduler.wake();
+        });
   }
 
-  private boolean tryPut(String name, Definition definition, Bytes payload) {
-    StoredSchedules table = StoredSchedules.read(store);
+  private <R> R edit(String name, BiFunction<ScheduleEditor, StoredSchedules, Optional<R>> change) {
+    Function<ScheduleTable, R> work =
+        table -> {
+          ScheduleEditor editor = new ScheduleEditor(store, table, name);
+          return editor.edit(stored -> change.apply(editor, stored));
+        };
+    TaskTransactions transactions = queues.runtime().transactions();
+    if (connection != null) {
+      return work.apply(store.schedules().in(connection));
+    } else if (transactions.hasCurrent()) {
+      return transactions.inCurrent(joined -> work.apply(store.schedules().in(joined)));
+    }
+    transactions.checkAlone();
+    return work.apply(store.schedules());
+  }
+
+  /** Returns the occurrences that the change has skipped, or empty if it must be repeated. */
+  private Optional<List<SkippedOccurrences>> tryPut(
+      ScheduleEditor editor, StoredSchedules table, Definition definition, Bytes payload) {
+    String name = editor.name();
     Row<ScheduleState> row = table.schedules().get(name);
     if (row == null) {
       checkRoom(table, name);
       ScheduleState first =
           ScheduleState.create(name, queue, Optional.of(payload), definition, table.now());
-      return StoredSchedules.replace(store, 0, first, Optional.empty());
+      return editor.replace(0, first, Optional.empty()) ? Optional.of(List.of()) : Optional.empty();
     }
     ScheduleState state = owned(row);
     Transition change = new Transition(state.withPayload(payload), table.now());
     if (!state.definition().equals(definition)) {
       change.redefine(definition);
     }
-    return change.state().equals(state) || change.commit(queues, row.revision());
+    boolean done =
+        change.state().equals(state)
+            || editor.replace(row.revision(), change.state(), Optional.empty());
+    return done ? Optional.of(change.skips()) : Optional.empty();
   }
 
   private static void checkRoom(StoredSchedules table, String name) {
@@ -95,25 +143,25 @@ public final class QueueSchedules<T> {
   }
 
   /**
-   * Removes a schedule. No occurrence is enqueued after this method returns, but those that have
+   * Removes a schedule. No occurrence is enqueued after the removal commits, but those that have
    * been enqueued still run.
    *
    * @return false if the schedule did not exist
    */
   public boolean remove(String id) {
     String name = nameOf(id);
-    while (true) {
-      Row<ScheduleState> row = StoredSchedules.read(store).schedules().get(name);
-      if (row == null) {
-        return false;
-      }
-      if (row.value().isPresent()) {
-        owned(row);
-      }
-      if (StoredSchedules.delete(store, row)) {
-        return true;
-      }
-    }
+    return edit(
+        name,
+        (editor, table) -> {
+          Row<ScheduleState> row = table.schedules().get(name);
+          if (row == null) {
+            return Optional.of(false);
+          }
+          if (row.value().isPresent()) {
+            owned(row);
+          }
+          return editor.delete(row.revision()) ? Optional.of(true) : Optional.empty();
+        });
   }
 
   private String nameOf(String id) {

@@ -67,7 +67,7 @@ public final class RecurringTasks {
   public <T> QueueSchedules<T> schedulesOf(String queue, ResultCodec<T> codec) {
     String name = queues.of(queue, codec).name();
     scheduler.declare(own -> own.withQueue(name));
-    return new QueueSchedules<>(queues, scheduler, name, codec);
+    return new QueueSchedules<>(queues, scheduler, name, codec, null);
   }
 
   /**

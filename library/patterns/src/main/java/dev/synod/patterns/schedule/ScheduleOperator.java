@@ -111,7 +111,8 @@ public final class ScheduleOperator {
 
   /**
    * Enqueues an additional occurrence. The regular ones keep their times, and the policy for
-   * overlap applies between them and this one.
+   * overlap applies between them and this one. With the Spring Boot starter's store, this joins the
+   * current transaction.
    *
    * @return the ID of the task
    * @throws IllegalArgumentException if there is no such schedule
@@ -119,8 +120,8 @@ public final class ScheduleOperator {
    *     is unfinished and overlap is not allowed
    */
   public String runNow(String name) {
-    while (true) {
-      StoredSchedules table = StoredSchedules.read(store);
+    ScheduleEditor editor = new ScheduleEditor(store, store.schedules(), name);
+    return editor.edit(table -> {
       Row<ScheduleState> row = table.schedules().get(name);
       if (row == null) {
         throw new IllegalArgumentException("there is no schedule '%s'".formatted(name));
@@ -135,10 +136,9 @@ public final class ScheduleOperator {
       }
       Occurrence extra = new Occurrence(name, table.now(), true);
       ScheduleState after = state.enqueued(extra);
-      if (StoredSchedules.replace(store, row.revision(), after, Optional.of(state.task(extra)))) {
-        return extra.taskId();
-      }
-    }
+      boolean added = editor.replace(row.revision(), after, Optional.of(state.task(extra)));
+      return added ? Optional.of(extra.taskId()) : Optional.empty();
+    });
   }
 
   private static IllegalStateException cannotRun(String name, String reason) {

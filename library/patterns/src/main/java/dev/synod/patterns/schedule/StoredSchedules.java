@@ -30,7 +30,10 @@ record StoredSchedules(
   record Row<T>(String name, long revision, Optional<T> value) {}
 
   static StoredSchedules read(TaskStore store) {
-    ScheduleTable.Snapshot all = SimulationHook.callStore(store, () -> store.schedules().read());
+    return of(SimulationHook.callStore(store, () -> store.schedules().read()));
+  }
+
+  static StoredSchedules of(ScheduleTable.Snapshot all) {
     SortedMap<String, Row<ScheduleState>> schedules = new TreeMap<>();
     List<Row<Heartbeat>> heartbeats = new ArrayList<>();
     for (ScheduleTable.Entry entry : all.entries()) {

@@ -135,4 +135,8 @@ final class Transition {
     skips.forEach(queues.runtime().observer()::happened);
     return true;
   }
+
+  List<SkippedOccurrences> skips() {
+    return List.copyOf(skips);
+  }
 }

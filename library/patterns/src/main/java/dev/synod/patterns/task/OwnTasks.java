@@ -60,7 +60,7 @@ final class OwnTasks {
   OwnTasks(TaskStore store, Host host, ManualTime time) {
     this.store = store;
     this.host = host;
-    this.schedules = new ManualSchedules(time, this::addCommitted);
+    this.schedules = new ManualSchedules(time, recording(), this::addCommitted);
   }
 
   /** Returns the store for the application, which records what is added and paused. */

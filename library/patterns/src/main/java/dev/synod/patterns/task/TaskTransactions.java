@@ -22,6 +22,9 @@ public interface TaskTransactions {
     return false;
   }
 
+  /** Throws if the calling thread may have a transaction that {@link #hasCurrent} cannot see. */
+  default void checkAlone() {}
+
   /** Runs a handler in a new transaction, which rolls back after any exception. */
   <R> R inNew(TransactionWork<R> work) throws Exception;
 

@@ -2,13 +2,18 @@ package dev.synod.patterns.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.Overlap;
+import dev.synod.patterns.schedule.QueueSchedules;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.schedule.ScheduleOperator;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -56,5 +61,67 @@ public interface RecurringTaskContract extends TaskStoreUnderTest {
         .containsExactlyInAnyOrderElementsOf(
             Stream.iterate(start, time -> time.plus(day)).limit(count).toList());
     assertThat(ScheduleOperator.over(store()).list().getFirst().next()).contains(now.plus(day));
+  }
+
+  private QueueSchedules<String> withoutWorkers() {
+    TaskQueues queues = TaskQueues.over(store());
+    queues.close();
+    return RecurringTasks.of(queues).schedulesOf("digest", ResultCodec.text());
+  }
+
+  private List<String> stored() {
+    return ScheduleOperator.over(store()).list().stream()
+        .map(it -> it.name() + " " + it.definition())
+        .toList();
+  }
+
+  @Test
+  default void aChangeOfAScheduleTakesEffectOnlyIfItsTransactionCommits() throws SQLException {
+    QueueSchedules<String> digests = withoutWorkers();
+    Schedule hourly = Schedule.every(Duration.ofHours(1));
+    digests.put("changed", hourly, "a");
+    digests.put("removed", hourly, "a");
+    List<String> before = stored();
+    for (boolean commits : List.of(false, true)) {
+      try (Connection transaction = connection()) {
+        QueueSchedules<String> joined = digests.in(transaction);
+        joined.put("added", hourly, "a");
+        joined.put("added", Schedule.every(Duration.ofHours(3)), "a");
+        joined.put("changed", Schedule.every(Duration.ofHours(2)), "a");
+        assertThat(joined.remove("removed")).isTrue();
+        assertThat(joined.remove("removed")).isFalse();
+        assertThat(stored()).isEqualTo(before);
+        if (commits) {
+          transaction.commit();
+        } else {
+          transaction.rollback();
+        }
+      }
+    }
+
+    assertThat(stored()).containsExactly("digest/added every PT3H", "digest/changed every PT2H");
+  }
+
+  @Test
+  default void aScheduleThatIsNewerThanTheSnapshotIsReplacedOrTheTransactionMustBeRepeated()
+      throws SQLException {
+    QueueSchedules<String> digests = withoutWorkers();
+    for (int level : higherIsolationLevels()) {
+      for (int hours = 1; hours <= 2; hours++) {
+        try (Connection transaction = connection()) {
+          transaction.setTransactionIsolation(level);
+          takeSnapshot(transaction);
+          digests.put("" + level, Schedule.every(Duration.ofHours(hours)), "other");
+          try {
+            digests.in(transaction).put("" + level, Schedule.every(Duration.ofHours(9)), "own");
+            transaction.commit();
+            assertThat(stored()).contains("digest/" + level + " every PT9H");
+          } catch (StoreException conflict) {
+            transaction.rollback();
+            assertThat(conflict.isTransient()).as("%s", conflict).isTrue();
+          }
+        }
+      }
+    }
   }
 }

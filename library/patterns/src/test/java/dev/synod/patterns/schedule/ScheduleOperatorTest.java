@@ -46,7 +46,8 @@ class ScheduleOperatorTest {
       Definition cron =
           new Definition(
               "@daily", "UTC", Optional.empty(), Optional.empty(), Missed.LATEST, Overlap.SKIP);
-      Progress due = Progress.from(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
+      Progress due =
+          Progress.from(Instant.EPOCH, Instant.EPOCH, Optional.of(Instant.ofEpochSecond(5)));
       ScheduleState state =
           new ScheduleState(NAME, "mail", Optional.of(Bytes.utf8("x")), cron, List.of(), due);
       StoredSchedules.replace(world.store, 0, state, Optional.empty());

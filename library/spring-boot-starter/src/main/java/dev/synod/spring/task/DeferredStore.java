@@ -15,25 +15,43 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskSurvey;
+import dev.synod.patterns.task.TaskTransactions;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@link TaskStore} bean. It opens the table at the first call, and rejects the connections
  * that a routing data source has sent to another database.
  */
-record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
+record DeferredStore(TaskTable table, SagaQueues sagas, TaskTransactions transactions)
+    implements TaskStore {
 
-  private TaskStore storeFor(Connection connection) {
+  private static final Logger LOG = LoggerFactory.getLogger(DeferredStore.class);
+
+  TaskStore storeFor(Connection connection) {
     if (!table.database().isReachedBy(connection, null)) {
       throw new IllegalStateException(
           "Cannot use tasks on this connection: the data source has routed it to a database or"
               + " schema that no worker polls. Workers poll only the default target. Use tasks"
               + " outside the tenant's transaction, or create TaskQueues for each tenant and pass"
               + " the connection with in(connection).");
+    }
+    return table.store();
+  }
+
+  /** A handler that pauses its queue and then throws relies on the immediate commit. */
+  private TaskStore storeForOperator(String action, String queue) {
+    if (transactions.hasCurrent()) {
+      LOG.warn(
+          "The request to {} queue '{}' commits immediately, and a"
+              + " rollback of the current transaction does not undo it",
+          action,
+          queue);
     }
     return table.store();
   }
@@ -104,12 +122,12 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
 
   @Override
   public boolean pause(String queue, String note) {
-    return table.store().pause(queue, note);
+    return storeForOperator("pause", queue).pause(queue, note);
   }
 
   @Override
   public boolean resume(String queue) {
-    return table.store().resume(queue);
+    return storeForOperator("resume", queue).resume(queue);
   }
 
   @Override
@@ -119,7 +137,7 @@ record DeferredStore(TaskTable table, SagaQueues sagas) implements TaskStore {
 
   @Override
   public ScheduleTable schedules() {
-    return table.store().schedules();
+    return new JoinedSchedules(this);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -56,12 +57,12 @@ final class JoinedTransactions implements TaskTransactions {
           + " transactions. Use a JDBC or JPA transaction on a thread that may block";
 
   private final TaskTable table;
-  private final TaskStore store;
+  private final Supplier<TaskStore> store;
   private final HandlerTransactions handlers;
   private final SingletonSupplier<Boolean> reactive;
   private final SingletonSupplier<Boolean> tenants;
 
-  JoinedTransactions(TaskTable table, TaskStore store, ListableBeanFactory beans) {
+  JoinedTransactions(TaskTable table, Supplier<TaskStore> store, ListableBeanFactory beans) {
     this.table = table;
     this.store = store;
     this.handlers = new HandlerTransactions(table, beans);
@@ -108,6 +109,13 @@ final class JoinedTransactions implements TaskTransactions {
     ThreadTransaction current = ThreadTransaction.current();
     return !(current instanceof ThreadTransaction.None
         || current instanceof ThreadTransaction.Ended);
+  }
+
+  @Override
+  public void checkAlone() {
+    if (ThreadTransaction.current() instanceof ThreadTransaction.None && table.hasDataSource()) {
+      checkAlone(table.database().resourceKey());
+    }
   }
 
   private boolean holdsTasks(ThreadTransaction.Jdbc open) {
@@ -161,7 +169,7 @@ final class JoinedTransactions implements TaskTransactions {
 
   private <R> R alone(Function<Connection, R> work) {
     try {
-      return store.transaction(work::apply);
+      return store.get().transaction(work::apply);
     } catch (RuntimeException failure) {
       throw failure;
     } catch (Exception failure) {
@@ -180,7 +188,9 @@ final class JoinedTransactions implements TaskTransactions {
 
   private static IllegalTransactionStateException rejected(String reason) {
     return new IllegalTransactionStateException(
-        "Cannot add or cancel a task, or start or signal a saga: " + reason + ".");
+        "Cannot add or cancel a task, change a schedule, or start or signal a saga: "
+            + reason
+            + ".");
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.TaskDatabase;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,8 +44,9 @@ public final class TaskAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  TaskStore synodTaskStore(TaskTable table, SagaQueues sagas) {
-    return new DeferredStore(table, sagas);
+  TaskStore synodTaskStore(
+      TaskTable table, SagaQueues sagas, ConfigurableListableBeanFactory beans) {
+    return new DeferredStore(table, sagas, transactions(table, table::store, beans));
   }
 
   @Bean
@@ -84,20 +86,26 @@ public final class TaskAutoConfiguration {
       Leases leases,
       JsonMapping json,
       ConfigurableListableBeanFactory beans) {
-    ClassLoader loader =
-        Objects.requireNonNullElse(beans.getBeanClassLoader(), getClass().getClassLoader());
-    TaskTransactions transactions =
-        ClassUtils.isPresent(SPRING_JDBC, loader)
-            ? new JoinedTransactions(table, store, beans)
-            : new WithoutSpringJdbc(table, store);
     return new TaskQueues(
         new TaskRuntime(
             store,
-            transactions,
-            new ApplicationHost(new JvmHost(), loader),
+            transactions(table, () -> store, beans),
+            new ApplicationHost(new JvmHost(), loader(beans)),
             leases.observer(),
             settings,
             json));
+  }
+
+  private static TaskTransactions transactions(
+      TaskTable table, Supplier<TaskStore> store, ConfigurableListableBeanFactory beans) {
+    return ClassUtils.isPresent(SPRING_JDBC, loader(beans))
+        ? new JoinedTransactions(table, store, beans)
+        : new WithoutSpringJdbc(table, store);
+  }
+
+  private static ClassLoader loader(ConfigurableListableBeanFactory beans) {
+    return Objects.requireNonNullElse(
+        beans.getBeanClassLoader(), TaskAutoConfiguration.class.getClassLoader());
   }
 
   @Bean

@@ -5,9 +5,10 @@ import dev.synod.patterns.queue.TaskStore.TransactionWork;
 import dev.synod.patterns.task.TaskTransactions;
 import java.sql.Connection;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Without Spring JDBC, no transaction can be joined, so callers must pass their connections. */
-record WithoutSpringJdbc(TaskTable table, TaskStore store) implements TaskTransactions {
+record WithoutSpringJdbc(TaskTable table, Supplier<TaskStore> store) implements TaskTransactions {
 
   @Override
   public <R> R inCurrent(Function<Connection, R> work) {
@@ -19,7 +20,7 @@ record WithoutSpringJdbc(TaskTable table, TaskStore store) implements TaskTransa
 
   @Override
   public <R> R inNew(TransactionWork<R> work) throws Exception {
-    return store.transaction(work);
+    return store.get().transaction(work);
   }
 
   @Override

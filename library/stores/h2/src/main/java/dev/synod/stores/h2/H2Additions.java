@@ -32,6 +32,11 @@ record H2Additions(Schema schema) {
   private static final String ADD = INSERT.formatted("", "", "");
   private static final String ADD_TO_LANE = INSERT.formatted(", lane, slot", ", ?7, ?8", "");
 
+  static final String LOCK_SCHEDULE =
+      "merge into synod_task_schedule s using dual on s.name = ?1"
+          + " when matched then update set revision = revision + 1"
+          + " when not matched then insert (name, revision) values (?1, 0)";
+
   private static final String REPLACE =
       """
       set @synod_now = %s;

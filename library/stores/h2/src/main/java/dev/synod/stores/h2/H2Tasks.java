@@ -298,8 +298,10 @@ public final class H2Tasks implements TaskStore {
 
   @Override
   public ScheduleTable schedules() {
+    JdbcSchedules.Joining joining =
+        new JdbcSchedules.Joining(this, this::joined, JOINED.now(), H2Additions.LOCK_SCHEDULE);
     return new JdbcSchedules(
-        this::own, session -> true, additions::replaceSchedule, control, barrier);
+        this::own, session -> true, additions::replaceSchedule, control, barrier, joining);
   }
 
   @Override

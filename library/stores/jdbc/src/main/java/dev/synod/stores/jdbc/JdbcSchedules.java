@@ -3,11 +3,13 @@ package dev.synod.stores.jdbc;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.ScheduleTable;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.stores.jdbc.Dialect.Action;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +27,29 @@ public final class JdbcSchedules implements ScheduleTable {
   private final Replacement replacement;
   private final TaskControl control;
   private final CommitBarrier barrier;
+  private final Joining joining;
+  private final boolean joined;
 
   /** Runs the calls of a store. */
   public interface Runner {
     /** Runs an action on a borrowed connection with auto-commit. */
     <T> T own(String what, Action<T> action);
   }
+
+  /** Runs the calls of a store in a caller's transaction. */
+  public interface JoinedRunner {
+    /** Runs an action on the caller's connection. */
+    <T> T joined(String what, Connection connection, Action<T> action);
+  }
+
+  /**
+   * How a store works in a caller's transaction.
+   *
+   * @param now the expression for the time there
+   * @param lock adds the row of the name in its parameter with revision 0, or raises its revision,
+   *     which makes the current row visible in the transaction's snapshot
+   */
+  public record Joining(TaskStore store, JoinedRunner runner, String now, String lock) {}
 
   /** The one statement that differs between the databases. */
   public interface Replacement {
@@ -52,7 +71,21 @@ public final class JdbcSchedules implements ScheduleTable {
       Action<?> readCommitted,
       Replacement replacement,
       TaskControl control,
-      CommitBarrier barrier) {
+      CommitBarrier barrier,
+      Joining joining) {
+    this(runner, readCommitted, replacement, control, barrier, joining, false);
+  }
+
+  private JdbcSchedules(
+      Runner runner,
+      Action<?> readCommitted,
+      Replacement replacement,
+      TaskControl control,
+      CommitBarrier barrier,
+      Joining joining,
+      boolean joined) {
+    this.joining = joining;
+    this.joined = joined;
     this.runner = runner;
     this.readCommitted = readCommitted;
     this.replacement = replacement;
@@ -61,12 +94,56 @@ public final class JdbcSchedules implements ScheduleTable {
   }
 
   @Override
+  public ScheduleTable in(Connection transaction) {
+    Runner inTransaction =
+        new Runner() {
+          @Override
+          public <T> T own(String what, Action<T> action) {
+            return joining.runner().joined(what, transaction, action);
+          }
+        };
+    return new JdbcSchedules(
+        inTransaction, connection -> true, this::replaceJoined, control, barrier, joining, true);
+  }
+
+  /** The store's own replacement would commit the caller's transaction. */
+  private boolean replaceJoined(Connection connection, Entry change, Optional<NewTask> task)
+      throws SQLException {
+    String sql =
+        ("update synod_task_schedule set state = ?, revision = greatest(revision + 1, %s)"
+                + " where name = ? and case when state is null then 0 else revision end = ?")
+            .formatted(joining.now());
+    boolean replaced =
+        Sql.update(connection, sql, change.state().toArray(), change.name(), change.revision()) > 0;
+    task.filter(added -> replaced)
+        .ifPresent(added -> joining.store().add(connection, List.of(added)));
+    return replaced;
+  }
+
+  @Override
+  public Snapshot readForUpdate(String name) {
+    if (joined) {
+      NewTask.checkQueue(name);
+      own("lock a schedule", connection -> lock(connection, name));
+    }
+    return read();
+  }
+
+  private boolean lock(Connection connection, String name) throws SQLException {
+    try {
+      return Sql.update(connection, joining.lock(), name) > 0;
+    } catch (SQLIntegrityConstraintViolationException addedMeanwhile) {
+      return false; // The revision still guards the change.
+    }
+  }
+
+  @Override
   public Snapshot read() {
     // The outer join returns the time even if there are no schedules.
     String sql =
         ("select c.now_micros, s.name, s.revision, s.state from (select %s as now_micros) c"
                 + " left join synod_task_schedule s on s.state is not null order by s.name")
-            .formatted(control.table().now());
+            .formatted(joined ? joining.now() : control.table().now());
     List<Snapshot> rows =
         own(
             "read the schedules",

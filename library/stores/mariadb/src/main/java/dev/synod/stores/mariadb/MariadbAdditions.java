@@ -57,6 +57,13 @@ record MariadbAdditions(String current) {
     return added;
   }
 
+  /** Returns the statement that locks a schedule, and no gap between schedules. */
+  String scheduleLock() {
+    return current
+        + "insert into synod_task_schedule (name, revision) values (?, 0)"
+        + " on duplicate key update revision = revision + 1";
+  }
+
   /** Replaces the state of a schedule and adds its task, in one transaction. */
   boolean replaceSchedule(Connection connection, ScheduleTable.Entry change, Optional<NewTask> task)
       throws SQLException {

@@ -312,8 +312,15 @@ public final class MariadbTasks implements TaskStore {
 
   @Override
   public ScheduleTable schedules() {
+    JdbcSchedules.Joining joining =
+        new JdbcSchedules.Joining(this, calls::joined, TABLE.now(), additions.scheduleLock());
     return new JdbcSchedules(
-        this::own, TaskSession::readCommitted, additions::replaceSchedule, control, barrier);
+        this::own,
+        TaskSession::readCommitted,
+        additions::replaceSchedule,
+        control,
+        barrier,
+        joining);
   }
 
   @Override

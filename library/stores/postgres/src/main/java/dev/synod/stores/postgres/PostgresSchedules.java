@@ -19,16 +19,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table {@code synod_task_schedule}. Each change is one statement with auto-commit.
+ * The table {@code synod_task_schedule}. Each change is one statement.
  *
  * @param onTask is told the queue of each task that has been added
+ * @param transaction the caller's connection, or null to commit each change immediately
  */
 record PostgresSchedules(
     TaskSession session,
     TaskUpgrade upgrade,
     TaskSequences sequences,
     CommitBarrier barrier,
-    Consumer<String> onTask)
+    Consumer<String> onTask,
+    @Nullable Connection transaction)
     implements ScheduleTable {
 
   private static final String FEATURE = "Recurring tasks";
@@ -42,19 +44,39 @@ record PostgresSchedules(
   private static final String DELETE =
       "delete from synod_task_schedule where name = %s and revision = ? returning 1"
           .formatted(TaskRows.QUEUE);
+  private static final String LOCK =
+      "select 1 from synod_task_schedule where name = %s for update".formatted(TaskRows.QUEUE);
+
+  @Override
+  public ScheduleTable in(Connection connection) {
+    return new PostgresSchedules(session, upgrade, sequences, barrier, onTask, connection);
+  }
 
   @Override
   public Snapshot read() {
-    return session.readCommitted(
-        "read the schedules",
+    return read(connection -> true);
+  }
+
+  @Override
+  public Snapshot readForUpdate(String name) {
+    return transaction == null ? read() : read(connection -> Sql.numbers(connection, LOCK, name));
+  }
+
+  private Snapshot read(Action<?> first) {
+    Action<Snapshot> read =
         connection -> {
           upgrade.require(connection, FEATURE);
+          first.run(connection);
           Sql.Reader<Entry> reader =
               row -> new Entry(row.getString(1), row.getLong(2), Bytes.of(row.getBytes(3)));
           List<Entry> entries = Sql.query(connection, ALL, reader);
           long now = Sql.numbers(connection, CLOCK).getFirst();
           return new Snapshot(Instant.EPOCH.plus(now, ChronoUnit.MICROS), entries);
-        });
+        };
+    String what = "read the schedules";
+    return transaction == null
+        ? session.readCommitted(what, read)
+        : session.joined(what, transaction, read);
   }
 
   @Override
@@ -99,11 +121,13 @@ record PostgresSchedules(
   }
 
   private boolean change(String what, Action<Boolean> statement) {
-    return session.own(
-        what,
+    Action<Boolean> change =
         connection -> {
           upgrade.require(connection, FEATURE);
           return barrier.change(statement).run(connection);
-        });
+        };
+    return transaction == null
+        ? session.own(what, change)
+        : session.joined(what, transaction, change);
   }
 }

@@ -313,7 +313,7 @@ public final class PostgresTasks implements TaskStore {
 
   @Override
   public ScheduleTable schedules() {
-    return new PostgresSchedules(session, upgrade, sequences, barrier, this::announceNow);
+    return new PostgresSchedules(session, upgrade, sequences, barrier, this::announceNow, null);
   }
 
   @Override

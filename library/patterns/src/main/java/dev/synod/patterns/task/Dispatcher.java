@@ -15,6 +15,7 @@ import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class Dispatcher {
   private final AtomicBoolean notified = new AtomicBoolean();
   private final AtomicBoolean expecting = new AtomicBoolean();
   private final Lookout lookout;
+  private final TransactionPermits permits;
   private final Lookout.Watcher watcher;
   private final AtomicReference<@Nullable Outlook> outlook = new AtomicReference<>();
 
@@ -58,9 +60,13 @@ final class Dispatcher {
   private int failures;
 
   /** What the dispatchers of a process take turns to use. */
-  record Shared(Isolation isolation, HandlerThreads.Carriers carriers, Lookout lookout) {
+  record Shared(
+      Isolation isolation,
+      HandlerThreads.Carriers carriers,
+      Lookout lookout,
+      TransactionPermits permits) {
     Shared() {
-      this(new Isolation(), new HandlerThreads.Carriers(), new Lookout());
+      this(new Isolation(), new HandlerThreads.Carriers(), new Lookout(), new TransactionPermits());
     }
   }
 
@@ -74,6 +80,7 @@ final class Dispatcher {
     this.searchAt = host.nanoTime();
     this.pauseNanos = delivery.options().pollInterval().toNanos();
     this.lookout = shared.lookout();
+    this.permits = shared.permits();
     this.watcher = new Lookout.Watcher(delivery.queue(), pauseNanos, this::tellOf);
   }
 
@@ -124,9 +131,13 @@ final class Dispatcher {
 
   private void run() {
     Scope watch = null;
+    Scope share = null;
     try {
       while (!hasStopped()) {
         try {
+          if (share == null) {
+            share = joinPermits();
+          }
           if (watch == null) {
             watch = runtime.store().watch(delivery.queue(), this::notifyOfWork);
           }
@@ -145,10 +156,26 @@ final class Dispatcher {
     } finally {
       lookout.remove(watcher);
       cleanUp.stop();
+      if (share != null) {
+        share.close();
+      }
       if (watch != null) {
         watch.close();
       }
     }
+  }
+
+  private Scope joinPermits() {
+    OptionalInt limit =
+        delivery.handler() instanceof Delivery.Transactional<?>
+            ? runtime.settings().maxTransactionalHandlers()
+            : OptionalInt.empty();
+    if (limit.isEmpty()) {
+      return Scope.NONE;
+    }
+    TransactionPermits.Share share = permits.join(limit.getAsInt(), this::notifyOfWork);
+    held.limitBy(share);
+    return share::leave;
   }
 
   private boolean hasStopped() {
@@ -156,6 +183,7 @@ final class Dispatcher {
       return false;
     }
     held.returnReady();
+    held.releaseRoom();
     long overdue = host.nanoTime() - stopDeadline;
     if (overdue >= 0 && held.interruptAll()) {
       interruptedAny = true;
@@ -176,6 +204,7 @@ final class Dispatcher {
   }
 
   private void backOff(Throwable failure) throws InterruptedException {
+    held.releaseRoom();
     // An outage is reported at growing intervals, so that it does not flood the log.
     if (Integer.bitCount(++failures) == 1) {
       host.report("polling task queue '" + delivery.queue() + "' failed; retrying", failure);
@@ -212,7 +241,7 @@ final class Dispatcher {
     long sent = host.nanoTime();
     boolean hinted = notified.getAndSet(false);
     boolean search = hinted || report.anyFinished() || sent - searchAt >= 0;
-    int limit = search && !stopping ? report.room() : 0;
+    int limit = search && !stopping ? held.reserveRoom() : 0;
     if (search) {
       lookout.remove(watcher);
       // Without room, the next search follows the end of an attempt.
@@ -240,6 +269,9 @@ final class Dispatcher {
     }
     served = dispatch.servedAfter(result);
     held.accept(report, result, sent);
+    if (result.response().claimed().size() < limit) {
+      held.releaseRoom();
+    }
     tell(request, result.response());
     failures = 0;
     if (limit > 0) {

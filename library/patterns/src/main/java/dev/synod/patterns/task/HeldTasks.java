@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of one queue that this process has claimed, and the threads that run them.
@@ -54,15 +55,16 @@ final class HeldTasks {
 
   private boolean anyFinished;
 
+  /** Null unless the queue's handler is transactional, and the process limits such handlers. */
+  private volatile TransactionPermits.@Nullable Share permits;
+
   /**
    * What to send in the next poll.
    *
    * @param anyFinished whether an attempt has ended since the last report, which can make the next
    *     task of its key claimable
-   * @param room the number of tasks to claim
    */
-  record Report(
-      List<Settlement> settlements, List<TaskLease> renewals, boolean anyFinished, int room) {}
+  record Report(List<Settlement> settlements, List<TaskLease> renewals, boolean anyFinished) {}
 
   HeldTasks(Delivery<?> delivery, Dispatcher.Shared shared, Runnable onFinish) {
     this.delivery = delivery;
@@ -94,17 +96,44 @@ final class HeldTasks {
           renewals.add(held.task().lease());
         }
       }
-      Report report = new Report(List.copyOf(settlements), renewals, anyFinished, room());
+      Report report = new Report(List.copyOf(settlements), renewals, anyFinished);
       settlements.clear();
       anyFinished = false;
       return report;
     });
   }
 
-  private int room() {
+  /** Makes the handlers run only with permits from now on. */
+  void limitBy(TransactionPermits.Share share) {
+    permits = share;
+  }
+
+  /** Returns the number of tasks to claim, and waits in line for the permits that are missing. */
+  int reserveRoom() {
+    TransactionPermits.Share share = permits;
+    if (share == null) {
+      return locked(() -> room(watchdog.slots()));
+    }
+    int room = locked(() -> room(share.want(Math.max(running.size(), watchdog.slots()))));
+    startReady();
+    return room;
+  }
+
+  /** Returns the permits for which this process holds no task. */
+  void releaseRoom() {
+    TransactionPermits.Share share = permits;
+    if (share != null) {
+      locked(() ->
+          share.want(
+              Math.min(running.size() + ready.size(), Math.max(running.size(), watchdog.slots()))));
+      startReady();
+    }
+  }
+
+  private int room(int slots) {
     // Tasks that wait for a slot could start closer together than a rate limit has spaced them.
     long ahead = delivery.execution().rateLimit().isPresent() ? 0 : PREFETCH_NANOS;
-    long surplus = watchdog.slots() * (ahead / Math.max(1, attemptNanos));
+    long surplus = slots * (ahead / Math.max(1, attemptNanos));
     long room = freeSlots() + surplus - ready.size();
     return Math.clamp(room, 0, Math.max(0, Poll.MAX_TASKS - ready.size()));
   }
@@ -114,7 +143,8 @@ final class HeldTasks {
     for (HeldTask stuck : delivery.problems().stuck()) {
       free += running.contains(stuck) ? 1 : 0;
     }
-    return free;
+    TransactionPermits.Share share = permits;
+    return share == null ? free : Math.min(free, share.held() - running.size());
   }
 
   /**
@@ -166,6 +196,14 @@ final class HeldTasks {
         host.report("cannot start a thread for task queue '" + delivery.queue() + "'", noThread);
       }
     }
+    announcePermits();
+  }
+
+  private void announcePermits() {
+    TransactionPermits.Share share = permits;
+    if (share != null) {
+      share.announce();
+    }
   }
 
   private List<HeldTask> takeReady(long now) {
@@ -205,12 +243,16 @@ final class HeldTasks {
     settlement.ifPresent(end -> crashes.settled(held, end));
     long took = Math.min(host.nanoTime() - held.startedAt, 4 * PREFETCH_NANOS);
     locked(() -> {
-      running.remove(held);
+      TransactionPermits.Share share = permits;
+      if (running.remove(held) && share != null) {
+        share.release();
+      }
       settlement.ifPresent(settlements::add);
       anyFinished = true;
       attemptNanos += (took - attemptNanos) / 4;
       return true;
     });
+    announcePermits();
   }
 
   private void returnStale(long now) {

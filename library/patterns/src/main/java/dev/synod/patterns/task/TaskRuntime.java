@@ -7,6 +7,7 @@ import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** What the queues of one process share. Frameworks and simulations supply their own parts. */
 @Internal
@@ -55,6 +56,13 @@ public record TaskRuntime(
      * @param declared the options that the code passed with the handler, if any
      */
     TaskOptions options(String queue, Optional<TaskOptions> declared);
+
+    /**
+     * Returns how many transactional handlers of all queues may run at once, if that is limited.
+     */
+    default OptionalInt maxTransactionalHandlers() {
+      return OptionalInt.empty();
+    }
 
     /** Returns the rate limit that replaces the one in the code, if any. */
     default Optional<RateLimit> rateLimit(String queue) {

@@ -37,6 +37,10 @@ final class QueueWorld implements Observer {
   }
 
   TaskQueues process(Network network) {
+    return process(network, TaskRuntime.Settings.NONE);
+  }
+
+  TaskQueues process(Network network, TaskRuntime.Settings settings) {
     TaskStore remote =
         (TaskStore)
             Proxy.newProxyInstance(
@@ -51,12 +55,7 @@ final class QueueWorld implements Observer {
                 });
     TaskQueues queues =
         new TaskQueues(
-            new TaskRuntime(
-                remote,
-                TaskTransactions.explicit(remote),
-                reporting,
-                this,
-                TaskRuntime.Settings.NONE));
+            new TaskRuntime(remote, TaskTransactions.explicit(remote), reporting, this, settings));
     queues.start();
     return queues;
   }

@@ -68,6 +68,7 @@ record KnownProperty(List<String> elements, Type type) {
     }
     add(all, "synod.calls." + ANY, CallAutoConfiguration.Further.class);
     add(all, "synod.tasks.queues." + ANY + ".rate-limit", String.class);
+    add(all, "synod.tasks.max-transactional-handlers", Integer.class);
     return all;
   }
 

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 
@@ -24,8 +26,10 @@ final class QueueSettings implements TaskRuntime.Settings {
   private final TaskOptions defaults;
   private final Map<String, TaskProperties.Queue> queues;
   private final Map<String, RateLimit> rateLimits;
+  private final PoolShare poolShare;
 
-  QueueSettings(TaskProperties set, Binder binder) {
+  QueueSettings(TaskProperties set, Binder binder, Supplier<OptionalInt> poolSize) {
+    this.poolShare = PoolShare.read(binder, poolSize);
     this.rateLimits = RateLimits.read(binder);
     this.queues = set.queues();
     this.defaults =
@@ -71,6 +75,15 @@ final class QueueSettings implements TaskRuntime.Settings {
         .filter(set -> selects(set.getKey(), queue))
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  @Override
+  public OptionalInt maxTransactionalHandlers() {
+    return poolShare.handlers();
+  }
+
+  PoolShare poolShare() {
+    return poolShare;
   }
 
   /** Returns the names under {@code synod.tasks.queues} that select none of the given queues. */

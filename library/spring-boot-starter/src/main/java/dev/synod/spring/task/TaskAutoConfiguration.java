@@ -12,6 +12,7 @@ import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.spring.store.TaskDatabase;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -50,8 +51,9 @@ public final class TaskAutoConfiguration {
   }
 
   @Bean
-  QueueSettings synodQueueSettings(TaskProperties properties, Environment environment) {
-    return new QueueSettings(properties, Binder.get(environment));
+  QueueSettings synodQueueSettings(
+      TaskProperties properties, TaskTable table, Environment environment) {
+    return new QueueSettings(properties, Binder.get(environment), table::poolSize);
   }
 
   @Bean
@@ -64,7 +66,7 @@ public final class TaskAutoConfiguration {
   static PropertyCheck synodTaskCheck(ListableBeanFactory beans) {
     return (binder, leases) -> {
       TaskProperties properties = PropertyCheck.bind(binder, TaskProperties.class);
-      new QueueSettings(properties, binder).checkQueues();
+      new QueueSettings(properties, binder, OptionalInt::empty).checkQueues();
       String name = properties.dataSource();
       // A slice has only some of the application's beans.
       if (name != null

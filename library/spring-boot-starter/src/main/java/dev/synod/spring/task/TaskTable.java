@@ -7,6 +7,7 @@ import dev.synod.spring.store.TaskDatabase;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -41,6 +42,10 @@ final class TaskTable implements AutoCloseable {
 
   boolean hasDataSource() {
     return databases.exist();
+  }
+
+  OptionalInt poolSize() {
+    return hasDataSource() ? database().poolSize() : OptionalInt.empty();
   }
 
   boolean isOpen() {

@@ -4,7 +4,6 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.spring.store.TaskDatabase;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +53,8 @@ record TaskUse(
         && properties.workersEnabled()
         && queues.runtime().transactions() instanceof JoinedTransactions joined) {
       joined.handlers().require();
-      checkPool(transactions, table.database());
+      int listeners = properties.notifications() && table.database().notifies() ? 1 : 0;
+      settings.poolShare().report(transactions, listeners);
     }
   }
 
@@ -69,20 +69,6 @@ record TaskUse(
             "Upgrade the task table and apply its grants, or remove the rate limit.",
             failure);
       }
-    }
-  }
-
-  private void checkPool(int transactions, TaskDatabase database) {
-    int listener = properties.notifications() && database.notifies() ? 1 : 0;
-    int size = database.poolSize().orElse(Integer.MAX_VALUE);
-    if (transactions + listener >= size) {
-      LOG.warn(
-          "Tasks can exhaust the connection pool of {}: transactional handlers use up to {}"
-              + " connections, and notifications use {}. Enlarge the pool, or reduce"
-              + " synod.tasks.concurrency",
-          size,
-          transactions,
-          listener);
     }
   }
 }

@@ -130,7 +130,10 @@ class TaskDatabaseTest {
   @Test
   void tasksRunInANamedSchemaOfPostgresWhoseListenerCountsAgainstThePool(CapturedOutput log) {
     withTasks(Services.pool(PostgresServer.durable().newDatabase().url()))
-        .withPropertyValues("synod.store.schema=billing", "synod.tasks.concurrency=9")
+        .withPropertyValues(
+            "synod.store.schema=billing",
+            "synod.tasks.concurrency=9",
+            "synod.tasks.max-transactional-handlers=9")
         .run(application -> {
           assertAtomicAndRun(application);
           JdbcTemplate database = new JdbcTemplate(application.getBean(DataSource.class));
@@ -278,7 +281,10 @@ class TaskDatabaseTest {
         .withPropertyValues("synod.tasks.queues.notes.concurrency=9")
         .run(application -> assertThat(log).doesNotContain("exhaust", "have no effect"));
     withTasks(other)
-        .withPropertyValues("synod.tasks.concurrency=10", "synod.tasks.queues.nots.concurrency=1")
+        .withPropertyValues(
+            "synod.tasks.concurrency=10",
+            "synod.tasks.max-transactional-handlers=10",
+            "synod.tasks.queues.nots.concurrency=1")
         .run(application ->
             assertThat(log)
                 .contains("exhaust the connection pool of 10")

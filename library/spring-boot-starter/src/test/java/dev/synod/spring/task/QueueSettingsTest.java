@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,8 @@ class QueueSettingsTest {
 
   private static QueueSettings settings(Map<String, String> properties) {
     Binder binder = new Binder(new MapConfigurationPropertySource(properties));
-    return new QueueSettings(binder.bindOrCreate("synod.tasks", TaskProperties.class), binder);
+    return new QueueSettings(
+        binder.bindOrCreate("synod.tasks", TaskProperties.class), binder, OptionalInt::empty);
   }
 
   @ParameterizedTest
@@ -91,5 +93,11 @@ class QueueSettingsTest {
 
     assertThatThrownBy(() -> settings.options("mail", Optional.empty()))
         .hasMessageContaining("synod.tasks.queues.mail.max-backoff");
+  }
+
+  @Test
+  void aLimitOfNoTransactionalHandlersIsRejectedByName() {
+    assertThatThrownBy(() -> settings(Map.of("synod.tasks.max-transactional-handlers", "0")))
+        .hasMessageContainingAll("synod.tasks.max-transactional-handlers", "at least 1");
   }
 }

@@ -18,8 +18,11 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -82,10 +85,12 @@ class TaskWorkersTest {
   }
 
   @Test
-  void aRateLimitFailsTheStartupOnlyIfTheTableLacksTheUpgrade() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void aRateLimitLogsItsSpacingAndFailsTheStartupOnlyIfTheTableLacksTheUpgrade(CapturedOutput log) {
     ApplicationContextRunner limited =
-        application().withPropertyValues("synod.tasks.queues.notes.rate-limit=5/s");
+        application().withPropertyValues("synod.tasks.queues.notes.rate-limit=1000/1d");
     limited.run(application -> {
+      assertThat(log).contains("Queue 'notes' starts one task every 86.4 s", "SharedRateLimit");
       application.getBean(TaskWorkers.class).stop();
       new JdbcTemplate(application.getBean(DataSource.class))
           .execute("drop index synod_task_by_slot");

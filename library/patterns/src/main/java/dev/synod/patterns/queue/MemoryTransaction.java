@@ -57,6 +57,9 @@ final class MemoryTransaction implements InvocationHandler {
       case "getAutoCommit/0" -> {
         return autoCommit;
       }
+      case "isClosed/0" -> {
+        return false; // Closing only rolls back.
+      }
       case "equals/1" -> {
         return proxy == arguments[0];
       }

@@ -244,7 +244,7 @@ final class OwnTasks {
 
   private static boolean isManual(Connection connection) {
     try {
-      return !connection.getAutoCommit();
+      return !connection.isClosed() && !connection.getAutoCommit();
     } catch (SQLException closed) {
       return false;
     }

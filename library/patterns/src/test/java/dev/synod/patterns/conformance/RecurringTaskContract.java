@@ -12,6 +12,7 @@ import dev.synod.patterns.schedule.ScheduleOperator;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.TestTasks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -123,5 +124,30 @@ public interface RecurringTaskContract extends TaskStoreUnderTest {
         }
       }
     }
+  }
+
+  @Test
+  default void aTestThatAdvancesTimeRunsOnlyTheSchedulesOfCommittedTransactions()
+      throws SQLException {
+    TestTasks test = TestTasks.over(store());
+    List<String> ran = new CopyOnWriteArrayList<>();
+    test.queues().of("digest", ResultCodec.text()).handle((text, task) -> ran.add(text));
+    QueueSchedules<String> digests =
+        RecurringTasks.of(test.queues()).schedulesOf("digest", ResultCodec.text());
+    Schedule daily =
+        Schedule.every(Duration.ofDays(1)).startingAt(test.clock().instant().plusSeconds(3_600));
+    try (Connection transaction = connection()) {
+      digests.in(transaction).put("a", daily, "rolled back");
+      transaction.rollback();
+      digests.in(transaction).put("b", daily, "replaced");
+      digests.in(transaction).put("b", daily, "committed");
+      transaction.commit();
+    }
+
+    test.advance(Duration.ofHours(2));
+    test.reset();
+
+    assertThat(ran).containsExactly("committed");
+    assertThat(store().queues()).isEmpty();
   }
 }

@@ -100,7 +100,11 @@ final class StoreSettings {
   /** The driver takes the milliseconds as an {@code int}. */
   static Duration mariadbTimeout(StoreProperties properties) {
     return withTimeout(
-        properties, timeout -> Duration.ofMillis(Math.toIntExact(timeout.toMillis())));
+        properties,
+        timeout -> {
+          int millis = Math.toIntExact(timeout.toMillis());
+          return Duration.ofMillis(millis);
+        });
   }
 
   /** Keys in a database have no namespace; giving them one would hide the existing rows. */

@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -178,18 +177,15 @@ public final class TaskQueues implements AutoCloseable {
   /**
    * Throws the store's exception if it rejects the rate limit of a handler, whose queue would then
    * run no task. The check claims nothing, and does not call the store if there is no limit.
-   *
-   * @param accepted is told each queue with a limit
    */
   @Internal
-  public void checkRateLimits(BiConsumer<String, RateLimit> accepted) {
+  public void checkRateLimits() {
     for (Delivery<?> delivery : deliveries()) {
       Optional<RateLimit> limit = delivery.execution().rateLimit();
       if (limit.isPresent()) {
         Duration lease = delivery.options().lease();
         Poll empty = new Poll(delivery.queue(), List.of(), List.of(), lease, 0, 0);
         runtime.store().dispatch(new Dispatch(empty, List.of(), limit));
-        accepted.accept(delivery.queue(), limit.get());
       }
     }
   }

@@ -64,6 +64,9 @@ public record TaskRuntime(
       return OptionalInt.empty();
     }
 
+    /** Is told the rate limit that applies to a new handler. */
+    default void reportRateLimit(String queue, RateLimit limit) {}
+
     /** Returns the rate limit that replaces the one in the code, if any. */
     default Optional<RateLimit> rateLimit(String queue) {
       return Optional.empty();

@@ -352,6 +352,7 @@ public final class Tasks<T> {
     QueueProblems problems = new QueueProblems(runtime.host(), name, options.concurrency());
     Execution limited =
         runtime.settings().rateLimit(name).map(execution::withRateLimit).orElse(execution);
+    limited.rateLimit().ifPresent(limit -> runtime.settings().reportRateLimit(name, limit));
     queues.register(new Delivery<>(runtime, name, codec, options, limited, handler, problems));
     return this;
   }

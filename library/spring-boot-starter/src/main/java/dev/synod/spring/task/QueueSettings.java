@@ -7,6 +7,8 @@ import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.spring.StartRefusedException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /** Combines the options in the code with {@code synod.tasks.*}. */
@@ -22,6 +26,8 @@ final class QueueSettings implements TaskRuntime.Settings {
 
   private static final Backoff WIDEST_BACKOFF =
       new Backoff(Duration.ofNanos(1), Duration.ofDays(1));
+
+  private static final Logger LOG = LoggerFactory.getLogger(QueueSettings.class);
 
   private final TaskOptions defaults;
   private final Map<String, TaskProperties.Queue> queues;
@@ -113,5 +119,19 @@ final class QueueSettings implements TaskRuntime.Settings {
         requireNonNullElse(set.lease(), base.lease()),
         requireNonNullElse(set.pollInterval(), base.pollInterval()),
         requireNonNullElse(set.retention(), base.retention()));
+  }
+
+  @Override
+  public void reportRateLimit(String queue, RateLimit limit) {
+    LOG.info(
+        "Queue '{}' starts one task every {} s on all instances together, even after an idle"
+            + " period, because its rate limit spreads {} tasks evenly. For a quota that allows"
+            + " bursts, use SharedRateLimit in the handler",
+        queue,
+        BigDecimal.valueOf(limit.spacingMicros(), 6)
+            .round(new MathContext(3))
+            .stripTrailingZeros()
+            .toPlainString(),
+        limit.tasks());
   }
 }

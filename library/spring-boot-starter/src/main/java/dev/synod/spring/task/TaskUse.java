@@ -1,12 +1,9 @@
 package dev.synod.spring.task;
 
-import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.StartRefusedException;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +60,7 @@ record TaskUse(
 
   private void checkRateLimits() {
     try {
-      queues.checkRateLimits(TaskUse::logSpacing);
+      queues.checkRateLimits();
     } catch (StoreException failure) {
       // The workers report a transient failure, and try again.
       if (!failure.isTransient()) {
@@ -73,18 +70,5 @@ record TaskUse(
             failure);
       }
     }
-  }
-
-  private static void logSpacing(String queue, RateLimit limit) {
-    LOG.info(
-        "Queue '{}' starts one task every {} s on all instances together, even after an idle"
-            + " period, because its rate limit spreads {} tasks evenly. For a quota that allows"
-            + " bursts, use SharedRateLimit in the handler",
-        queue,
-        BigDecimal.valueOf(limit.spacingMicros(), 6)
-            .round(new MathContext(3))
-            .stripTrailingZeros()
-            .toPlainString(),
-        limit.tasks());
   }
 }

@@ -301,7 +301,8 @@ public final class H2Tasks implements TaskStore {
     JdbcSchedules.Joining joining =
         new JdbcSchedules.Joining(this, this::joined, JOINED.now(), H2Additions.LOCK_SCHEDULE);
     return new JdbcSchedules(
-        this::own, session -> true, additions::replaceSchedule, control, barrier, joining);
+            this::own, session -> true, additions::replaceSchedule, control, barrier)
+        .joining(joining);
   }
 
   @Override

@@ -27,8 +27,10 @@ public final class JdbcSchedules implements ScheduleTable {
   private final Replacement replacement;
   private final TaskControl control;
   private final CommitBarrier barrier;
-  private final Joining joining;
-  private final boolean joined;
+  private final Optional<Joining> joining;
+
+  /** Present in a view of a caller's transaction. */
+  private final Optional<Joining> joined;
 
   /** Runs the calls of a store. */
   public interface Runner {
@@ -71,9 +73,8 @@ public final class JdbcSchedules implements ScheduleTable {
       Action<?> readCommitted,
       Replacement replacement,
       TaskControl control,
-      CommitBarrier barrier,
-      Joining joining) {
-    this(runner, readCommitted, replacement, control, barrier, joining, false);
+      CommitBarrier barrier) {
+    this(runner, readCommitted, replacement, control, barrier, Optional.empty(), Optional.empty());
   }
 
   private JdbcSchedules(
@@ -82,8 +83,8 @@ public final class JdbcSchedules implements ScheduleTable {
       Replacement replacement,
       TaskControl control,
       CommitBarrier barrier,
-      Joining joining,
-      boolean joined) {
+      Optional<Joining> joining,
+      Optional<Joining> joined) {
     this.joining = joining;
     this.joined = joined;
     this.runner = runner;
@@ -93,21 +94,38 @@ public final class JdbcSchedules implements ScheduleTable {
     this.barrier = barrier;
   }
 
+  /** Returns a copy that can join a caller's transaction. */
+  public JdbcSchedules joining(Joining how) {
+    return new JdbcSchedules(
+        runner, readCommitted, replacement, control, barrier, Optional.of(how), joined);
+  }
+
   @Override
   public ScheduleTable in(Connection transaction) {
+    if (joining.isEmpty()) {
+      return ScheduleTable.super.in(transaction);
+    }
+    Joining how = joining.get();
     Runner inTransaction =
         new Runner() {
           @Override
           public <T> T own(String what, Action<T> action) {
-            return joining.runner().joined(what, transaction, action);
+            return how.runner().joined(what, transaction, action);
           }
         };
     return new JdbcSchedules(
-        inTransaction, connection -> true, this::replaceJoined, control, barrier, joining, true);
+        inTransaction,
+        connection -> true,
+        (connection, change, task) -> replaceJoined(how, connection, change, task),
+        control,
+        barrier,
+        joining,
+        joining);
   }
 
   /** The store's own replacement would commit the caller's transaction. */
-  private boolean replaceJoined(Connection connection, Entry change, Optional<NewTask> task)
+  private static boolean replaceJoined(
+      Joining joining, Connection connection, Entry change, Optional<NewTask> task)
       throws SQLException {
     String sql =
         ("update synod_task_schedule set state = ?, revision = greatest(revision + 1, %s)"
@@ -122,14 +140,15 @@ public final class JdbcSchedules implements ScheduleTable {
 
   @Override
   public Snapshot readForUpdate(String name) {
-    if (joined) {
+    if (joined.isPresent()) {
       NewTask.checkQueue(name);
-      own("lock a schedule", connection -> lock(connection, name));
+      own("lock a schedule", connection -> lock(joined.get(), connection, name));
     }
     return read();
   }
 
-  private boolean lock(Connection connection, String name) throws SQLException {
+  private static boolean lock(Joining joining, Connection connection, String name)
+      throws SQLException {
     try {
       return Sql.update(connection, joining.lock(), name) > 0;
     } catch (SQLIntegrityConstraintViolationException addedMeanwhile) {
@@ -143,7 +162,7 @@ public final class JdbcSchedules implements ScheduleTable {
     String sql =
         ("select c.now_micros, s.name, s.revision, s.state from (select %s as now_micros) c"
                 + " left join synod_task_schedule s on s.state is not null order by s.name")
-            .formatted(joined ? joining.now() : control.table().now());
+            .formatted(joined.map(Joining::now).orElse(control.table().now()));
     List<Snapshot> rows =
         own(
             "read the schedules",

@@ -315,12 +315,8 @@ public final class MariadbTasks implements TaskStore {
     JdbcSchedules.Joining joining =
         new JdbcSchedules.Joining(this, calls::joined, TABLE.now(), additions.scheduleLock());
     return new JdbcSchedules(
-        this::own,
-        TaskSession::readCommitted,
-        additions::replaceSchedule,
-        control,
-        barrier,
-        joining);
+            this::own, TaskSession::readCommitted, additions::replaceSchedule, control, barrier)
+        .joining(joining);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.synod.spring.store;
 
 import dev.synod.patterns.api.Internal;
-import dev.synod.patterns.host.SimulationHook;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -68,10 +67,7 @@ public final class DataSourceRouting {
     return HAS_SPRING_JDBC ? Routers.resourceKey(database) : database;
   }
 
-  /**
-   * Returns whether two connections of a data source may point to different databases. Any wrapper,
-   * subclass or unknown class may route.
-   */
+  /** Returns whether two connections of a data source may point to different databases. */
   static boolean mayRoute(DataSource database) {
     return HAS_SPRING_JDBC && Routers.mayRoute(database);
   }
@@ -134,18 +130,7 @@ public final class DataSourceRouting {
     }
 
     static boolean mayRoute(DataSource database) {
-      DataSource pool = withoutProxies(database);
-      return router(database) != null
-          || !(StoreConnections.isPlainHikari(pool) || isSimulated(pool));
-    }
-
-    /** A simulation moves the application and its workers to a new clone for each test. */
-    private static boolean isSimulated(DataSource pool) {
-      try {
-        return pool.isWrapperFor(SimulationHook.class);
-      } catch (SQLException | UnsupportedOperationException noWrapper) {
-        return false;
-      }
+      return router(database) != null || SameDatabase.isCustom(withoutProxies(database));
     }
 
     static DataSource resourceKey(DataSource database) {

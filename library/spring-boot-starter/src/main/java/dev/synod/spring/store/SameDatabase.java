@@ -33,7 +33,7 @@ final class SameDatabase extends DelegatingDataSource {
     return isCustom(database) ? new SameDatabase(database, qualified) : database;
   }
 
-  private static boolean isCustom(DataSource database) {
+  static boolean isCustom(DataSource database) {
     for (Class<?> type = database.getClass(); type != null; type = type.getSuperclass()) {
       if (isOfLibrary(type) && !isOfLibrary(database.getClass())) {
         return true;

@@ -30,10 +30,9 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
       ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", null);
 
   /**
-   * Adds a second pool if the application's pool is plain HikariCP, the default. A copy of a pool
-   * would bypass a wrapper or a subclass, which can select another database or schema.
+   * Adds a second pool if the application's pool is HikariCP, the default.
    *
-   * @param pool a data source that does not join transactions
+   * @param pool a data source that neither routes nor joins transactions
    * @param application the data source of the application's transactions, if they use this pool
    */
   static StoreConnections of(
@@ -42,10 +41,10 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
     if (!DataSourceRouting.HAS_SPRING_JDBC) {
       return new StoreConnections(pool, TransactionLimit.unlimited(), () -> {});
     }
-    if (isPlainHikari(pool)) {
-      return TwoPools.over(pool, application != null, properties.timeout());
-    }
     DataSource pinned = SameDatabase.ifCustom(pool, properties.schema() != null);
+    if (HAS_HIKARI && pool.isWrapperFor(HikariDataSource.class)) {
+      return TwoPools.over(pinned, application != null, properties.timeout());
+    }
     SharedPool shared = new SharedPool(pinned, properties.timeout());
     return new StoreConnections(
         shared,
@@ -53,11 +52,6 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
             ? TransactionLimit.unlimited()
             : TransactionLimit.in(shared.pool(), DataSourceRouting.resourceKey(application)),
         () -> {});
-  }
-
-  /** Returns whether a data source is a HikariCP pool without a wrapper or an overridden method. */
-  static boolean isPlainHikari(DataSource pool) {
-    return HAS_HIKARI && pool.getClass() == HikariDataSource.class;
   }
 
   /** Returns the maximum number of connections in a pool, if its class is known. */
@@ -122,8 +116,14 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
 
     @Override
     public Connection getConnection() throws SQLException {
-      if (!TransactionSynchronizationManager.isActualTransactionActive() && !isUsedUp()) {
-        return withinTimeout(first);
+      boolean hasSpare =
+          !TransactionSynchronizationManager.isActualTransactionActive() && !isUsedUp();
+      // The second pool is a copy of the first, so it must not serve a thread that a wrapper routes
+      // to another pool.
+      if (hasSpare || !first.equals(unwrap(HikariDataSource.class))) {
+        return obtainTargetDataSource().getClass() == HikariDataSource.class
+            ? withinTimeout(first)
+            : super.getConnection();
       }
       boolean locking = shared && ApplicationTransaction.usesLocks();
       if (locking && System.nanoTime() - sheddingUntilNanos < 0) {

@@ -1,6 +1,7 @@
 package dev.synod.spring.store;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,7 @@ public final class TaskDatabase {
   private final String product;
   private final DataSourceRouting.Location location;
   private final boolean routed;
+  private final AtomicBoolean warnedOfUrl = new AtomicBoolean();
 
   /**
    * Connects to the database.
@@ -206,9 +209,32 @@ public final class TaskDatabase {
    */
   public boolean isReachedBy(Connection connection, @Nullable DataSource origin) {
     if (!routed && (origin == null || origin.equals(resourceKey()) || origin.equals(pool))) {
+      warnOfOtherUrl(connection);
       return true;
     }
     return isLocationOf(connection);
+  }
+
+  /**
+   * Warns once of a data source that may route by thread, whatever its class. Another URL is no
+   * error, because it can lead to the same database, and a simulation changes it for each clone.
+   */
+  private void warnOfOtherUrl(Connection connection) {
+    try {
+      if (!warnedOfUrl.get()
+          && !location.url().equals(connection.getMetaData().getURL())
+          && !application.isWrapperFor(SimulationHook.class)
+          && warnedOfUrl.compareAndSet(false, true)) {
+        LoggerFactory.getLogger(TaskDatabase.class)
+            .warn(
+                "A task was written on a connection whose URL is not that of the workers. If the"
+                    + " data source has routed it to another database, no worker polls that task."
+                    + " Use tasks outside the tenant's context, or create TaskQueues for each"
+                    + " tenant.");
+      }
+    } catch (SQLException | UnsupportedOperationException unknown) {
+      // The statement that follows reports a broken connection.
+    }
   }
 
   /** Like {@link #isReachedBy}, for a connection whose data source says nothing about it. */

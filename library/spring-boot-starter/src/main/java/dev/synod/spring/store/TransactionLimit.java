@@ -41,18 +41,14 @@ final class TransactionLimit {
    * @param database the data source under which Spring binds the pool's connections to transactions
    */
   static TransactionLimit in(DataSource pool, DataSource database) {
-    return StoreConnections.sizeOf(pool).stream()
-        .mapToObj(size ->
+    return sizeOf(pool)
+        .map(size ->
             new TransactionLimit(
                 () -> TransactionSynchronizationManager.hasResource(database),
-                "%s with %s=%d".formatted(pool.getClass().getName(), sizeName(pool), size),
-                size - 1))
-        .findFirst()
+                "%s with %s=%d"
+                    .formatted(pool.getClass().getName(), size.getKey(), size.getValue()),
+                size.getValue() - 1))
         .orElseGet(TransactionLimit::unlimited);
-  }
-
-  private static String sizeName(DataSource pool) {
-    return sizeOf(pool).map(Map.Entry::getKey).orElse("maximumPoolSize");
   }
 
   /** Returns the name and value of the property that limits the size of a pool. */

@@ -15,7 +15,6 @@ import dev.synod.stores.postgres.PostgresSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -181,23 +180,5 @@ class RoutingTest {
           assertThat(keys(tenant, "synod_entry")).containsExactlyInAnyOrder("outside", "inside");
           assertThat(keys(main, "synod_entry")).isEmpty();
         });
-  }
-
-  @Test
-  void aWrappedHikariPoolKeepsAConnectionFreeForTheStore() {
-    main.setMaximumPoolSize(2);
-    Services.on(new DelegatingDataSource(main))
-        .run(application ->
-            transaction(application)
-                .executeWithoutResult(status -> {
-                  locked(application, "first", () -> {});
-                  Runnable second = () -> locked(application, "second", () -> {});
-                  assertThat(
-                          CompletableFuture.runAsync(() ->
-                              transaction(application).executeWithoutResult(t -> second.run())))
-                      .failsWithin(1, TimeUnit.MINUTES)
-                      .withThrowableThat()
-                      .withMessageContaining("maximumPoolSize=2");
-                }));
   }
 }

@@ -225,19 +225,19 @@ class TaskDatabaseTest {
   }
 
   @Test
-  void aTenantsTransactionIsRejectedBehindARouterOfUnknownClass() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void aTenantsTaskIsReportedBehindARouterOfUnknownClass(CapturedOutput output) {
     H2Tasks.createSchema(other);
     withTasks(Services.hiddenRouter(main, other))
         .run(application -> {
           assertAtomicAndRun(application);
 
+          assertThat(output.getOut()).doesNotContain("no worker polls");
+
           Services.TENANT.set("a");
-          assertThatThrownBy(() ->
-                  transaction(application).execute(status -> notes(application).add("a", NOTE)))
-              .hasMessageContaining("no worker polls");
-          assertThatThrownBy(() -> notes(application).add("alone", NOTE))
-              .hasMessageContaining("no worker polls");
-          assertThat(new JdbcTemplate(other).queryForList("select * from synod_task")).isEmpty();
+          transaction(application).execute(status -> notes(application).add("a", NOTE));
+          notes(application).add("alone", NOTE);
+          assertThat(output.getOut()).containsOnlyOnce("no worker polls");
         });
   }
 

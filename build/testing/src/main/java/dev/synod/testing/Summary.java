@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,8 +23,9 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Summarizes the reports of Surefire and Failsafe at the end of {@code ./synod test}: the slowest
- * classes, the reasons for skips, the failures and the totals.
+ * Summarizes the reports of Surefire and Failsafe at the end of {@code ./synod test}: the CPU time
+ * and the waiting time of each module, the slowest classes, the reasons for skips, the failures and
+ * the totals.
  *
  * <p>It is started as a source file, because it must also work after a failed build. It therefore
  * uses nothing but the JDK.
@@ -34,6 +36,9 @@ final class Summary {
   private static final int LINES_PER_FAILURE = 6;
   private static final int COLUMNS = 300;
 
+  /** A module that gets less of one CPU is waiting. Modules that compete for the CPUs get more. */
+  private static final double WAITING_SHARE = 0.1;
+
   private enum Outcome {
     PASSED,
     FAILED,
@@ -43,14 +48,65 @@ final class Summary {
   /** A test, with the stack trace of its failure or the reason why it was skipped. */
   private record Result(String type, String name, Outcome outcome, String detail) {}
 
+  /** A line of the output of {@code CpuProfile}, in milliseconds. */
+  private record Sample(long length, String module, long cpu) {
+    long waiting() {
+      return cpu < length * WAITING_SHARE ? length : 0;
+    }
+  }
+
   private final List<Result> results = new ArrayList<>();
   private final Map<String, Double> secondsByClass = new TreeMap<>();
 
   private Summary() {}
 
-  /** Takes the directories to search, and exits with 1 if a test failed or none ran. */
+  /**
+   * Takes the directories to search, and the output of {@code CpuProfile} in the property {@code
+   * synod.profile}. Exits with 1 if a test failed or none ran.
+   */
   public static void main(String[] directories) throws IOException {
+    printProfile(Path.of(System.getProperty("synod.profile", "")), System.out);
     System.exit(print(Stream.of(directories).map(Path::of).toList(), System.out) ? 0 : 1);
+  }
+
+  /** Prints the CPU time of each module with its servers, the most expensive first. */
+  static void printProfile(Path profile, PrintStream out) throws IOException {
+    if (!Files.isRegularFile(profile)) {
+      out.println("\nThe CPU time was not measured, because that needs Linux.");
+      return;
+    }
+    List<Sample> samples =
+        Files.readAllLines(profile).stream()
+            .map(line -> line.split("\t", -1))
+            .filter(line -> line.length == 4 && !line[3].isEmpty()) // The last one may be cut off.
+            .map(line -> new Sample(Long.parseLong(line[1]), line[2], Long.parseLong(line[3])))
+            .toList();
+    Map<String, Long> cpu = sumByModule(samples, Sample::cpu);
+    Map<String, Long> waiting = sumByModule(samples, Sample::waiting);
+    out.println("\n   CPU   Waiting  Module");
+    cpu.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .forEach(module ->
+            out.println(
+                module.getKey().equals(".")
+                    ? seconds(module.getValue()) + "            Maven and the compiler"
+                    : seconds(module.getValue())
+                        + "    "
+                        + seconds(waiting.getOrDefault(module.getKey(), 0L))
+                        + "  "
+                        + module.getKey()));
+    out.println(seconds(samples.stream().mapToLong(Sample::cpu).sum()) + "            in all");
+  }
+
+  private static Map<String, Long> sumByModule(
+      List<Sample> samples, ToLongFunction<Sample> millis) {
+    return samples.stream()
+        .collect(
+            Collectors.groupingBy(Sample::module, TreeMap::new, Collectors.summingLong(millis)));
+  }
+
+  private static String seconds(long millis) {
+    return String.format(Locale.ROOT, "%4d s", Math.round(millis / 1_000.0));
   }
 
   /** Prints the summary, and returns whether tests ran and none of them failed. */

@@ -51,6 +51,33 @@ class SummaryTest {
   }
 
   @Test
+  void eachModuleHasItsCpuTimeAndTheTimeInWhichItHardlyRan() throws IOException {
+    write(
+        "cpu.tsv",
+        """
+        1\t2000\t.\t1000
+        1\t2000\tcore\t600
+        2\t3000\tcore\t100
+        2\t3000\tlab/junit\t5000
+        3\t3000\tco\
+        """);
+    var printed = new ByteArrayOutputStream();
+    var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+
+    Summary.printProfile(project.resolve("cpu.tsv"), out);
+    Summary.printProfile(project.resolve("missing.tsv"), out);
+
+    assertThat(printed.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()))
+        .containsExactly(
+            "   CPU   Waiting  Module",
+            "   5 s       0 s  lab/junit",
+            "   1 s            Maven and the compiler",
+            "   1 s       3 s  core",
+            "   7 s            in all",
+            "The CPU time was not measured, because that needs Linux.");
+  }
+
+  @Test
   void theSlowestClassesComeFirst() throws IOException {
     for (int seconds = 1; seconds <= 11; seconds++) {
       write(

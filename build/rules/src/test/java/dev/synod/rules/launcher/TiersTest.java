@@ -63,6 +63,7 @@ class TiersTest {
             "pom.xml",
             ".mvn/jvm.config",
             ".mvn/wrapper/maven-wrapper.properties",
+            "build/testing/src/main/java/dev/synod/testing/CpuProfile.java",
             "build/testing/src/main/java/dev/synod/testing/Summary.java")) {
       project.copy(file);
     }
@@ -98,6 +99,45 @@ class TiersTest {
 
     assertThat(run.status()).as(run.output() + run.errors()).isZero();
     assertThat(run.output()).endsWith("2 passed, 0 failed, 0 skipped\n");
+  }
+
+  @Test
+  @RequiresTool("git")
+  void aChangeSelectsItsModuleItsDependentsTheTestsThatNameItAndTheRules() throws Exception {
+    module("first", "", FAILS);
+    module("second", "first", PASSES);
+    module("third", "second", PASSES);
+    modules("first", "second", "third");
+    String test = "package %s; import org.junit.jupiter.api.*; class %s { %s }";
+    project.write(
+        "lab/first/src/test/java/first/PageTest.java",
+        test.formatted("first", "PageTest", "String page = \"../../docs/a b.md\";" + PASSES));
+    project.write(
+        "lab/first/src/test/java/dev/synod/rules/RulesTest.java",
+        test.formatted("dev.synod.rules", "RulesTest", PASSES));
+    project.write(".gitignore", "target/\n.synod/\n");
+    assertThat(project.run("test", "--changed").errors()).contains("requires a Git checkout");
+    commitAll();
+    project.write("docs/a b.md", "# A page");
+    project.write("lab/second/src/main/resources/text.txt", "new");
+    commitAll();
+
+    Run run = project.run("test", "--changed");
+
+    assertThat(run.errors()).contains("and lab/second, lab/third\n");
+    assertThat(run.output()).endsWith("4 passed, 0 failed, 0 skipped\n");
+    assertThat(project.run("test", "--changed=yesterday"))
+        .isEqualTo(
+            new Run(
+                2, "", "synod: test: yesterday is not a commit; name one with --changed=COMMIT\n"));
+  }
+
+  private void commitAll() throws Exception {
+    String script =
+        "git init -q && git add -A && git -c user.name=test -c user.email=test@example.org commit"
+            + " -qm test";
+    var git = new ProcessBuilder("sh", "-c", script).directory(project.root().toFile()).start();
+    assertThat(git.waitFor()).isZero();
   }
 
   @Test

@@ -164,6 +164,7 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
             "build/launcher/package",
             "build/launcher/test",
             "build/launcher/test-programs",
+            "build/launcher/test-selection",
             "build/launcher/packaged-synod")) {
       copy(file);
     }

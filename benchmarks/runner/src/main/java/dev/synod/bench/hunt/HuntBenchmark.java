@@ -1,0 +1,145 @@
+package dev.synod.bench.hunt;
+
+import dev.synod.cli.hunt.runner.TestJvm;
+import dev.synod.fixtures.Directories;
+import dev.synod.fixtures.PostgresServer;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.EntryReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs the one test of {@code benchmarks/courses} without and with a hunt. The build tool and the
+ * report of {@code synod hunt} are not measured.
+ */
+public final class HuntBenchmark {
+
+  private static final double GOAL_SECONDS = 300;
+
+  private HuntBenchmark() {}
+
+  /** Prints the CPU times, and exits with status 1 if the hunt was incomplete or wrong. */
+  public static void run() {
+    if (!Usage.isMeasurable()) {
+      System.err.println(
+          "synod bench hunt: the CPU time of PostgreSQL can be measured only on Linux");
+      System.exit(2);
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "JDK %s, %d CPUs; one MockMvc test of a JPA service on PostgreSQL without fsync%n%n",
+        Runtime.version(),
+        Runtime.getRuntime().availableProcessors());
+    try {
+      Path folder = Files.createTempDirectory("synod-bench-hunt");
+      Usage plain = test(folder.resolve("plain.log"), TestJvm.TUNING);
+      print("without a hunt", plain);
+      List<String> options = new ArrayList<>(TestJvm.options());
+      options.add("-Dsynod.hunt=" + folder);
+      Usage hunted = test(folder.resolve("hunt.log"), options);
+      print("with a hunt", hunted);
+      System.out.printf(
+          Locale.ROOT,
+          "%-16s%6.1f times as much; the goal of %.0f s is %s%n%n",
+          "ratio",
+          hunted.seconds() / plain.seconds(),
+          GOAL_SECONDS,
+          hunted.seconds() <= GOAL_SECONDS ? "met" : "MISSED");
+      judge(new Tally(new EntryReader(folder).next()), folder);
+      Directories.delete(folder);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private static void print(String label, Usage usage) {
+    System.out.printf(
+        Locale.ROOT,
+        "%-16s%6.1f s of CPU time (JVM %.1f s, database %.1f s)%n",
+        label,
+        usage.seconds(),
+        usage.jvmSeconds(),
+        usage.databaseSeconds());
+  }
+
+  private static void judge(Tally tally, Path folder) {
+    System.out.printf(
+        Locale.ROOT,
+        """
+        write endpoints %6d of %d reached
+        trials          %6d made, %d not made, %d cut off
+        runs            %,6d
+        alarms          %6d findings, %d questions, %d notes
+
+        """,
+        tally.reached(),
+        tally.declared(),
+        tally.made(),
+        tally.notMade(),
+        tally.cutOff(),
+        tally.runs(),
+        tally.alarms(Alarm.Certainty.FINDING).size(),
+        tally.alarms(Alarm.Certainty.QUESTION).size(),
+        tally.alarms(Alarm.Certainty.NOTE).size());
+    List<String> faults = tally.faults();
+    if (!faults.isEmpty()) {
+      System.err.println(
+          "synod bench hunt: THE TIMES ARE INVALID, because of the hunt in " + folder);
+      faults.forEach(fault -> System.err.println("  " + fault));
+      System.exit(1);
+    }
+    System.out.println("The hunt was complete, and found exactly the planted races.");
+  }
+
+  /** Runs the test in a new JVM, with a new server whose startup does not count. */
+  private static Usage test(Path log, List<String> options) throws IOException {
+    try (PostgresServer server = PostgresServer.start("fsync=off", "synchronous_commit=off")) {
+      server.create("school");
+      List<String> command = new ArrayList<>();
+      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      command.addAll(options);
+      command.add("-Dspring.datasource.url=" + server.url("school"));
+      command.addAll(List.of("-ea", "-cp", classPath(), "com.example.courses.Tests"));
+      double jvm = Usage.ofEndedChildren(ProcessHandle.current());
+      double database = Usage.ofTree(server.program().process());
+      Process process =
+          new ProcessBuilder(command)
+              .directory(Objects.requireNonNull(log.getParent()).toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start();
+      if (process.onExit().join().exitValue() != 0) {
+        throw new IllegalStateException("the test failed; see " + log);
+      }
+      return new Usage(
+          Usage.ofEndedChildren(ProcessHandle.current()) - jvm,
+          Usage.ofTree(server.program().process()) - database);
+    }
+  }
+
+  private static String classPath() throws IOException {
+    try (InputStream list =
+        HuntBenchmark.class.getResourceAsStream("/com/example/courses/libraries.txt")) {
+      String libraries =
+          new String(Objects.requireNonNull(list).readAllBytes(), StandardCharsets.UTF_8);
+      Stream<String> school =
+          Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+              .map(path -> Path.of(path).toAbsolutePath())
+              .filter(path -> String.valueOf(path.getFileName()).startsWith("synod-bench-courses"))
+              .map(Path::toString);
+      return Stream.concat(school, Stream.of(libraries.strip()))
+          .collect(Collectors.joining(File.pathSeparator));
+    }
+  }
+}

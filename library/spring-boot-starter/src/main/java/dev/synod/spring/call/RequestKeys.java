@@ -7,16 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpRequest;
-import org.springframework.http.MediaType;
 
 /**
  * Creates the idempotency keys of the requests to one service.
@@ -29,9 +26,6 @@ import org.springframework.http.MediaType;
 final class RequestKeys {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestKeys.class);
-
-  /** What separates the members of JSON and the fields of a form or a query. */
-  private static final Pattern SEPARATORS = Pattern.compile("[,&?{}\\[\\]]");
 
   private final String service;
   private final AtomicBoolean derivedExplained = new AtomicBoolean();
@@ -64,7 +58,7 @@ final class RequestKeys {
             + " method, and from their URL and body. If a retry changes these, as a timestamp"
             + " does, the service sees a new request. To prevent that, set the header.");
     CallRecord calls = unit.get();
-    String content = digest(contentOf(request, body)).toString();
+    String content = service + " " + digest(RequestContent.describe(request, body));
     int earlier = calls.responsesTo(content);
     List<String> fields = new ArrayList<>(calls.identity());
     fields.addAll(List.of(content, Integer.toString(earlier)));
@@ -75,25 +69,6 @@ final class RequestKeys {
     if (explained.compareAndSet(false, true)) {
       LOG.info(message, service);
     }
-  }
-
-  /**
-   * Returns what identifies a request on every instance. That excludes the host, which a load
-   * balancer may choose, the order of members, which {@code Map.of} varies between JVMs, and the
-   * random boundary of a multipart body.
-   */
-  private List<String> contentOf(HttpRequest request, byte[] body) {
-    String text = new String(body, StandardCharsets.ISO_8859_1);
-    MediaType type = request.getHeaders().getContentType();
-    String boundary = type == null ? null : type.getParameter("boundary");
-    String members =
-        request.getURI().getRawQuery()
-            + "?"
-            + (boundary == null ? text : text.replace(boundary, ","));
-    List<String> fields = new ArrayList<>();
-    fields.add(service + " " + request.getMethod() + " " + request.getURI().getRawPath());
-    Arrays.stream(SEPARATORS.split(members)).sorted().forEach(fields::add);
-    return fields;
   }
 
   /** Returns a SHA-256 digest in the form of a version 4 UUID, which some services require. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -45,7 +46,7 @@ final class DottedKeys {
           ConfigurationProperty value =
               alias.isEmpty() ? null : names.getConfigurationProperty(name);
           if (value != null) {
-            LOG.info("Reading {} as {}", name, alias.orElseThrow());
+            report(name, alias.orElseThrow(), sources);
             aliases.put(
                 alias.orElseThrow(), OriginTrackedValue.of(value.getValue(), value.getOrigin()));
             aliased.add(name);
@@ -58,6 +59,40 @@ final class DottedKeys {
       }
     }
     return aliased;
+  }
+
+  /** A key that extends a configured key may be an invented section of that key instead. */
+  private void report(
+      ConfigurationPropertyName name, String alias, MutablePropertySources sources) {
+    ConfigurationPropertyName bracketed = ConfigurationPropertyName.of(alias);
+    int shared = 0;
+    while (shared < bracketed.getNumberOfElements()
+        && name.getElement(shared, Form.ORIGINAL).contains(".")
+            == bracketed.getElement(shared, Form.ORIGINAL).contains(".")) {
+      shared++;
+    }
+    ConfigurationPropertyName shorter = name.chop(shared + 1);
+    if (isConfigured(shorter, sources)) {
+      LOG.warn(
+          "Reading {} as {}, so it does not apply to {}. If that is intended, write the brackets."
+              + " Otherwise, the name is misspelled.",
+          name,
+          alias,
+          shorter);
+    } else {
+      LOG.info("Reading {} as {}", name, alias);
+    }
+  }
+
+  private boolean isConfigured(ConfigurationPropertyName section, MutablePropertySources sources) {
+    return sources.stream()
+        .map(source -> ConfigurationPropertySource.from(source))
+        .flatMap(source ->
+            source instanceof IterableConfigurationPropertySource names
+                ? names.stream()
+                : Stream.empty())
+        .filter(section::isAncestorOf)
+        .anyMatch(name -> known.stream().anyMatch(each -> each.matches(name)));
   }
 
   private Optional<String> alias(ConfigurationPropertyName name) {

@@ -85,6 +85,22 @@ class DottedKeysTest {
   }
 
   @Test
+  void anInventedSectionOfAConfiguredServiceOrEndpointIsReported(CapturedOutput log) {
+    Applications.bare()
+        .withPropertyValues(
+            "synod.calls.bank.endpoints.pay.max-attempts=2",
+            "synod.calls.bank.endpoints.pay.retry.max-attempts=3",
+            "synod.calls.bank.bulkhead.max-concurrent-calls=2",
+            "synod.calls.api.example.max-attempts=2",
+            "synod.calls.api.example.timeout-duration=2s")
+        .run(application -> assertThat(application).hasNotFailed());
+
+    assertThat(log)
+        .contains("not apply to synod.calls.bank. ", "not apply to synod.calls.bank.endpoints.pay.")
+        .doesNotContain("not apply to synod.calls.api");
+  }
+
+  @Test
   void aMistakeBelowAServiceDefinesNoOtherService(CapturedOutput log) {
     Applications.bare()
         .withPropertyValues(

@@ -83,6 +83,9 @@ public @interface Idempotent {
    * rejected. If a bulkhead, a circuit breaker or the deadline rejects the call and the request
    * fails, the key is then released for a retry, instead of awaiting reconciliation. A request in a
    * transaction does not need this attribute, because its rollback releases the key.
+   *
+   * <p>Do not set this attribute if the endpoint makes a call in a thread that it starts, as with
+   * {@code @Async} or a parallel stream. Such a call is not seen, and a retry would repeat it.
    */
   boolean startsWithCall() default false;
 }

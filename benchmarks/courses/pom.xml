@@ -77,7 +77,7 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-junit</artifactId>
+      <artifactId>synod-hunt</artifactId>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

@@ -106,7 +106,17 @@
       </dependency>
       <dependency>
         <groupId>dev.synod</groupId>
+        <artifactId>synod-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
         <artifactId>synod-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-hunt</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

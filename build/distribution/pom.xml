@@ -46,7 +46,7 @@
                 <copy todir="${synod.packages}/repository/dev/synod" overwrite="true">
                   <!-- The libraries of the BOM, and the modules that they depend on. -->
                   <multirootfileset
-                      basedirs="../bom,../../core,../../library,../../lab/agent,../../lab/checker,../../lab/junit,../../lab/report,../../lab/simulator">
+                      basedirs="../bom,../../core,../../library,../../lab/agent,../../lab/checker,../../lab/hunt,../../lab/junit,../../lab/report,../../lab/simulation,../../lab/simulator">
                     <include name="**/${synod.build.directory}/synod-*-${project.version}.pom" />
                     <include name="**/${synod.build.directory}/synod-*-${project.version}.jar" />
                     <include name="**/${synod.build.directory}/synod-*-${project.version}-sources.jar" />

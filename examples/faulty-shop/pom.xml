@@ -78,6 +78,12 @@
       <artifactId>synod-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for ShopHuntTest, which hunts without the command. -->
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-hunt</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>

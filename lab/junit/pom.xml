@@ -13,10 +13,10 @@
 
   <artifactId>synod-junit</artifactId>
   <name>Synod: junit</name>
-  <description>JUnit support for history checking and deterministic simulation tests.</description>
+  <description>Deterministic simulation tests for Spring Boot. It brings synod-simulation along.</description>
 
   <properties>
-    <java.module>dev.synod.junit</java.module>
+    <java.module>dev.synod.junit.spring</java.module>
     <!-- The tests that Surefire runs with the agent. Failsafe repeats those with the tag agent-too. -->
     <synod.tests.agent>agent</synod.tests.agent>
     <!-- The versions that Spring Boot selects, in place of the project's own. -->
@@ -39,44 +39,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-checker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-report</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-patterns</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-store-postgres</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Does nothing unless the JVM is started with it. As a dependency, it is already downloaded. -->
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-agent</artifactId>
-    </dependency>
-    <!-- Reads the classes of a simulated test, to find calls of real clocks and threads. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>${asm.version}</version>
+      <artifactId>synod-simulation</artifactId>
     </dependency>
     <!-- Whoever uses the extension has JUnit already, of the version of their choice. -->
     <dependency>
@@ -89,21 +52,6 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- The database of the guide's example. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-testing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-fixtures</artifactId>
-    </dependency>
-
     <!-- Only @Simulated needs Spring, and it uses the versions of the application. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -138,6 +86,11 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-webmvc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
       <scope>provided</scope>
     </dependency>
     <!-- The server that handles requests to the application's port, if the application has it. -->
@@ -184,6 +137,22 @@
       <artifactId>jakarta.jms-api</artifactId>
       <scope>provided</scope>
     </dependency>
+
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-fixtures</artifactId>
+    </dependency>
     <!-- The applications that the tests simulate. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -229,11 +198,6 @@
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mockito</groupId>
-      <artifactId>mockito-core</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.mybatis</groupId>
@@ -292,12 +256,12 @@
       <version>${liquibase.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The databases that the tests simulate. -->
     <dependency>
-      <groupId>io.reactivex.rxjava3</groupId>
-      <artifactId>rxjava</artifactId>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The databases that the tests simulate. -->
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
@@ -308,53 +272,24 @@
       <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.mysql</groupId>
-      <artifactId>mysql-connector-j</artifactId>
-      <version>9.4.0</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.protobuf</groupId>
-          <artifactId>protobuf-java</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <!-- Tests run without the agent, except those tagged "agent". Those tagged "agent-too" run both
        ways. The run with the agent needs its jar, so it follows the package phase. -->
   <build>
     <plugins>
+      <!-- What the tests of synod-hunt share with these. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-compile</id>
-            <configuration>
-              <excludes>
-                <exclude>dev/synod/junit/hunt/record/TestPlanEnd.java</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <!-- JUnit loads this service in every test run, also on JDK 17. No other class may refer
-               to it, or the first execution would compile it too. -->
-          <execution>
-            <id>java-17</id>
             <goals>
-              <goal>compile</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <release>17</release>
-              <implicit>none</implicit>
               <includes>
-                <include>dev/synod/junit/hunt/record/TestPlanEnd.java</include>
+                <include>**/spring/Launch*</include>
               </includes>
             </configuration>
           </execution>

@@ -164,7 +164,7 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-junit</artifactId>
+      <artifactId>synod-hunt</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>

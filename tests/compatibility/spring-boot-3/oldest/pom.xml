@@ -143,6 +143,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
                 <root>${project.basedir}/../../../../lab/junit/src/test/java</root>
+                <root>${project.basedir}/../../../../lab/simulation/src/test/java</root>
               </compileSourceRoots>
               <!-- The compiler finds the classes that these use. -->
               <testIncludes>

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The JVM of the tests: Synod's own JDK, with the command's copies of {@code synod-junit} and its
+ * The JVM of the tests: Synod's own JDK, with the command's copies of {@code synod-hunt} and its
  * dependencies. The project's build therefore resolves nothing of Synod.
  */
 public final class TestJvm {
@@ -30,6 +30,8 @@ public final class TestJvm {
   private static final List<String> LIBRARIES =
       List.of(
           "dev.synod.junit.Simulation",
+          "dev.synod.junit.spring.Simulated",
+          "dev.synod.junit.hunt.Hunt",
           "dev.synod.core.guarantee.Verdict",
           "dev.synod.checker.format.HistoryFormatException",
           "dev.synod.report.html.Words",

@@ -30,7 +30,7 @@ class OriginsTest {
     "shop/Mapper$Cache, /shop/target/classes/, FRAMEWORK",
     "org/h2/Driver, /lib/h2.jar, LIBRARY",
     "dev/synod/patterns/Lock, /synod/target/classes/, LIBRARY",
-    "dev/synod/junit/Simulation, /lib/synod-junit.jar,"
+    "dev/synod/junit/Simulation, /lib/synod-simulation.jar,"
   })
   void theOriginFollowsFromNameLocationAndOptions(String name, String path, Origin expected)
       throws Exception {

@@ -6,7 +6,7 @@ import org.springframework.test.context.TestExecutionListener;
 
 /**
  * Gives the ordinary tests of a hunt their application back after its trials. Spring finds it in
- * spring.factories. It uses no class of JUnit, whose version the tests choose.
+ * the spring.factories of synod-hunt. It uses no class of JUnit, whose version the tests choose.
  */
 final class HuntedTests implements TestExecutionListener {
 

@@ -38,7 +38,7 @@ final class Jars {
       }
     }
     StringBuilder dependencies = new StringBuilder();
-    for (String module : "core checker report simulator patterns agent".split(" ")) {
+    for (String module : "core checker report simulator patterns agent simulation".split(" ")) {
       publish(directory, "synod-" + module, version, "");
       dependencies.append(dependency("dev.synod", "synod-" + module, version));
     }

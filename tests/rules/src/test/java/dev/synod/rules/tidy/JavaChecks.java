@@ -119,7 +119,7 @@ final class JavaChecks extends TreeScanner<Void, Void> {
     return source
         .path()
         .matches(
-            "lab/agent/.*|lab/junit/src/.*/(junit/jvm|nested)/.*|.*/threads/MonitorWait.java"
+            "lab/agent/.*|lab/simulation/src/.*/(junit/jvm|nested)/.*|.*/threads/MonitorWait.java"
                 + "|lab/junit/src/test/.*/spring/workers/.*");
   }
 

@@ -20,7 +20,8 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * Tells a hunt how many classes remain, which tests never reached Spring's listeners, and when all
- * have ended. The JUnit Platform loads it as a service in every test run, also without Spring.
+ * have ended. The JUnit Platform loads it as a service in every test JVM of a hunt, also without
+ * Spring.
  */
 @Internal
 public final class TestPlanEnd implements TestExecutionListener {

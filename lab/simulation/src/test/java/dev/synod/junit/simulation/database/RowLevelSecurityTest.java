@@ -9,10 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.synod.junit.SimulatedRun;
-import dev.synod.junit.spring.Launch;
-import dev.synod.junit.spring.Simulated;
-import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,12 +16,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The policies of PostgreSQL apply to the application, but not to the clone and the reset. */
@@ -133,46 +124,6 @@ class RowLevelSecurityTest {
         .hasMessageContaining("-Dsynod.jdbc.user");
     System.setProperty("synod.jdbc.user", "landlord");
     policiesApplyToEachSeed(as("lodger"));
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  static class Notes {
-    @Bean
-    DataSource source() {
-      return as("lodger");
-    }
-  }
-
-  @SpringBootTest(
-      classes = Notes.class,
-      webEnvironment = SpringBootTest.WebEnvironment.NONE,
-      properties = {
-        "logging.level.root=off",
-        "spring.main.banner-mode=off",
-        "spring.flyway.user=landlord"
-      })
-  @Simulated(seeds = 2, faultLimit = 0)
-  static class InSpring {
-    @Autowired DataSource database;
-
-    @BeforeEach
-    void setUp() throws SQLException {
-      forTenant(database, "c", "insert into note values ('c', 3, now() + '1 minute') returning n");
-    }
-
-    @Test
-    void expires(SimulatedRun run) throws Exception {
-      assertThat(forTenant(database, "c", "update note set n = n + 1 returning n"))
-          .containsExactly("4");
-      run.sleep(Duration.ofMinutes(1));
-      assertThat(forTenant(database, "c", "select n from note")).isEmpty();
-    }
-  }
-
-  @Test
-  @Integration
-  void inSpringTheUserOfTheMigrationsIsTheOwner() {
-    Launch.passes(InSpring.class, "expires");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.agent.hooks.PasswordHooks;
 import dev.synod.junit.Simulation;
-import dev.synod.junit.spring.SimulatedApplication;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,12 +43,12 @@ class PasswordsTest {
 
     Simulation.seeds(1).run(register);
     assertThat(hashes.getLast()).startsWith("$2a$05$");
-    System.setProperty(SimulatedApplication.PROPERTY, "results");
+    System.setProperty("synod.hunt", "results");
     try {
       Simulation.seeds(1).run(register);
       assertThat(BCrypt.gensalt(5)).startsWith("$2a$05$");
     } finally {
-      System.clearProperty(SimulatedApplication.PROPERTY);
+      System.clearProperty("synod.hunt");
     }
 
     assertThat(hashes.getLast()).startsWith("$2a$04$");

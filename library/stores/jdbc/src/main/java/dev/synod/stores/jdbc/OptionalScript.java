@@ -20,13 +20,17 @@ public record OptionalScript(String resource, String consequence) {
     try {
       script.run();
     } catch (StoreException obstacle) {
-      System.getLogger(OptionalScript.class.getPackageName())
-          .log(
-              Level.WARNING,
-              ("An optional upgrade was skipped. %s. As the tables' owner, run %s in a session"
-                      + " without timeouts; see \"Upgrading the task table\" in the manual."
-                      + " Cause: %s")
-                  .formatted(consequence, resource, obstacle.getMessage()));
+      logSkipped(String.valueOf(obstacle.getMessage()));
     }
+  }
+
+  void logSkipped(String cause) {
+    System.getLogger(OptionalScript.class.getPackageName())
+        .log(
+            Level.WARNING,
+            ("An optional upgrade was skipped. %s. As the tables' owner, run %s in a session"
+                    + " without timeouts; see \"Upgrading the task table\" in the manual."
+                    + " Cause: %s")
+                .formatted(consequence, resource, cause));
   }
 }

@@ -54,11 +54,24 @@ public final class TaskUpgrade {
 
   /** Runs an engine's script as an {@link OptionalScript}. */
   public static void attempt(String engine, Runnable upgrade) {
-    new OptionalScript(
-            script(engine),
-            "Tasks still run, but priorities, tenants, pauses, rate limits and recurring tasks are"
-                + " unavailable")
-        .attempt(upgrade);
+    optional(engine).attempt(upgrade);
+  }
+
+  /**
+   * Logs why the script has not run to its end.
+   *
+   * @deprecated use {@link #attempt}
+   */
+  @Deprecated
+  public static void logFailure(String engine, String reason) {
+    optional(engine).logSkipped(reason);
+  }
+
+  private static OptionalScript optional(String engine) {
+    return new OptionalScript(
+        script(engine),
+        "Tasks still run, but priorities, tenants, pauses, rate limits and recurring tasks are"
+            + " unavailable");
   }
 
   /** Returns whether the objects existed at most 2 seconds ago. For frequent calls. */

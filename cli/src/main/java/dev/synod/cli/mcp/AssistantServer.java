@@ -1,20 +1,17 @@
 package dev.synod.cli.mcp;
 
-import dev.synod.cli.database.Connections;
-import dev.synod.cli.mcp.tools.CommandRunner;
-import dev.synod.cli.mcp.tools.ToolCalls;
+import dev.synod.cli.mcp.tools.Tools;
 import dev.synod.cli.mcp.transport.Features;
 import dev.synod.cli.mcp.transport.ProtocolServer;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema.Implementation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** An MCP server with the commands of Synod as tools, its guides as resources, and questions. */
 public final class AssistantServer {
@@ -32,31 +29,15 @@ public final class AssistantServer {
 
   private final ProtocolServer protocol;
 
-  /** A server that reaches no database. */
-  public AssistantServer(String version, CommandRunner runner, Path folder, CommandName command)
-      throws IOException {
-    this(version, runner, folder, command, Connections.NONE);
-  }
-
   /**
    * A server.
    *
    * @param version the version of Synod
-   * @param folder the folder whose files clients may name
-   * @param command the name of the command in texts
-   * @param connections the databases that clients may name
-   * @throws IOException if the folder cannot be read
+   * @param withCommandName replaces {@code ./synod} in a guide with the user's name for the command
    */
-  public AssistantServer(
-      String version,
-      CommandRunner runner,
-      Path folder,
-      CommandName command,
-      Connections connections)
-      throws IOException {
-    ToolCalls calls = new ToolCalls(runner, folder, command, connections);
-    Guides guides = new Guides(command);
-    List<AsyncToolSpecification> tools = new ArrayList<>(calls.specifications(Guides.example()));
+  public AssistantServer(String version, Tools commands, UnaryOperator<String> withCommandName) {
+    Guides guides = new Guides(withCommandName);
+    List<AsyncToolSpecification> tools = new ArrayList<>(commands.specifications(Guides.example()));
     tools.add(guides.tool());
     protocol =
         new ProtocolServer(

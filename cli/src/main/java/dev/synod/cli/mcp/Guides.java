@@ -1,8 +1,7 @@
 package dev.synod.cli.mcp;
 
 import dev.synod.cli.install.Bundle;
-import dev.synod.cli.mcp.tools.ToolCalls;
-import dev.synod.cli.terminal.CommandName;
+import dev.synod.cli.mcp.tools.Tools;
 import dev.synod.design.document.Resources;
 import dev.synod.design.document.Suggestions;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncResourceSpecification;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
@@ -40,9 +40,9 @@ final class Guides {
   /**
    * Reads the guides.
    *
-   * @param command the name of the command in their texts
+   * @param withCommandName puts the name of the command into a text
    */
-  Guides(CommandName command) {
+  Guides(UnaryOperator<String> withCommandName) {
     Manual manual = new Manual();
     for (Manual.Page page : manual.pages()) {
       String text = manual.text(page);
@@ -61,7 +61,8 @@ final class Guides {
           }
         });
     guides.replaceAll((topic, guide) ->
-        new Guide(guide.part(), guide.uri(), guide.description(), command.in(guide.text())));
+        new Guide(
+            guide.part(), guide.uri(), guide.description(), withCommandName.apply(guide.text())));
     new TreeMap<>(Manual.ALIASES).forEach(this::addAlias);
   }
 
@@ -123,7 +124,7 @@ final class Guides {
                     + " common mistakes. Read the relevant guide before you give advice or write"
                     + " code. The topic index describes all topics:\n"
                     + topics)
-            .annotations(ToolCalls.hints("Read a guide", true))
+            .annotations(Tools.hints("Read a guide", true, false))
             .build(),
         (exchange, request) -> Mono.just(answer(request)));
   }

@@ -2,6 +2,7 @@ package dev.synod.cli.mcp;
 
 import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.tools.CommandRunner;
+import dev.synod.cli.mcp.tools.ToolCalls;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.ErrorMessage;
@@ -72,13 +73,9 @@ public final class McpCommand implements Callable<Integer> {
       BadInputException.requireRange("--http", port, 0, LAST_PORT);
     }
     try {
-      AssistantServer server =
-          new AssistantServer(
-              Version.TEXT,
-              runner,
-              Path.of(""),
-              terminal.command(),
-              Connections.of(connections, System.getenv()));
+      Connections databases = Connections.of(connections, System.getenv());
+      ToolCalls tools = new ToolCalls(runner, Path.of(""), terminal.command(), databases);
+      AssistantServer server = new AssistantServer(Version.TEXT, tools, terminal.command()::in);
       if (port == null) {
         serve(server);
       } else {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.advisor.Advisor;
-import dev.synod.cli.terminal.CommandName;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Handoff;
 import dev.synod.design.requirements.RequirementsReader;
@@ -42,7 +41,7 @@ class AgentTest {
   @Test
   void agentMayUseWhatItIsToldToUse() throws Exception {
     assertThat(agent).doesNotContain("synod://");
-    for (AsyncResourceSpecification guide : new Guides(new CommandName("synod")).resources()) {
+    for (AsyncResourceSpecification guide : new Guides(text -> text).resources()) {
       if (!Manual.ALIASES.containsKey(guide.resource().name())) {
         assertThat(agent).contains("`" + guide.resource().name() + "`");
       }
@@ -52,7 +51,7 @@ class AgentTest {
   @Test
   void everySkillIsAGuide() throws Exception {
     try (Stream<Path> skills = Files.list(Path.of("../assistants/skills"))) {
-      assertThat(new Guides(new CommandName("synod")).resources())
+      assertThat(new Guides(text -> text).resources())
           .extracting(guide -> guide.resource().name())
           .containsAll(skills.map(skill -> skill.getFileName().toString()).toList());
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.Synod;
+import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import dev.synod.testing.Integration;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
@@ -68,8 +68,7 @@ class AssistantQuestionsTest {
     Files.copy(
         Synod.EXAMPLES.resolve("histories/stale-read.jsonl"), folder.resolve("history.jsonl"));
     listening =
-        new AssistantServer("test", new InProcessRunner(), folder, new CommandName("synod"))
-            .listen(0);
+        Servers.withTools(new InProcessRunner(), folder, "synod", Connections.NONE).listen(0);
     client =
         McpClient.sync(HttpClientStreamableHttpTransport.builder(listening.address()).build())
             .requestTimeout(Duration.ofMinutes(2))

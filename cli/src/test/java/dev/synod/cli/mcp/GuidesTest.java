@@ -3,7 +3,6 @@ package dev.synod.cli.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.cli.terminal.CommandName;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.ReadResourceRequest;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesTest {
 
   private static final Path DOCS = Path.of("../docs");
-  private static final Guides GUIDES = new Guides(new CommandName("./synod"));
+  private static final Guides GUIDES = new Guides(text -> text);
 
   /** Installed agents and skills use these names. Never remove one. */
   static Stream<String> released() {

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.Main;
 import dev.synod.cli.Synod;
+import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
+import dev.synod.cli.terminal.Json;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.testing.Integration;
 import io.modelcontextprotocol.client.McpClient;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
 
 /** Assistants, by the client of the protocol's own SDK. */
 class McpCommandTest {
@@ -100,8 +102,7 @@ class McpCommandTest {
   }
 
   private AssistantServer server() throws Exception {
-    return new AssistantServer(
-        "test", new InProcessRunner(), folder, new CommandName("/opt/synod/synod"));
+    return Servers.withTools(new InProcessRunner(), folder, "/opt/synod/synod", Connections.NONE);
   }
 
   private McpSyncClient client(McpClientTransport transport) {
@@ -377,7 +378,20 @@ class McpCommandTest {
         McpSyncClient client =
             client(HttpClientStreamableHttpTransport.builder(listening.address()).build())) {
       List<Resource> resources = client.listResources().resources();
-      assertThat(resources).hasSameSizeAs(new Guides(new CommandName("synod")).resources());
+      var guide =
+          client.listTools().tools().stream()
+              .filter(tool -> tool.name().equals("guide"))
+              .findFirst()
+              .orElseThrow();
+      JsonNode topics = Json.of(guide.inputSchema()).at("/properties/topic/enum");
+      assertThat(resources)
+          .extracting(Resource::name)
+          .containsExactlyInAnyOrderElementsOf(
+              topics
+                  .valueStream()
+                  .map(JsonNode::asString)
+                  .filter(name -> !name.equals("index"))
+                  .toList());
       for (Resource resource : resources) {
         assertThat(resource.description()).isNotEmpty();
         var read = client.readResource(ReadResourceRequest.builder(resource.uri()).build());

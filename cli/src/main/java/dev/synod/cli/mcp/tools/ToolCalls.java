@@ -14,7 +14,6 @@ import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs tools, each call on a thread of its own. */
-public final class ToolCalls {
+public final class ToolCalls implements Tools {
 
   /** The maximum number of parallel calls. One call already uses all cores. */
   private static final int MAX_CALLS = 4;
@@ -60,11 +59,7 @@ public final class ToolCalls {
     this.command = command;
   }
 
-  /**
-   * The tools with their handlers.
-   *
-   * @param example requirements for the description of the tools
-   */
+  @Override
   public List<AsyncToolSpecification> specifications(String example) {
     String quoted = new String(JsonStringEncoder.getInstance().quoteAsCharArray(example));
     String text = Resources.text(ToolCalls.class, "tools.json").replace("{example}", quoted);
@@ -78,27 +73,12 @@ public final class ToolCalls {
         McpSchema.Tool.builder(tool.name(), tool.input())
             .title(tool.title())
             .description(tool.description())
-            .annotations(hints(tool.title(), tool.readOnly(), tool.connections() != null))
+            .annotations(Tools.hints(tool.title(), tool.readOnly(), tool.connections() != null))
             .outputSchema(tool.output())
             .build();
     return new AsyncToolSpecification(
         described,
         (exchange, request) -> Mono.create(sink -> begin(tool, exchange, request, sink)));
-  }
-
-  /** What a client may tell its user before a call. No tool replaces files of the user. */
-  public static ToolAnnotations hints(String title, boolean readOnly) {
-    return hints(title, readOnly, false);
-  }
-
-  private static ToolAnnotations hints(String title, boolean readOnly, boolean openWorld) {
-    return ToolAnnotations.builder()
-        .title(title)
-        .readOnlyHint(readOnly)
-        .destructiveHint(false)
-        .idempotentHint(true)
-        .openWorldHint(openWorld)
-        .build();
   }
 
   private void begin(

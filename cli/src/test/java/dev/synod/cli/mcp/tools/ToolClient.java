@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.database.Connections;
-import dev.synod.cli.mcp.AssistantServer;
+import dev.synod.cli.mcp.Servers;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import dev.synod.cli.terminal.Json;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
@@ -37,10 +36,7 @@ final class ToolClient implements AutoCloseable {
   private final McpSyncClient client;
 
   ToolClient(Path folder, Connections connections) throws IOException {
-    listening =
-        new AssistantServer(
-                "test", new InProcessRunner(), folder, new CommandName("synod"), connections)
-            .listen(0);
+    listening = Servers.withTools(new InProcessRunner(), folder, "synod", connections).listen(0);
     client =
         McpClient.sync(HttpClientStreamableHttpTransport.builder(listening.address()).build())
             .requestTimeout(Duration.ofMinutes(2))

@@ -3,36 +3,29 @@ package dev.synod.cli.mcp.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.mcp.AssistantServer;
-import dev.synod.cli.mcp.tools.CommandRunner;
-import dev.synod.cli.mcp.tools.CommandRunner.Outcome;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that no client of the protocol makes, to a server of the test's own. */
 class HttpTransportTest {
 
   private static final int PATIENCE_MILLIS = 20_000;
 
-  @TempDir private Path folder;
-
   private Listening server;
   private int port;
 
   @BeforeEach
   void listen() throws IOException {
-    CommandRunner none = (line, listener, cancelled) -> new Outcome(false, "", "", null);
-    server = new AssistantServer("test", none, folder, new CommandName("synod")).listen(0);
+    server = new AssistantServer("test", example -> List.of(), text -> text).listen(0);
     port = URI.create(server.address()).getPort();
   }
 

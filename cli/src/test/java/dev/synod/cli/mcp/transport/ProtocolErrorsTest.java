@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.mcp.AssistantServer;
-import dev.synod.cli.mcp.tools.CommandRunner;
-import dev.synod.cli.mcp.tools.CommandRunner.Outcome;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,13 +14,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,16 +35,13 @@ class ProtocolErrorsTest {
   private static final String INITIALIZED =
       "{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}";
 
-  @TempDir private static Path folder;
-
   private static AssistantServer server;
   private static Listening listening;
   private static HttpClient http;
 
   @BeforeAll
   static void listen() throws IOException {
-    CommandRunner none = (line, listener, cancelled) -> new Outcome(false, "", "", null);
-    server = new AssistantServer("test", none, folder, new CommandName("synod"));
+    server = new AssistantServer("test", example -> List.of(), text -> text);
     listening = server.listen(0);
     http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   }

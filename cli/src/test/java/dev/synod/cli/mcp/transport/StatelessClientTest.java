@@ -3,11 +3,12 @@ package dev.synod.cli.mcp.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.InProcessRunner;
+import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.AssistantServer;
+import dev.synod.cli.mcp.Servers;
 import dev.synod.cli.mcp.tools.CommandRunner;
 import dev.synod.cli.mcp.tools.CommandRunner.Outcome;
 import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
-import dev.synod.cli.terminal.CommandName;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.modern.McpSchema.CacheScope;
 import io.modelcontextprotocol.modern.McpSchema.CacheableResult;
@@ -65,7 +66,7 @@ class StatelessClientTest {
   }
 
   private AssistantServer server(CommandRunner runner) throws IOException {
-    return new AssistantServer("test", runner, folder, new CommandName("synod"));
+    return Servers.withTools(runner, folder, "synod", Connections.NONE);
   }
 
   private McpClientTransport connect(Transport transport, CommandRunner runner) throws IOException {

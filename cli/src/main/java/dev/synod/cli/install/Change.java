@@ -9,9 +9,9 @@ import java.util.List;
  * @param text the content after the installation
  * @param details lines for the user, without secrets
  */
-record Change(String path, Action action, String text, List<String> details) {
+public record Change(String path, Action action, String text, List<String> details) {
 
-  enum Action {
+  public enum Action {
     CREATE,
     UPDATE,
     UNCHANGED,
@@ -19,7 +19,7 @@ record Change(String path, Action action, String text, List<String> details) {
     SKIP
   }
 
-  boolean writes() {
+  public boolean writes() {
     return action == Action.CREATE || action == Action.UPDATE;
   }
 }

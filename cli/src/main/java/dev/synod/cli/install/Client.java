@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 /**
  * A product that runs assistants, and where it looks for a project's servers, agents and skills.
  */
-enum Client {
+public enum Client {
   CLAUDE("claude", "Claude Code", ".mcp.json", "mcpServers", ".claude"),
   CURSOR("cursor", "Cursor", ".cursor/mcp.json", "mcpServers", ".cursor"),
   VSCODE("vscode", "VS Code", ".vscode/mcp.json", "servers", ".github");
 
   private static final Pattern TOOLS = Pattern.compile("(?m)^tools:.*\n");
 
-  final String option;
+  public final String option;
   final String title;
   final String configuration;
   final String serversKey;

@@ -1,6 +1,5 @@
 package dev.synod.cli.install;
 
-import dev.synod.cli.terminal.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -55,7 +54,7 @@ final class JsonText {
   /**
    * Parses a text. One that has only white space and comments gets an empty object.
    *
-   * @throws BadInputException with the line and column, if the text is not a JSON object
+   * @throws InstallException with the line and column, if the text is not a JSON object
    */
   JsonText(String path, String given) {
     this.path = path;
@@ -291,14 +290,14 @@ final class JsonText {
     return ending.find(offset) ? ending.start() : text.length();
   }
 
-  private BadInputException error(int offset, String message) {
+  private InstallException error(int offset, String message) {
     return errorAfter(path, text.substring(0, Math.clamp(offset, 0, text.length())), message);
   }
 
   /** An error at the position that follows the beginning of a file. */
-  static BadInputException errorAfter(String path, String beginning, String message) {
+  static InstallException errorAfter(String path, String beginning, String message) {
     String[] lines = LINE_ENDING.split(beginning.replaceFirst("^\uFEFF", ""), -1);
-    return new BadInputException(
+    return new InstallException(
         "%s:%d:%d: %s"
             .formatted(path, lines.length, lines[lines.length - 1].length() + 1, message));
   }

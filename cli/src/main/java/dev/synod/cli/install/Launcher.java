@@ -1,6 +1,5 @@
 package dev.synod.cli.install;
 
-import dev.synod.cli.terminal.BadInputException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +49,8 @@ record Launcher(Path file, String command, Optional<String> warning) {
     return new Launcher(file, file.toString(), Optional.of(warning));
   }
 
-  private static BadInputException notFound(boolean windows) {
-    return new BadInputException(
+  private static InstallException notFound(boolean windows) {
+    return new InstallException(
         "mcp install: cannot find the command that starts Synod. "
             + (windows
                 ? "On Windows, run this command through bin\\synod.cmd of the zip file"

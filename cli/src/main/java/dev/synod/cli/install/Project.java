@@ -1,10 +1,7 @@
 package dev.synod.cli.install;
 
-import dev.synod.cli.terminal.BadInputException;
-import dev.synod.cli.terminal.ErrorMessage;
-import dev.synod.cli.terminal.InputFiles;
-import dev.synod.cli.terminal.OutputFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,13 +32,12 @@ final class Project {
 
   Project(Path directory) {
     if (!Files.isDirectory(directory)) {
-      throw new BadInputException(
-          directory + ": not a directory. To select a client, use --client");
+      throw new InstallException(directory + ": not a directory. To select a client, use --client");
     }
     try {
       root = directory.toRealPath();
     } catch (IOException broken) {
-      throw OutputFiles.unwritableFolder(directory, broken);
+      throw new InstallException(directory + ": cannot write to directory", broken);
     }
   }
 
@@ -65,11 +61,16 @@ final class Project {
       return writes.get(file);
     }
     if (!Files.isRegularFile(file)) {
-      throw new BadInputException(path + ": not a regular file");
+      throw new InstallException(path + ": not a regular file");
     }
-    byte[] bytes = InputFiles.bytes(file, MOST_BYTES + 1);
+    byte[] bytes;
+    try (InputStream stream = Files.newInputStream(file)) {
+      bytes = stream.readNBytes(MOST_BYTES + 1);
+    } catch (IOException broken) {
+      throw new InstallException(file + ": cannot read file", broken);
+    }
     if (bytes.length > MOST_BYTES) {
-      throw new BadInputException(path + ": the file is larger than 1 MiB");
+      throw new InstallException(path + ": the file is larger than 1 MiB");
     }
     CharBuffer text = CharBuffer.allocate(bytes.length);
     boolean invalid =
@@ -90,7 +91,7 @@ final class Project {
     Path named = Path.of("");
     for (Path name : Path.of(path)) {
       if (Files.exists(real) && !Files.isDirectory(real)) {
-        throw new BadInputException(named + ": not a directory");
+        throw new InstallException(named + ": not a directory");
       }
       named = named.resolve(name);
       real = real.resolve(name);
@@ -98,11 +99,10 @@ final class Project {
         try {
           real = real.toRealPath();
         } catch (IOException broken) {
-          throw new BadInputException(
-              named + ": cannot follow symbolic link: " + ErrorMessage.reason(broken));
+          throw new InstallException(named + ": cannot follow symbolic link", broken);
         }
         if (!real.startsWith(root)) {
-          throw new BadInputException(
+          throw new InstallException(
               named + ": symbolic link points outside the project, and was not followed");
         }
       }
@@ -116,7 +116,7 @@ final class Project {
     if (change.writes()) {
       // Renaming would replace a file that its owner has made read-only.
       if (Files.exists(file) && !Files.isWritable(file)) {
-        throw new BadInputException(change.path() + ": cannot write file: permission denied");
+        throw new InstallException(change.path() + ": cannot write file: permission denied");
       }
       writes.put(file, change.text());
     }
@@ -141,7 +141,7 @@ final class Project {
     } catch (IOException broken) {
       // A directory that already has a renamed file is not empty, and stays.
       created.forEach(each -> each.toFile().delete());
-      throw OutputFiles.unwritable(root.relativize(file), broken);
+      throw new InstallException(root.relativize(file) + ": cannot write file", broken);
     }
   }
 

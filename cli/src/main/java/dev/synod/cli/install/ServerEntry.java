@@ -2,7 +2,6 @@ package dev.synod.cli.install;
 
 import dev.synod.cli.install.Change.Action;
 import dev.synod.cli.install.JsonText.Value;
-import dev.synod.cli.terminal.Json;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Plans the entry {@code synod} in one configuration file. */
 final class ServerEntry {
@@ -162,6 +162,6 @@ final class ServerEntry {
   }
 
   private static String quoted(String text) {
-    return Json.of(text).toString();
+    return JsonMapper.shared().writeValueAsString(text);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The {@code mcp install} command: sets up a project for Claude Code, Cursor or VS Code.
+ * The {@link dev.synod.cli.install.Installer} sets up a project for Claude Code, Cursor or VS Code.
  *
  * <p>A {@code Client} knows the locations and the agent format of one product. {@code ServerEntry}
  * edits its configuration through {@code JsonText}, which changes only the characters that it must.

@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,20 +104,23 @@ class InstallCommandTest {
     return (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(yaml);
   }
 
-  @Test
-  void theNextStepNamesTheAgentOnlyIfItIsSynods() throws IOException {
-    for (Client client : Client.values()) {
-      String agent = client.agentPath("distributed-systems.md");
-      write(agent, "Mine.\n");
-      assertThat(install("--client", client.option))
-          .contains("Next: ", "Synod's agent is not installed, because " + agent)
-          .doesNotContain(client.agentStep());
+  @ParameterizedTest
+  @CsvSource({
+    "claude, .mcp.json, .claude/agents/distributed-systems.md, ask for the distributed-systems",
+    "cursor, .cursor/mcp.json, .cursor/agents/distributed-systems.md, type /distributed-systems",
+    "vscode, .vscode/mcp.json, .github/agents/distributed-systems.agent.md, agent in the chat"
+  })
+  void theNextStepNamesTheAgentOnlyIfItIsSynods(
+      String client, String configuration, String agent, String step) throws IOException {
+    write(agent, "Mine.\n");
+    assertThat(install("--client", client))
+        .contains("Next: ", "Synod's agent is not installed, because " + agent)
+        .doesNotContain(step);
 
-      install("--client", client.option, "--force");
-      write(agent, "Edited.\n" + read(agent));
-      Files.delete(project.resolve(client.configuration));
-      assertThat(install("--client", client.option)).contains("was edited", client.agentStep());
-    }
+    install("--client", client, "--force");
+    write(agent, "Edited.\n" + read(agent));
+    Files.delete(project.resolve(configuration));
+    assertThat(install("--client", client)).contains("was edited", step);
   }
 
   @Test
@@ -281,11 +286,15 @@ class InstallCommandTest {
   }
 
   @Test
-  void anOlderFileIsUpgradedAndKeepsItsLineEndings() throws IOException {
+  void anOlderFileIsUpgradedAndKeepsItsLineEndings() throws Exception {
     install(CLAUDE);
     String current = read(SKILL);
     String older = Files.readString(Path.of("../assistants/skills/idempotency/SKILL.md")) + "Old";
-    write(SKILL, OwnedText.install(SKILL, null, older, false).text().replace("\n", "\r\n"));
+    byte[] digest =
+        MessageDigest.getInstance("SHA-256").digest(older.getBytes(StandardCharsets.UTF_8));
+    String checksum = HexFormat.of().formatHex(digest, 0, 8);
+    String mark = "\n\n<!-- Installed by synod mcp install. Checksum: " + checksum + " -->\n";
+    write(SKILL, (older + mark).replace("\n", "\r\n"));
 
     assertThat(install()).contains("update     " + SKILL + "\n             - Old\n  unchanged");
     assertThat(read(SKILL)).isEqualTo(current.replace("\n", "\r\n"));

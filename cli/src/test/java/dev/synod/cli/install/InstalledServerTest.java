@@ -11,13 +11,10 @@ import io.modelcontextprotocol.client.transport.StdioClientTransport;
 import io.modelcontextprotocol.json.McpJsonDefaults;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -72,21 +69,6 @@ class InstalledServerTest {
       client.initialize();
       assertThat(client.listTools().tools()).extracting(Tool::name).contains("design", "guide");
     }
-  }
-
-  @Test
-  void agentsAndSkillsAreFoundInAJar() throws Exception {
-    Path jar = folder.resolve("cli.jar");
-    try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", true))) {
-      for (String name : new String[] {"agents/a.md", "skills/b/SKILL.md"}) {
-        Path file = files.getPath("dev/synod/cli/mcp", name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, "text\r\n");
-      }
-    }
-
-    assertThat(Bundle.in(jar).agents()).isEqualTo(Map.of("a.md", "text\n"));
-    assertThat(Bundle.in(jar).skills()).containsOnlyKeys("b/SKILL.md");
   }
 
   @Test

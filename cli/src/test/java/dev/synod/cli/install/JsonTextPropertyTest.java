@@ -2,7 +2,6 @@ package dev.synod.cli.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.cli.terminal.BadInputException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -74,7 +73,7 @@ class JsonTextPropertyTest {
       text.replace(at, end, pick(random, "", "secret", "\"", "/", "]", ",", "\\"));
       try {
         TREES.readTree(new JsonText("file", text.toString()).with(List.of("k0", "a"), "7").text());
-      } catch (BadInputException rejected) {
+      } catch (InstallException rejected) {
         assertThat(rejected.getMessage())
             .as("seed %d", seed)
             .matches("file:\\d+:\\d+: .*")

@@ -168,6 +168,10 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-mcp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-cli</artifactId>
     </dependency>
     <dependency>

@@ -5,7 +5,7 @@ import dev.synod.cli.compare.CompareCommand;
 import dev.synod.cli.design.DesignCommand;
 import dev.synod.cli.design.InitCommand;
 import dev.synod.cli.hunt.HuntCommand;
-import dev.synod.cli.install.InstallCommand;
+import dev.synod.cli.mcp.InstallCommand;
 import dev.synod.cli.mcp.McpCommand;
 import dev.synod.cli.measure.MeasureCommand;
 import dev.synod.cli.partition.PartitionCommand;

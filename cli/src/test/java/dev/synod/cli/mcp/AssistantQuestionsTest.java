@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.Synod;
 import dev.synod.cli.database.Connections;
-import dev.synod.cli.mcp.transport.ProtocolServer.Listening;
+import dev.synod.mcp.transport.ProtocolServer.Listening;
 import dev.synod.testing.Integration;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;

@@ -4,6 +4,7 @@ import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.tools.CommandRunner;
 import dev.synod.cli.mcp.tools.ToolCalls;
 import dev.synod.cli.terminal.CommandName;
+import dev.synod.mcp.AssistantServer;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -71,6 +71,7 @@ final class StructureRules {
     uses.put("pages", List.of("core", "partitioning", "design", "report"));
     uses.put("agent", List.of());
     uses.put("junit", List.of("core", "agent", "checker", "simulator", "report", "patterns"));
+    uses.put("mcp", List.of("design"));
     uses.put("cli", below(uses));
     uses.put("fixtures", List.of("testing"));
     uses.put("spring", List.of("core", "patterns", "stores", "micrometer", "kafka"));

@@ -9,6 +9,7 @@ import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.Resources;
+import dev.synod.mcp.Tools;
 import io.modelcontextprotocol.server.McpAsyncServerExchange;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;

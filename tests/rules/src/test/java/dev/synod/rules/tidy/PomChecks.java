@@ -33,7 +33,8 @@ final class PomChecks {
   private static final Set<String> ALLOWED = Set.of("dev.synod", "org.jspecify");
 
   /** The folders of the products. Each may use only those before it. */
-  private static final List<String> FOLDERS = List.of("core", "library", "lab", "designer", "cli");
+  private static final List<String> FOLDERS =
+      List.of("core", "library", "lab", "designer", "mcp", "cli");
 
   private static final String RUNTIME = "/project/dependencies/dependency[not(scope='test')]";
 

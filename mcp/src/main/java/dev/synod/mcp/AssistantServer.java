@@ -1,0 +1,62 @@
+package dev.synod.mcp;
+
+import dev.synod.mcp.transport.Features;
+import dev.synod.mcp.transport.ProtocolServer;
+import dev.synod.mcp.transport.ProtocolServer.Listening;
+import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
+import io.modelcontextprotocol.spec.McpSchema.Implementation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** An MCP server with the commands of Synod as tools, its guides as resources, and questions. */
+public final class AssistantServer {
+
+  private static final String INSTRUCTIONS =
+      """
+      Synod reviews and designs distributed systems, and verifies their guarantees by simulation.\
+       For questions about a service's code, such as races, lost or duplicated data and retries,\
+       call guide with the topic service-review and follow it. Call review for infrastructure files\
+       and running databases. Call design with requirements in YAML (its description has an\
+       example), or init to create a starter file. Call explain for the rationale of a decision,\
+       and prove to simulate a design.yaml or a pattern such as lock or saga. Call guide before you\
+       recommend a technique or write code. Take all numbers from these tools, not from memory.\
+      """;
+
+  private final ProtocolServer protocol;
+
+  /**
+   * A server.
+   *
+   * @param version the version of Synod
+   * @param withCommandName replaces {@code ./synod} in a guide with the user's name for the command
+   */
+  public AssistantServer(String version, Tools commands, UnaryOperator<String> withCommandName) {
+    Guides guides = new Guides(withCommandName);
+    List<AsyncToolSpecification> tools = new ArrayList<>(commands.specifications(Guides.example()));
+    tools.add(guides.tool());
+    protocol =
+        new ProtocolServer(
+            Implementation.builder("synod", version).build(),
+            INSTRUCTIONS,
+            new Features(tools, guides.resources(), Prompts.specifications()));
+  }
+
+  /** Serves one client until it closes the input. */
+  public void serve(InputStream in, OutputStream out) throws IOException {
+    protocol.serve(in, out);
+  }
+
+  /**
+   * Serves clients over HTTP on the loopback interface.
+   *
+   * @param port 0 for any free port
+   * @throws IOException if the port is taken
+   */
+  public Listening listen(int port) throws IOException {
+    return protocol.listen(port);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.synod.mcp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.advisor.Advisor;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.Design.Handoff;
+import dev.synod.design.requirements.RequirementsReader;
+import io.modelcontextprotocol.server.McpServerFeatures.AsyncResourceSpecification;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The agent's file says what the tools and the designs of today are. */
+class AgentTest {
+
+  private String agent = "";
+
+  @BeforeEach
+  void read() throws Exception {
+    agent = Files.readString(Path.of("../assistants/agents/distributed-systems.md"));
+  }
+
+  /** The tools of a plugin's server have the plugin's name in their prefix. */
+  @Test
+  void agentHasAllToolsInAProjectAndInThePlugin() {
+    String tools = agent.lines().filter(line -> line.startsWith("tools: ")).findFirst().orElse("");
+
+    assertThat(tools.split(",? ", -1))
+        .contains("Bash", "mcp__synod__*", "mcp__plugin_synod_synod__*");
+  }
+
+  /** An agent has only the tools of its list. */
+  @Test
+  void agentMayUseWhatItIsToldToUse() throws Exception {
+    assertThat(agent).doesNotContain("synod://");
+    for (AsyncResourceSpecification guide : new Guides(text -> text).resources()) {
+      if (!Manual.ALIASES.containsKey(guide.resource().name())) {
+        assertThat(agent).contains("`" + guide.resource().name() + "`");
+      }
+    }
+  }
+
+  @Test
+  void everySkillIsAGuide() throws Exception {
+    try (Stream<Path> skills = Files.list(Path.of("../assistants/skills"))) {
+      assertThat(new Guides(text -> text).resources())
+          .extracting(guide -> guide.resource().name())
+          .containsAll(skills.map(skill -> skill.getFileName().toString()).toList());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"retries-and-timeouts, shop", "data-partitioning, helpdesk"})
+  void theRequirementsInASkillAreValid(String skill, String system) throws Exception {
+    String text = Files.readString(Path.of("../assistants/skills", skill, "SKILL.md"));
+    byte[] yaml = text.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1").getBytes(UTF_8);
+
+    assertThat(RequirementsReader.read("skill.yaml", yaml, name -> new byte[0]).system().name())
+        .isEqualTo(system);
+  }
+
+  @Test
+  void agentKnowsEveryHandoff() throws Exception {
+    Design design =
+        Advisor.advise(
+            RequirementsReader.read(Path.of("../examples/one-region/requirements.yaml")),
+            "test",
+            (what, done, of) -> {});
+
+    assertThat(design.handoffs())
+        .isNotEmpty()
+        .allSatisfy(handoff -> assertThat(agent).contains("| `" + handoff.to() + "` |"));
+    String example = agent.replaceFirst("(?s).*```yaml\n(.*)```.*", "$1");
+    assertThat(example.lines().map(line -> line.replaceFirst("^[- ]*([a-z]+):.*", "$1")))
+        .containsExactlyElementsOf(
+            Arrays.stream(Handoff.class.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList());
+  }
+}

@@ -1,9 +1,12 @@
 package dev.synod.patterns.idempotency;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Bytes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T> {
 
   private static final int VERSION = RecordCodec.VERSION + 1;
+
+  /** The changes that have been logged. Their number is bounded by the fields of the classes. */
+  private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
   JsonCodec {
     if (type.getTypeParameters().length > 0) {
@@ -61,6 +67,10 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
         throw new IllegalArgumentException(
             "a %s is read back as a %s".formatted(value.getClass(), copy.getClass()));
       }
+      new ObjectComparison()
+          .firstChange(type.getName(), value, copy, 0)
+          .filter(REPORTED::add)
+          .ifPresent(JsonCodec::report);
       return stored;
     } catch (Exception failure) {
       throw new IllegalArgumentException(
@@ -68,6 +78,17 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
               .formatted(type.getName(), failure.getMessage()),
           failure);
     }
+  }
+
+  /** A change is no error, because the application may have told its mapper to ignore a field. */
+  private static void report(String change) {
+    SimulationHook.logger(JsonCodec.class.getPackageName())
+        .log(
+            System.Logger.Level.WARNING,
+            "The JSON mapper changes a stored value: "
+                + change
+                + ". Give the field a getter and an exact type, or make it transient if it need not"
+                + " be stored.");
   }
 
   @Override

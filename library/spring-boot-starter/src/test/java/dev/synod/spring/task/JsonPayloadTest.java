@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -148,6 +149,45 @@ class JsonPayloadTest {
 
   private <T> T read(StoredTask task, Class<T> type) {
     return process(LENIENT).queues().of("mail", type).payload(task);
+  }
+
+  static final class Hidden {
+    public String name = "hat";
+    public List<Bean> beans = List.of(new Bean());
+    private long cents;
+    private transient String cache = "";
+
+    Hidden costing(long price) {
+      cents = price;
+      cache = "costs " + cents + cache;
+      return this;
+    }
+  }
+
+  record Untyped(Map<String, Object> values) {}
+
+  @Test
+  void aValueThatTheMapperDropsOrRetypesIsReportedOnceWithoutTheValue() {
+    List<String> warnings = new ArrayList<>();
+    var log = Logger.getLogger(ResultCodec.class.getPackageName());
+    log.setFilter(line -> !warnings.add(line.getMessage()));
+    try {
+      JsonMapping mapping = new JsonMapping(LENIENT::writeValueAsString, LENIENT::readValue);
+      ResultCodec.ofJson(Hidden.class, mapping).encode(new Hidden().costing(0));
+      ResultCodec.ofJson(Untyped.class, mapping).encode(new Untyped(Map.of("n", List.of(1, "a"))));
+      assertThat(warnings).isEmpty();
+
+      ResultCodec.ofJson(Hidden.class, mapping).encode(new Hidden().costing(4711));
+      ResultCodec.ofJson(Hidden.class, mapping).encode(new Hidden().costing(4712));
+      ResultCodec.ofJson(Untyped.class, mapping)
+          .encode(new Untyped(Map.of("n", new BigDecimal("19.90"))));
+    } finally {
+      log.setFilter(null);
+    }
+    assertThat(warnings).hasSize(2).noneMatch(warning -> warning.contains("471"));
+    assertThat(warnings.getFirst()).contains("Hidden.cents is read back with another value");
+    assertThat(warnings.getLast())
+        .contains("values[] is written as BigDecimal and read back as Double");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,13 @@ final class SagaRun<T> {
     Optional<SagaOutcome<T>> outcome = runInThisThread();
     if (outcome.isPresent()) {
       return outcome.get();
+    }
+    if (runner.leftCaller.compareAndSet(false, true)) {
+      host.report(
+          ("Saga '%s' continues in a background thread, without its caller's thread-local state."
+                  + " Keep the tenant and the user in the saga's data. This is logged once")
+              .formatted(entry.key()),
+          new TimeoutException("the caller's deadline is too near for step " + progress.step()));
     }
     boolean ended = start().joinUntil(host.nanoTime() + deadline.orElseThrow().nanosLeft());
     return Objects.requireNonNullElse(
@@ -357,6 +365,9 @@ final class SagaRun<T> {
         failures.stream()
             .map(failure -> failure.step() + ": " + failure.reason())
             .collect(Collectors.joining("; "));
+    if (caller != null && !first.isPermanent()) {
+      caller.recordFailure();
+    }
     boolean forward = progress.phase() == Phase.FORWARD;
     boolean turnsBack = forward && turnsBack(step.kind(), first);
     failures.forEach(failure -> events.failed(failure, turnsBack));

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,9 @@ final class SagaRunner<T> {
 
   /** The last duration of each action and compensation, for callers that have a deadline. */
   final Map<String, Long> stepNanos = new ConcurrentHashMap<>();
+
+  /** Whether a saga has left a caller's thread because of its deadline. */
+  final AtomicBoolean leftCaller = new AtomicBoolean();
 
   final StuckSteps stuck;
   final SagaCensus census;

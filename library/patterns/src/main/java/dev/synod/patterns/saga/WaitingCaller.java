@@ -11,14 +11,16 @@ import java.util.concurrent.TimeoutException;
  * <p>Steps stay in the caller's thread for as long as possible, because they may use its
  * thread-local state. A step that must finish cannot be cut short or moved once it has begun. Such
  * a step therefore begins in the caller's thread only if the remaining time exceeds both its own
- * last duration in this process and that of the slowest step of this run.
+ * last duration in this process and that of this run's slowest failure, whose participant probably
+ * gets the next call too.
  */
 final class WaitingCaller {
 
   private final Host host;
   private final Deadline deadline;
   private final Map<String, Long> lastNanos;
-  private long slowestNanos;
+  private long latestNanos;
+  private long slowestFailureNanos;
 
   /**
    * Creates the caller of one run.
@@ -37,7 +39,12 @@ final class WaitingCaller {
 
   /** Returns how long a step that must finish is expected to take. */
   long expectedNanos(String step) {
-    return Math.max(slowestNanos, lastNanos.getOrDefault(step, 0L));
+    return Math.max(slowestFailureNanos, lastNanos.getOrDefault(step, 0L));
+  }
+
+  /** Records that the outcome of the step that was timed last is unknown. */
+  void recordFailure() {
+    slowestFailureNanos = Math.max(slowestFailureNanos, latestNanos);
   }
 
   /**
@@ -49,7 +56,7 @@ final class WaitingCaller {
     long began = host.nanoTime();
     return () -> {
       long took = host.nanoTime() - began;
-      slowestNanos = Math.max(slowestNanos, took);
+      latestNanos = took;
       Long before = lastNanos.put(step, took);
       if (holdsCaller && nanosLeft() == 0 && (before == null || took > 2 * before)) {
         host.report(

@@ -107,15 +107,15 @@ class CallersDeadlineTest {
     });
   }
 
+  private Order failSlowly(Order order, StepKey key) throws Exception {
+    calling("pay", 1_200).run(order, key);
+    throw new IOException("connection reset");
+  }
+
   @Test
   void theCompensationOfASlowFailureDoesNotHoldTheCaller() {
-    StepAction<Order> slowFailure =
-        (order, key) -> {
-          calling("pay", 1_200).run(order, key);
-          throw new IOException("connection reset");
-        };
     host.run(() -> {
-      var sagas = sagas(checkout.step("pay", slowFailure, undoing("refund", 3_000)));
+      var sagas = sagas(checkout.step("pay", this::failSlowly, undoing("refund", 3_000)));
       assertUnderWayAtTheDeadline(sagas, "1");
       host.sleep(Duration.ofSeconds(3));
       assertThat(finished).containsExactly("pay", "refund").isEqualTo(sent);
@@ -123,13 +123,24 @@ class CallersDeadlineTest {
   }
 
   @Test
-  void theCallerGetsAnOutcomeThatTheBackgroundReachesInTime() {
+  void aSlowStepThatSucceedsDoesNotMoveTheNextOneToAnotherThread() {
     host.run(() -> {
       var sagas =
           sagas(checkout.pivot("pay", calling("pay", 1_200)).then("mail", calling("mail", 100)));
-      assertThat(run(sagas, "1")).isEqualTo(new SagaOutcome.Completed<>(new Order("1")));
+      assertThat(run(sagas, "1")).isInstanceOf(SagaOutcome.Completed.class);
+      assertThat(threads).containsOnly(host.current());
+    });
+    assertThat(host.reports()).isEmpty();
+  }
+
+  @Test
+  void theCallerGetsAnOutcomeThatTheBackgroundReachesInTime() {
+    host.run(() -> {
+      var sagas = sagas(checkout.step("pay", this::failSlowly, undoing("refund", 100)));
+      assertThat(run(sagas, "1")).isInstanceOf(SagaOutcome.Compensated.class);
       assertThat(waited).isCloseTo(Duration.ofMillis(1_300), SLACK);
     });
+    assertThat(host.reports()).singleElement().asString().contains("thread-local");
   }
 
   @Test
@@ -142,7 +153,7 @@ class CallersDeadlineTest {
       host.sleep(Duration.ofSeconds(2));
       assertThat(finished).containsExactly("pay", "mail", "pay", "mail").isEqualTo(sent);
     });
-    assertThat(host.reports()).singleElement().asString().contains("'mail'", "deadline");
+    assertThat(host.reports()).hasSize(2).first().asString().contains("'mail'", "deadline");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -29,16 +30,23 @@ import org.springframework.core.env.Environment;
  * therefore repeated without each property in turn. Those that the failure does not depend on stay
  * hidden, and the remaining ones are reported.
  */
-record InvalidProperties(Environment environment, List<PropertyCheck> checks)
+record InvalidProperties(
+    ConfigurableListableBeanFactory beans, Environment environment, List<PropertyCheck> checks)
     implements BeanPostProcessor {
 
   /** Runs before any pattern is created, since all patterns need the leases. */
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (bean instanceof Leases leases) {
+    if (bean instanceof Leases leases && isUsedByStarter(name)) {
       refuse(Optional.of(leases));
     }
     return bean;
+  }
+
+  /** The limits of an application's further stores do not apply to the properties. */
+  private boolean isUsedByStarter(String name) {
+    return beans.getBeanNamesForType(Leases.class, false, false).length == 1
+        || (beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary());
   }
 
   void refuse(Optional<Leases> leases) {

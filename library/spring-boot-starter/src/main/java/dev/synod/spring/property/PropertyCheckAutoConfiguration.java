@@ -27,7 +27,7 @@ public final class PropertyCheckAutoConfiguration {
       var aliased = new DottedKeys().addAliases(environment.getPropertySources());
       new UnknownProperties(environment).report(aliased);
       var checks = beans.getBeansOfType(PropertyCheck.class, false, false).values();
-      InvalidProperties invalid = new InvalidProperties(environment, List.copyOf(checks));
+      InvalidProperties invalid = new InvalidProperties(beans, environment, List.copyOf(checks));
       invalid.refuse(Optional.empty());
       beans.addBeanPostProcessor(invalid);
     };

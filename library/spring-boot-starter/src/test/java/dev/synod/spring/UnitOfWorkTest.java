@@ -45,10 +45,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /**
  * Each feature that runs application code, around each way in which a call can end. The first
@@ -177,6 +180,9 @@ class UnitOfWorkTest {
       if (ending.equals("timeout")) {
         return current.over.join();
       }
+      if (ending.equals("conflict")) {
+        throw new ResponseStatusException(HttpStatus.CONFLICT);
+      }
       current.charged.add(key);
       return "charged";
     }
@@ -208,6 +214,21 @@ class UnitOfWorkTest {
     String afterTask() {
       charges.after(Duration.ofDays(1)).add(current.id, new Order(current.id));
       return payments.charge();
+    }
+
+    @PostMapping("/loop")
+    @Idempotent
+    String loop() {
+      try {
+        return payments.charge();
+      } catch (RuntimeException first) {
+        return payments.charge();
+      }
+    }
+
+    @PostMapping("/stream")
+    StreamingResponseBody stream() {
+      return out -> out.write(Deadlines.ofJvm().remaining().isPresent() ? '1' : '0');
     }
 
     @PostMapping("/task")
@@ -250,6 +271,7 @@ class UnitOfWorkTest {
                 "synod.calls.bank.idempotency-key=true",
                 "synod.calls.bank.max-attempts=1",
                 "synod.calls.bank.endpoints.response.timeout-duration=5m",
+                "synod.calls.bank.endpoints.conflict.timeout-duration=5m",
                 "synod.calls.bank.endpoints.timeout.timeout-duration=50ms",
                 "synod.calls.bank.endpoints.rejection.timeout-duration=5m",
                 "synod.calls.bank.endpoints.rejection.max-concurrent-calls=1",
@@ -304,6 +326,8 @@ class UnitOfWorkTest {
     "payments,   rejection,   503, 200, 1, 1",
     "payments,   abandonment, 504, 409, 0, 1",
     "afterTask,  rejection,   503, 409, 0, 1",
+    "loop,       timeout,     200, 200, 1, 1",
+    "loop,       conflict,    200, 200, 1, 1",
     "task,       response,    200, 200, 1, 1",
     "task,       timeout,     200, 200, 1, 1",
     "task,       rejection,   200, 200, 1, 1",
@@ -361,8 +385,9 @@ class UnitOfWorkTest {
   }
 
   @Test
-  void theDeadlineFollowsACallableToItsThread() throws Exception {
+  void theDeadlineFollowsACallableToItsThreadButNotIntoAStream() throws Exception {
     assertThat(post("/minutes").body()).isEqualTo("10");
+    assertThat(post("/stream").body()).isEqualTo("0");
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class CallRecord {
 
   private final List<String> identity;
-  private final Map<String, Integer> responses = new ConcurrentHashMap<>();
+  private final Map<String, Integer> successes = new ConcurrentHashMap<>();
   private final AtomicInteger pending = new AtomicInteger();
   private volatile boolean sent;
   private volatile boolean sentNonIdempotent;
@@ -55,21 +55,21 @@ public final class CallRecord {
   }
 
   /**
-   * Returns how many equal requests have had a response. A request after a response is a new one,
-   * and a request after a failure is a retry.
+   * Returns how many equal requests have succeeded. A request after a success is a new one, and a
+   * request after a failure is a retry.
    *
    * @param request a digest of the request
    */
-  public int responsesTo(String request) {
-    return responses.getOrDefault(request, 0);
+  public int successesOf(String request) {
+    return successes.getOrDefault(request, 0);
   }
 
   /**
-   * Records a response.
+   * Records that a request has succeeded.
    *
-   * @param earlier the result of {@link #responsesTo} before the request was sent
+   * @param earlier the result of {@link #successesOf} before the request was sent
    */
-  public void recordResponse(String request, int earlier) {
-    responses.merge(request, earlier + 1, Math::max);
+  public void recordSuccess(String request, int earlier) {
+    successes.merge(request, earlier + 1, Math::max);
   }
 }

@@ -56,7 +56,10 @@ record PolicyInterceptor(
     key.ifPresent(added -> request.getHeaders().set(IdempotentHttp.KEY, added.value()));
     try {
       ClientHttpResponse response = call(target, request, () -> attempt(request, body, execution));
-      key.ifPresent(added -> added.onResponse().run());
+      // An error such as 409 can mean that an earlier attempt with this key is still running.
+      if (!response.getStatusCode().isError()) {
+        key.ifPresent(added -> added.onSuccess().run());
+      }
       return response;
     } catch (IOException
         | UncheckedIOException

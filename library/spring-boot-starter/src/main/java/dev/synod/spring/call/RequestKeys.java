@@ -34,9 +34,9 @@ final class RequestKeys {
   /**
    * A key for one request.
    *
-   * @param onResponse makes the next equal request of the unit a new one, with another key
+   * @param onSuccess makes the next equal request of the unit a new one, with another key
    */
-  record Key(String value, Runnable onResponse) {}
+  record Key(String value, Runnable onSuccess) {}
 
   RequestKeys(String service) {
     this.service = service;
@@ -56,13 +56,14 @@ final class RequestKeys {
         derivedExplained,
         "Requests to '{}' derive their Idempotency-Key from their task, saga step or @Idempotent"
             + " method, and from their URL and body. If a retry changes these, as a timestamp"
-            + " does, the service sees a new request. To prevent that, set the header.");
+            + " does, the service sees a new request. If a task ID is reused, it can take an equal"
+            + " request for a duplicate. In both cases, set the header.");
     CallRecord calls = unit.get();
     String content = service + " " + digest(RequestContent.describe(request, body));
-    int earlier = calls.responsesTo(content);
+    int earlier = calls.successesOf(content);
     List<String> fields = new ArrayList<>(calls.identity());
     fields.addAll(List.of(content, Integer.toString(earlier)));
-    return new Key(digest(fields).toString(), () -> calls.recordResponse(content, earlier));
+    return new Key(digest(fields).toString(), () -> calls.recordSuccess(content, earlier));
   }
 
   private void explainOnce(AtomicBoolean explained, String message) {

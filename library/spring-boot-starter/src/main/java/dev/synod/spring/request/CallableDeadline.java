@@ -8,8 +8,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 
 /**
- * Applies the deadline of a request in the thread that runs its {@code Callable}, {@code
- * WebAsyncTask} or {@code StreamingResponseBody}. Spring calls both methods in that thread.
+ * Applies the deadline of a request in the thread that runs its {@code Callable} or {@code
+ * WebAsyncTask}. Spring calls both methods in that thread.
  */
 final class CallableDeadline implements CallableProcessingInterceptor {
 
@@ -22,7 +22,10 @@ final class CallableDeadline implements CallableProcessingInterceptor {
 
   @Override
   public <T> void preProcess(NativeWebRequest request, Callable<T> task) {
-    entered = unit.enter();
+    // Spring runs a streamed body in a task of its own. Its client has the response, and no longer
+    // waits for one, so a long download must still be able to make calls.
+    boolean isStream = task.getClass().getName().startsWith("org.springframework.web.");
+    entered = isStream ? Scope.NONE : unit.enter();
   }
 
   @Override

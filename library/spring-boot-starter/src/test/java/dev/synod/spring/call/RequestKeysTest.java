@@ -38,13 +38,13 @@ class RequestKeysTest {
     return UnitOfWork.NONE.identifiedBy("task", "charges", task).enter();
   }
 
-  /** Returns the keys of one attempt of a task, whose requests all get a response. */
+  /** Returns the keys of one attempt of a task, whose requests all succeed. */
   private List<String> attempt(String task, String... bodies) {
     List<String> sent = new ArrayList<>();
     try (Scope unit = attemptOf(task)) {
       for (String body : bodies) {
         RequestKeys.Key key = key(body);
-        key.onResponse().run();
+        key.onSuccess().run();
         sent.add(key.value());
       }
     }
@@ -60,7 +60,7 @@ class RequestKeysTest {
   }
 
   @Test
-  void anEqualRequestIsNewAfterAResponseAndARetryAfterAFailure() {
+  void anEqualRequestIsNewAfterASuccessAndARetryAfterAFailure() {
     List<String> twice = attempt("1", "{}", "{}");
     assertThat(twice).doesNotHaveDuplicates().isEqualTo(attempt("1", "{}", "{}"));
     try (Scope unit = attemptOf("1")) {

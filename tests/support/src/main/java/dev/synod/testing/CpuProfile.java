@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -44,12 +46,12 @@ final class CpuProfile {
   }
 
   /** Takes the ID of the launcher's process and the output file, and runs in the project's root. */
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws IOException {
     ProcessHandle launcher = ProcessHandle.of(Long.parseLong(arguments[0])).orElseThrow();
     CpuProfile profile = new CpuProfile(Path.of("").toRealPath(), launcher.pid());
     try (Writer out = Files.newBufferedWriter(Path.of(arguments[1]))) {
       for (long last = System.currentTimeMillis(); launcher.isAlive(); ) {
-        Thread.sleep(INTERVAL_MILLIS);
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS));
         long now = System.currentTimeMillis();
         for (Map.Entry<String, Long> used : profile.sample().entrySet()) {
           out.write(

@@ -58,7 +58,9 @@ final class Catalog {
         left join pg_attrdef on adrelid = c.oid and adnum = attnum
       where attidentity <> '' or pg_get_expr(adbin, adrelid) like 'nextval(%%'
       """
-          .formatted(PostgresData.own("c", "relnamespace"), PostgresData.own("p", "pronamespace"));
+          .formatted(
+              Product.ownInPostgres("c", "relnamespace"),
+              Product.ownInPostgres("p", "pronamespace"));
 
   /** These are separate queries, because the collations of the columns differ. */
   private static final List<String> MYSQL =

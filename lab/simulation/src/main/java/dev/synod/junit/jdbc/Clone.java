@@ -6,7 +6,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** A copy of a database that belongs to one test. Making it only reads the source. */
-sealed interface Clone permits PostgresClone, MysqlClone, H2Clone {
+interface Clone {
 
   String UNCOMMITTED =
       "the uncommitted changes of another connection, which the clone of the database lacks";

@@ -36,7 +36,7 @@ record ConnectionFilter(
     return (proxy, method, values) -> {
       String name = method.getName();
       if (name.equals("equals")) {
-        return DriverObject.isSame(proxy, values[0]);
+        return Reflection.isSame(proxy, values[0]);
       }
       if (name.equals("getConnection") && connection != null) {
         return connection;

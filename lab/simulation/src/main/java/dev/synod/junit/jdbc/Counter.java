@@ -22,7 +22,7 @@ record Counter(String restart, long next, long limit) {
         case when seqincrement > 0 and not seqcycle then seqmax else 0 end, seqmin, seqmax
       from pg_sequence join pg_class c on c.oid = seqrelid where %s order by 1
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String MYSQL =
       """

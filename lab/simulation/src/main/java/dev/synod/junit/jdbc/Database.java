@@ -53,7 +53,7 @@ final class Database {
       control.connection().setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     }
     this.markers = new Markers(new Control(control.connection()), route.cloned());
-    this.engine = Engine.of(control.connection(), markers, route.login(), start);
+    this.engine = engineOf(control.connection(), markers, route.login(), start);
     this.catalog = new Catalog(new Control(control.connection()), route.login().product);
     this.overlaps = new Overlaps(catalog.product);
   }
@@ -193,5 +193,15 @@ final class Database {
         controlSource.close(control, true);
       }
     }
+  }
+
+  private static Engine engineOf(Connection control, Markers markers, Login original, Instant start)
+      throws SQLException {
+    Control queries = new Control(control);
+    return switch (original.product) {
+      case POSTGRESQL -> new PostgresEngine(queries, markers);
+      case MYSQL -> new MysqlEngine(queries, markers, original.database.name(), start);
+      case H2 -> new H2Engine(queries, markers);
+    };
   }
 }

@@ -54,7 +54,7 @@ final class DatabaseClock {
       Control control = new Control(connection);
       switch (login.product) {
         case POSTGRESQL -> PostgresEngine.showToSetUp(control, time);
-        case MYSQL -> requireRange(control, time);
+        case MYSQL -> MysqlEngine.requireRange(control, time);
         case H2 -> listen(control);
       }
     }
@@ -84,27 +84,6 @@ final class DatabaseClock {
                 return before == null ? null : Reflection.invoke(before, method, values);
               });
       Reflection.call(database, "setEventListener", listener);
-    }
-  }
-
-  /** Rejects a start that a MySQL or MariaDB server would replace with another. */
-  static void requireRange(Control control, @Nullable Instant start) throws SQLException {
-    if (start != null && start.plus(1, ChronoUnit.DAYS).getEpochSecond() > Integer.MAX_VALUE) {
-      String seconds = Long.toString(start.getEpochSecond());
-      String reached = "";
-      try {
-        control.execute("set timestamp = " + seconds);
-        reached = control.value("select unix_timestamp()");
-      } catch (SQLException refused) {
-        // The error below says why.
-      }
-      control.execute("set timestamp = default");
-      if (!reached.equals(seconds)) {
-        throw new UncontrolledException(
-            "The clock of this database server ends in January 2038, so a test cannot start at "
-                + start
-                + ".");
-      }
     }
   }
 

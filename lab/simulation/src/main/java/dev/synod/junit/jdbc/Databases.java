@@ -107,7 +107,7 @@ final class Databases implements AutoCloseable {
             DataSource.class,
             (proxy, method, values) -> {
               if (method.getName().equals("equals")) {
-                return DriverObject.isSame(proxy, values[0]);
+                return Reflection.isSame(proxy, values[0]);
               }
               Object result = Reflection.invoke(route.source(), method, values);
               return result instanceof Connection opened ? sandbox.clocked(target, opened) : result;
@@ -196,7 +196,7 @@ final class Databases implements AutoCloseable {
     try {
       Source.Opened opened = source.open(opener);
       Database known = databases.get(route.login().database);
-      boolean administers = DriverObject.isSame(route.control(), route.source());
+      boolean administers = Reflection.isSame(route.control(), route.source());
       if (known != null || !administers) {
         source.close(opened, true);
       }

@@ -32,7 +32,7 @@ final class DirectUse {
         public void println(String line) {
           if (WATCHED_URLS.stream()
               .anyMatch(url -> url.matcher(String.valueOf(line)).lookingAt())) {
-            reject("the original database");
+            Source.rejectDirectUse("the original database");
           }
         }
       };
@@ -72,7 +72,8 @@ final class DirectUse {
   /** Starts to watch an embedded H2 database, and returns what ends that. */
   static Session.Action watchDatabase(DataSource original) throws SQLException {
     return Source.inspect(original, H2Engine::embeddedDatabase)
-        .map(database -> intercept(database, "eventListener", "setProgress", () -> reject("H2")))
+        .map(database ->
+            intercept(database, "eventListener", "setProgress", () -> Source.rejectDirectUse("H2")))
         .orElse(() -> {});
   }
 
@@ -96,24 +97,10 @@ final class DirectUse {
         new ThreadLocal<Object>() {
           @Override
           public @Nullable Object get() {
-            reject("the connection pool");
+            Source.rejectDirectUse("the connection pool");
             return recent.get();
           }
         });
-  }
-
-  /** Ends the test if the calling thread is simulated. */
-  static void reject(String what) {
-    RunThreads threads = RunThreads.current();
-    if (threads != null) {
-      throw threads
-          .scope()
-          .watch()
-          .uncontrolled(
-              "A simulated thread uses "
-                  + what
-                  + " directly. Get each connection from the result of run.jdbc.");
-    }
   }
 
   /** Wraps the listener in a field, to learn when a simulated thread causes an event. */
@@ -139,7 +126,7 @@ final class DirectUse {
     Object before = Reflection.read(owner, field);
     Reflection.write(owner, field, value);
     return () -> {
-      if (DriverObject.isSame(value, Reflection.read(owner, field))) {
+      if (Reflection.isSame(value, Reflection.read(owner, field))) {
         Reflection.write(owner, field, before);
       }
     };

@@ -55,7 +55,7 @@ final class DriverObject {
     String name = method.getName();
     if (method.getDeclaringClass().equals(Object.class)) {
       return switch (name) {
-        case "equals" -> isSame(proxy, values[0]);
+        case "equals" -> Reflection.isSame(proxy, values[0]);
         case "hashCode" -> System.identityHashCode(proxy);
         default -> "simulated " + proxy.getClass().getInterfaces()[0].getSimpleName();
       };
@@ -99,11 +99,6 @@ final class DriverObject {
           new SerialClob(clob.getSubString(1, (int) clob.length()).toCharArray());
       case null, default -> value;
     };
-  }
-
-  @SuppressWarnings("ReferenceEquality") // this implements equals
-  static boolean isSame(Object one, @Nullable Object other) {
-    return one == other;
   }
 
   static @Nullable Object wrap(

@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What differs between database products. An engine works through a control connection of its own,
  * and is called only while the simulation stands still.
  */
-sealed interface Engine permits PostgresEngine, MysqlEngine, H2Engine {
+interface Engine {
 
   /** A failure that the simulation causes, and reports as the driver would. */
   enum Failure {
@@ -28,16 +27,6 @@ sealed interface Engine permits PostgresEngine, MysqlEngine, H2Engine {
    *     would not see this wait
    */
   record Conflict(List<Session> holders) {}
-
-  static Engine of(Connection control, Markers markers, Login original, Instant start)
-      throws SQLException {
-    Control queries = new Control(control);
-    return switch (original.product) {
-      case POSTGRESQL -> new PostgresEngine(queries, markers);
-      case MYSQL -> new MysqlEngine(queries, markers, original.database.name(), start);
-      case H2 -> new H2Engine(queries, markers);
-    };
-  }
 
   /** Marks and copies the data, and puts the server's clock under the control of the simulation. */
   void open() throws SQLException;

@@ -121,7 +121,7 @@ final class H2Engine implements Engine {
   }
 
   private void statementStarts() {
-    DirectUse.reject("H2");
+    Source.rejectDirectUse("H2");
     Object session = SESSIONS.get(Thread.currentThread());
     if (session != null) {
       Reflection.write(session, "commandStartOrEnd", now);

@@ -75,7 +75,7 @@ record Layout(Product product, List<Table> tables) {
       where relkind in ('r', 'p') and not relispartition and %s
         and attnum > 0 and not attisdropped and attgenerated = '' order by 3, attnum
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String MYSQL_COLUMNS =
       """

@@ -36,7 +36,7 @@ final class Login {
         (select bool_and(pg_has_role(relowner, 'usage'))::int from pg_class c
           where relkind = 'r' and %s)
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   /** What the application's role on PostgreSQL can do. */
   private enum Rights {
@@ -133,7 +133,7 @@ final class Login {
    *
    * @param migrator the user of the application's migrations, if it has one of its own
    */
-  Login administrator(Sandbox.@Nullable User migrator) {
+  Login administrator(@Nullable String migrator, @Nullable String password) {
     String named = System.getProperty(USER, "").strip();
     if (rights != Rights.ALL && !named.isEmpty()) {
       return new Login(this, named, System.getProperty("synod.jdbc.password"));
@@ -141,8 +141,7 @@ final class Login {
     return switch (rights) {
       case ALL, OWNS_TABLES -> this;
       case ALL_WITHOUT_ROLE -> new Login(this, user, null);
-      case LIMITED ->
-          migrator == null ? this : new Login(this, migrator.name(), migrator.password());
+      case LIMITED -> migrator == null ? this : new Login(this, migrator, password);
     };
   }
 
@@ -153,7 +152,7 @@ final class Login {
         (proxy, method, values) ->
             switch (method.getName()) {
               case "getConnection" -> connect(name);
-              case "equals" -> DriverObject.isSame(proxy, values[0]);
+              case "equals" -> Reflection.isSame(proxy, values[0]);
               case "hashCode" -> System.identityHashCode(proxy);
               default -> throw new UnsupportedOperationException(method.getName());
             });

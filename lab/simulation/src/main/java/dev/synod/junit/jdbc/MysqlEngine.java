@@ -5,6 +5,7 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +78,7 @@ final class MysqlEngine implements Engine {
       throw Control.otherClient("a simulation that runs at the same time");
     }
     try {
-      DatabaseClock.requireRange(control, start);
+      requireRange(control, start);
       locks.checkPrivileges();
       locks.checkOtherWriters();
       data.copy();
@@ -349,5 +350,26 @@ final class MysqlEngine implements Engine {
   private SQLException connectorJ(String name, @Nullable Object... values) {
     Class<?> type = Reflection.load(control.connection(), "com.mysql.cj.jdbc.exceptions." + name);
     return (SQLException) Reflection.create(type, values);
+  }
+
+  /** Rejects a start that a MySQL or MariaDB server would replace with another. */
+  static void requireRange(Control control, @Nullable Instant start) throws SQLException {
+    if (start != null && start.plus(1, ChronoUnit.DAYS).getEpochSecond() > Integer.MAX_VALUE) {
+      String seconds = Long.toString(start.getEpochSecond());
+      String reached = "";
+      try {
+        control.execute("set timestamp = " + seconds);
+        reached = control.value("select unix_timestamp()");
+      } catch (SQLException refused) {
+        // The error below says why.
+      }
+      control.execute("set timestamp = default");
+      if (!reached.equals(seconds)) {
+        throw new UncontrolledException(
+            "The clock of this database server ends in January 2038, so a test cannot start at "
+                + start
+                + ".");
+      }
+    }
   }
 }

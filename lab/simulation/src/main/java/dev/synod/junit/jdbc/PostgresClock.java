@@ -110,9 +110,9 @@ final class PostgresClock {
       order by 1, 2, 3
       """
           .formatted(
-              PostgresData.own("c", "relnamespace"),
-              PostgresData.own("t", "typnamespace"),
-              PostgresData.own("p", "pronamespace"));
+              Product.ownInPostgres("c", "relnamespace"),
+              Product.ownInPostgres("t", "typnamespace"),
+              Product.ownInPostgres("p", "pronamespace"));
 
   /** What may read the clock and is not rewritten. */
   private static final String OTHER_DEFINITIONS =
@@ -137,12 +137,12 @@ final class PostgresClock {
       from pg_class c where c.relkind = 'r' and %s
         and coalesce(c.reloptions::text, '') not like '%%autovacuum_enabled%%'
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String LARGE_OBJECTS =
       "select 1 from pg_attribute a join pg_class c on c.oid = a.attrelid where c.relkind = 'r'"
           + " and attnum > 0 and atttypid = 'oid'::regtype and "
-          + PostgresData.own("c", "relnamespace");
+          + Product.ownInPostgres("c", "relnamespace");
 
   private final Control control;
   private final boolean cloned;

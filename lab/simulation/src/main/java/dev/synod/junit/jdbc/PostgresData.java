@@ -34,7 +34,7 @@ final class PostgresData {
           where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = '')
       from pg_class c where c.relkind in ('r', 'p') and not c.relispartition and %s order by 3
       """
-          .formatted(own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   /** A marker on a partitioned table would keep a migration from attaching a partition. */
   private static final String MARKERS =
@@ -44,7 +44,7 @@ final class PostgresData {
           where conrelid = c.oid and starts_with(conname, '%s'))
       from pg_class c where c.relkind = 'r' and %s order by 1
       """
-          .formatted(Markers.PREFIX, own("c", "relnamespace"));
+          .formatted(Markers.PREFIX, Product.ownInPostgres("c", "relnamespace"));
 
   private static final String REFERENCES =
       """
@@ -79,11 +79,11 @@ final class PostgresData {
 
   private static final String RELATIONS =
       "select c.oid::regclass::text from pg_class c where %s order by 1"
-          .formatted(own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String SEQUENCES =
       "select c.oid::regclass::text from pg_class c where c.relkind = 'S' and %s order by 1"
-          .formatted(own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String OTHER_WRITERS =
       """
@@ -111,13 +111,6 @@ final class PostgresData {
     this.control = control;
     this.markers = markers;
     this.policies = new PostgresPolicies(control, List.of());
-  }
-
-  /** A condition that excludes the objects of the server, of extensions and of the simulation. */
-  static String own(String alias, String namespace) {
-    return ("%1$s.%2$s::regnamespace::text !~ '^(pg_|information_schema$|synod_simulation$)' and"
-            + " not exists (select from pg_depend where objid = %1$s.oid and deptype = 'e')")
-        .formatted(alias, namespace);
   }
 
   static void inTransaction(Control control, Session.Action work) throws SQLException {

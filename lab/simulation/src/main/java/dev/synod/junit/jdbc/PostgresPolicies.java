@@ -17,7 +17,7 @@ record PostgresPolicies(Control control, List<String> forced) {
       select format('%%s.%%I', c.relnamespace::regnamespace, c.relname) from pg_class c
       where relforcerowsecurity and row_security_active(c.oid) and %s order by 1
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   /** Finds the tables whose policies apply to this session although it may own them. */
   static PostgresPolicies of(Control control) throws SQLException {

@@ -32,7 +32,7 @@ final class PostgresViews {
       from pg_class c where relkind = 'm' and %s
       order by (select max(depth) from level where oid = c.oid), 2
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final String READERS =
       """

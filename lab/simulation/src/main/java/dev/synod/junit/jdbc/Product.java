@@ -12,7 +12,7 @@ enum Product {
       select format('%%s.%%I', c.relnamespace::regnamespace, c.relname) from pg_class c
       where c.relkind = 'r' and %s order by 1
       """
-          .formatted(PostgresData.own("c", "relnamespace")),
+          .formatted(ownInPostgres("c", "relnamespace")),
       """
       select format('select set_config(%L, %L, false)', name, setting) from (
         select name, setting from pg_settings where name !~ 'transaction_'
@@ -91,5 +91,12 @@ enum Product {
   /** Returns statements that give another session the settings of this one. */
   List<String> sessionSettings(Control control) throws SQLException {
     return control.column(session);
+  }
+
+  /** A condition that excludes the objects of the server, of extensions and of the simulation. */
+  static String ownInPostgres(String alias, String namespace) {
+    return ("%1$s.%2$s::regnamespace::text !~ '^(pg_|information_schema$|synod_simulation$)' and"
+            + " not exists (select from pg_depend where objid = %1$s.oid and deptype = 'e')")
+        .formatted(alias, namespace);
   }
 }

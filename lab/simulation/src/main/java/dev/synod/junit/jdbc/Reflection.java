@@ -164,4 +164,9 @@ final class Reflection {
   private static UncontrolledException unsupported(String what, Throwable cause) {
     return new UncontrolledException("Synod cannot use this version of " + what, cause);
   }
+
+  @SuppressWarnings("ReferenceEquality") // this implements equals
+  static boolean isSame(Object one, @Nullable Object other) {
+    return one == other;
+  }
 }

@@ -239,8 +239,7 @@ public final class Sandbox implements AutoCloseable {
           Disposable.isDeclared(login) ? new StandIn(null, List.of()) : replace(target, login);
       databases.put(login.database, standIn);
       if (standIn.copy() != null) {
-        clocks.put(
-            login.database, new DatabaseClock(login.administrator(migrator), standIn.copy()));
+        clocks.put(login.database, new DatabaseClock(administrator(login), standIn.copy()));
       }
     }
     Clone clone = standIn.copy();
@@ -253,7 +252,7 @@ public final class Sandbox implements AutoCloseable {
       caveats.add("the code of the DataSource's wrapper, which connections to the clone bypass");
     }
     DataSource source = clone == null ? target : connect(target, login, clone);
-    Login administrator = login.administrator(migrator);
+    Login administrator = administrator(login);
     String name = clone == null ? login.database.name() : clone.name();
     DataSource control = administrator.equals(login) ? source : administrator.source(name);
     Route route = new Route(login, source, control, clone != null, caveats);
@@ -291,7 +290,7 @@ public final class Sandbox implements AutoCloseable {
     try {
       clone = copy(login, target, login.database.name(), List.of());
     } catch (SQLException failure) {
-      Optional<String> risk = Source.inspect(target, Disposable::findRisk);
+      Optional<String> risk = Source.inspect(target, ExistingData::findRisk);
       if (risk.isPresent() && !Disposable.isImplied(login, target)) {
         throw Disposable.refusal(login, reason(failure) + ". " + risk.get());
       }
@@ -313,8 +312,8 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private StandIn inPlace(DataSource target, List<String> caveats) throws SQLException {
-    if (coversSetUp && Source.inspect(target, Disposable::findData).isEmpty()) {
-      cleanUp.push(() -> Source.inspect(target, Disposable::empty));
+    if (coversSetUp && Source.inspect(target, ExistingData::findData).isEmpty()) {
+      cleanUp.push(() -> Source.inspect(target, ExistingData::empty));
     }
     return new StandIn(null, caveats);
   }
@@ -323,7 +322,7 @@ public final class Sandbox implements AutoCloseable {
       throws SQLException {
     Clone clone =
         switch (login.product) {
-          case POSTGRESQL -> new PostgresClone(login.administrator(migrator));
+          case POSTGRESQL -> new PostgresClone(administrator(login));
           case H2 -> new H2Clone(login);
           case MYSQL ->
               new MysqlClone(
@@ -367,5 +366,11 @@ public final class Sandbox implements AutoCloseable {
       cleanUp.clear();
       lock.unlock();
     }
+  }
+
+  private Login administrator(Login login) {
+    return migrator == null
+        ? login.administrator(null, null)
+        : login.administrator(migrator.name(), migrator.password());
   }
 }

@@ -29,8 +29,6 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
     void prepare(DataSource database) throws Exception;
   }
 
-  private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
-
   private static final Pattern INSERT =
       Pattern.compile("(?is)\\s*+(/\\*.*?\\*/\\s*+)?(insert|merge|replace)\\b");
 
@@ -122,23 +120,13 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
     return new ConnectionFilter(statements, (method, text) -> text).apply(connection);
   }
 
-  /** Gets a real connection for the simulation, also through further wrappers of this class. */
-  static Connection bypass(DataSource source) throws SQLException {
-    BYPASS.set(true);
-    try {
-      return source.getConnection();
-    } finally {
-      BYPASS.remove();
-    }
-  }
-
   @Override
   public Connection getConnection() throws SQLException {
     RunThreads threads = RunThreads.current();
     if (threads != null) {
       return pools(threads).borrow(target);
     }
-    if (BYPASS.get()) {
+    if (Source.isBypassing()) {
       return target.getConnection();
     }
     Databases.awaitFree(target);
@@ -166,7 +154,7 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
         Connection.class,
         (proxy, method, values) -> {
           if (method.getName().equals("equals")) {
-            return DriverObject.isSame(proxy, values[0]);
+            return Reflection.isSame(proxy, values[0]);
           }
           if (method.getName().matches("prepare.*|createStatement|commit")) {
             rejectInSimulation(
@@ -181,7 +169,7 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
   /** Background threads are exempt, because a test may begin in the middle of their work. */
   private void requireCurrent(DataSource origin) throws SQLException {
     Sandbox current = sandbox.get();
-    if (current != null && current.isTestThread() && !DriverObject.isSame(origin, destination())) {
+    if (current != null && current.isTestThread() && !Reflection.isSame(origin, destination())) {
       throw new SQLException(
           "This connection was opened before the test method began, so it does not lead to the"
               + " test's clone of the database. Get a new one from the DataSource.");

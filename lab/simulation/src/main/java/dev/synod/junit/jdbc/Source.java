@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.run.RunThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * and the connections come from an unlimited copy with the same settings.
  */
 final class Source {
+
+  private static final ThreadLocal<Boolean> BYPASS = ThreadLocal.withInitial(() -> false);
 
   /**
    * A connection.
@@ -111,7 +114,7 @@ final class Source {
     Worker.Job job =
         worker.submit(() -> {
           if (copy == null) {
-            Connection connection = SimulatedDataSource.bypass(target);
+            Connection connection = bypass(target);
             return new Opened(connection, connection);
           }
           Connection borrowed = copy.getConnection();
@@ -166,5 +169,34 @@ final class Source {
             ? url.replaceFirst("//[^/]*@", "//").replaceFirst("[?;(].*", "")
             : "the database";
     return new UncontrolledException("Could not connect to " + place, reason);
+  }
+
+  /** Gets a real connection for the simulation, also through further simulated DataSources. */
+  private static Connection bypass(DataSource source) throws SQLException {
+    BYPASS.set(true);
+    try {
+      return source.getConnection();
+    } finally {
+      BYPASS.remove();
+    }
+  }
+
+  /** Whether the calling thread is getting a real connection for the simulation. */
+  static boolean isBypassing() {
+    return BYPASS.get();
+  }
+
+  /** Ends the test if the calling thread is simulated. */
+  static void rejectDirectUse(String what) {
+    RunThreads threads = RunThreads.current();
+    if (threads != null) {
+      throw threads
+          .scope()
+          .watch()
+          .uncontrolled(
+              "A simulated thread uses "
+                  + what
+                  + " directly. Get each connection from the result of run.jdbc.");
+    }
   }
 }

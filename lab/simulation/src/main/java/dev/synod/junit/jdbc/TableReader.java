@@ -32,7 +32,7 @@ final class TableReader {
       select 1 from pg_inherits union all
       select 1 from pg_rewrite r join pg_class c on c.oid = ev_class where ev_type <> '1' and %s
       """
-          .formatted(PostgresData.own("c", "relnamespace"));
+          .formatted(Product.ownInPostgres("c", "relnamespace"));
 
   private static final List<String> NUMBERS =
       List.of("number", "no", "num", "nr", "code", "reference", "ref");

@@ -59,7 +59,7 @@ final class WatchedConnection {
       throws SQLException {
     String name = method.getName();
     if (name.equals("equals")) {
-      return DriverObject.isSame(proxy, values[0]);
+      return Reflection.isSame(proxy, values[0]);
     }
     if (name.equals("unwrap") && !Connection.class.equals(values[0])) {
       // The driver's own interface can write unseen, as with PostgreSQL's COPY.
@@ -92,7 +92,7 @@ final class WatchedConnection {
         (proxy, method, values) -> {
           String name = method.getName();
           if (name.equals("equals")) {
-            return DriverObject.isSame(proxy, values[0]);
+            return Reflection.isSame(proxy, values[0]);
           } else if (name.equals("getConnection")) {
             return connection;
           } else if (name.equals("clearBatch")) {

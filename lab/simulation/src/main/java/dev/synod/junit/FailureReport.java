@@ -2,6 +2,8 @@ package dev.synod.junit;
 
 import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.diagnosis.Explanation;
+import dev.synod.junit.diagnosis.Repetitions;
+import dev.synod.junit.history.FailurePage;
 import dev.synod.junit.run.UnswitchedCode;
 import dev.synod.junit.serial.Deviation;
 import dev.synod.junit.serial.Evidence;

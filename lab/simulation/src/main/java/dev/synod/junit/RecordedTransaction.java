@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
+import dev.synod.junit.history.PlainValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,6 +3,7 @@ package dev.synod.junit;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.history.WitnessText;
 import dev.synod.junit.run.RunSummary;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.TestScope;

@@ -1,6 +1,10 @@
 package dev.synod.junit;
 
-import dev.synod.junit.SimulatedTask.Exceptions;
+import dev.synod.junit.concurrent.SimulatedExecutor;
+import dev.synod.junit.concurrent.SimulatedLock;
+import dev.synod.junit.concurrent.SimulatedTask;
+import dev.synod.junit.concurrent.SimulatedTask.Exceptions;
+import dev.synod.junit.concurrent.VirtualClock;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.patterns.RunHost;
 import dev.synod.junit.patterns.RunStore;

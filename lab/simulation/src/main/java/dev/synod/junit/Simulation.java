@@ -3,6 +3,7 @@ package dev.synod.junit;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.history.FailurePage;
 import dev.synod.junit.jvm.ControlledRun;
 import dev.synod.junit.run.RunSettings;
 import dev.synod.junit.run.TestScope;

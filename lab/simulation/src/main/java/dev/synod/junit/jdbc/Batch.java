@@ -1,5 +1,9 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.JoinedRows;
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Sql;
 import java.lang.reflect.Method;
 import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;

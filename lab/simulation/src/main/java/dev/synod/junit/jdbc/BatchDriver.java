@@ -1,5 +1,9 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Sql;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;

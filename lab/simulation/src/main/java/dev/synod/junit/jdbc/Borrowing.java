@@ -1,6 +1,10 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.SessionEffect;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.Gap;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.TestScope;

@@ -1,5 +1,11 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Hikari;
+import dev.synod.junit.jdbc.server.IgnoredTimeouts;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Sql;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;

@@ -1,5 +1,7 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.outcome.Rows;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;

@@ -1,5 +1,8 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.mysql.MysqlData;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;

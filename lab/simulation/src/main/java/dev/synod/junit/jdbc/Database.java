@@ -1,5 +1,21 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.h2.H2Engine;
+import dev.synod.junit.jdbc.mysql.MysqlEngine;
+import dev.synod.junit.jdbc.postgres.PostgresEngine;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.IgnoredTimeouts;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Markers;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.jdbc.statement.Tokens;
 import dev.synod.junit.outcome.Rows;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,20 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.clone.Clone;
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.driver.ConnectionFilter;
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.h2.H2Engine;
+import dev.synod.junit.jdbc.mysql.MysqlData;
+import dev.synod.junit.jdbc.mysql.MysqlEngine;
+import dev.synod.junit.jdbc.mysql.MysqlHistory;
+import dev.synod.junit.jdbc.postgres.PostgresClock;
+import dev.synod.junit.jdbc.postgres.PostgresEngine;
+import dev.synod.junit.jdbc.postgres.PostgresPolicies;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.time.SetUpClock;
 import dev.synod.junit.time.StoredTimes;
 import java.lang.reflect.Proxy;

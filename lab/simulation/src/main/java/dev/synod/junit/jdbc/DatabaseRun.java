@@ -1,5 +1,11 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.h2.H2Isolation;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.simulator.random.Prng;

@@ -1,5 +1,12 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.run.Gap;
 import dev.synod.junit.run.RunThreads;

@@ -1,5 +1,11 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.h2.H2Engine;
+import dev.synod.junit.jdbc.server.Hikari;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.RunThreads;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,5 +1,7 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Blob;

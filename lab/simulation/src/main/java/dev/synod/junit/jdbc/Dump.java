@@ -1,6 +1,9 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.postgres.PostgresData;
+import dev.synod.junit.jdbc.server.Product;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.mysql.MysqlHistory;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,13 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.Footprint.Rows;
-import dev.synod.junit.jdbc.Footprint.Trait;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.IgnoredTimeouts;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Footprint.Rows;
+import dev.synod.junit.jdbc.statement.Footprint.Trait;
+import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.jdbc.statement.Tokens;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.server.Product;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,6 +1,10 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.Dump.Kind;
+import dev.synod.junit.jdbc.mysql.MysqlTriggers;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.outcome.Rows;
 import java.sql.SQLException;
 import java.util.ArrayList;

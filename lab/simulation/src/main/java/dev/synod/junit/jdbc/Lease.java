@@ -1,8 +1,16 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.fault.Fault;
-import dev.synod.junit.jdbc.Footprint.Trait;
 import dev.synod.junit.jdbc.Overlaps.Use;
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.IgnoredTimeouts;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Footprint.Trait;
+import dev.synod.junit.jdbc.statement.Literals;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;

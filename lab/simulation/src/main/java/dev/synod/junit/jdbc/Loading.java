@@ -1,5 +1,15 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.h2.H2Data;
+import dev.synod.junit.jdbc.h2.H2Engine;
+import dev.synod.junit.jdbc.mysql.MysqlData;
+import dev.synod.junit.jdbc.mysql.MysqlHistory;
+import dev.synod.junit.jdbc.mysql.MysqlTriggers;
+import dev.synod.junit.jdbc.postgres.PostgresData;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Markers;
+import dev.synod.junit.jdbc.server.Product;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;

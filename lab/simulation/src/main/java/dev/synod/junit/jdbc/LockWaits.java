@@ -1,6 +1,12 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.Execution.State;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import java.sql.SQLException;

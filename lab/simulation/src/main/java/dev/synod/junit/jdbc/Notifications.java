@@ -1,5 +1,7 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;

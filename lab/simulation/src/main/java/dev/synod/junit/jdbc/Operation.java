@@ -1,5 +1,8 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Sql;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,9 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.Footprint.Rows;
-import dev.synod.junit.jdbc.Footprint.Trait;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Footprint.Rows;
+import dev.synod.junit.jdbc.statement.Footprint.Trait;
 import dev.synod.junit.run.Gap;
 import dev.synod.junit.run.TestScope;
 import java.sql.Connection;

@@ -1,5 +1,8 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.SessionState;
+import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;

@@ -1,6 +1,9 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.Dump.Kind;
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.outcome.Value;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,21 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.clone.Clone;
+import dev.synod.junit.jdbc.clone.CloneDataSource;
+import dev.synod.junit.jdbc.clone.Contents;
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.clone.Hosts;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.h2.H2Clone;
+import dev.synod.junit.jdbc.mysql.MysqlClone;
+import dev.synod.junit.jdbc.postgres.PostgresClone;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Hikari;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.time.SetUpClock;
 import dev.synod.junit.time.StoredTimes;
 import java.sql.Connection;

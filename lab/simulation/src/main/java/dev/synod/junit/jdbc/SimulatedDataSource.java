@@ -1,6 +1,9 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.driver.ConnectionFilter;
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.RunThreads;
 import java.io.PrintWriter;
 import java.sql.Connection;

@@ -1,6 +1,10 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.jdbc.mysql.MysqlEngine;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event;
 import java.sql.BatchUpdateException;

@@ -1,5 +1,10 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Engine;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Parameters;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

@@ -1,5 +1,14 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.postgres.PostgresPolicies;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Tokens;
 import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.outcome.Value;
 import java.sql.Array;

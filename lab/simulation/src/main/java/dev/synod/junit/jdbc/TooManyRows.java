@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.server.Control;
 import java.sql.SQLException;
 
 /** A database has more rows than a simulation copies. */

@@ -1,7 +1,11 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.Footprint.Trait;
 import dev.synod.junit.jdbc.Overlaps.Use;
+import dev.synod.junit.jdbc.server.Session;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Footprint;
+import dev.synod.junit.jdbc.statement.Footprint.Trait;
+import dev.synod.junit.jdbc.statement.Sql;
 import dev.synod.junit.run.Polling;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.Execution.State;
+import dev.synod.junit.jdbc.server.Session;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

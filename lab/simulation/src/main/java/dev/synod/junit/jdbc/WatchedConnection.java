@@ -1,5 +1,9 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Source;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;

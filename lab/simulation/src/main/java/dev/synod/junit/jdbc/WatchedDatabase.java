@@ -1,5 +1,15 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.postgres.PostgresPolicies;
+import dev.synod.junit.jdbc.server.Catalog;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Hikari;
+import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.jdbc.server.Worker;
+import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.jdbc.statement.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,0 +1,53 @@
+package dev.synod.junit.jdbc.clone;
+
+import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.server.Login;
+import dev.synod.junit.jdbc.server.Product;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/** Decides whether a test may work in a database itself, and overwrite its data. */
+public final class Disposable {
+
+  static final String PROPERTY = "synod.jdbc.disposable";
+
+  private static final Pattern MIGRATION_HISTORY =
+      Pattern.compile("(?i)(.*\\.)?[\"`]?(flyway_schema_history|databasechangelog(lock)?)[\"`]?");
+
+  private Disposable() {}
+
+  /** Whether the user has listed the database, which is then not cloned. */
+  public static boolean isDeclared(Login login) {
+    String name = login.database.name();
+    return Arrays.stream(System.getProperty(PROPERTY, "").split(","))
+        .map(String::strip)
+        .anyMatch(login.product == Product.H2 ? name::equalsIgnoreCase : name::equals);
+  }
+
+  /** Whether the database ends with this JVM, or is on a host that the user has listed. */
+  public static boolean isImplied(Login login, DataSource source) {
+    return login.url.startsWith("jdbc:h2:mem:") || Hosts.isRemote(login.url) || isContainer(source);
+  }
+
+  /** Whether Testcontainers' driver has started the server, and stops it with its last client. */
+  public static boolean isContainer(DataSource source) {
+    return Login.layers(source).stream()
+        .flatMap(layer -> Stream.of("url", "jdbcUrl").map(url -> Reflection.property(layer, url)))
+        .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
+  }
+
+  public static boolean isMigrationHistory(String table) {
+    return MIGRATION_HISTORY.matcher(table).matches();
+  }
+
+  public static UncontrolledException refusal(Login login, String reason) {
+    return new UncontrolledException(
+        ("Synod runs a test on a clone of its database, but %s cannot be cloned: %s. The"
+                + " database has not been changed. If its data may be lost, including what other"
+                + " clients write, set -D%s=%1$s to run the test in the database itself.")
+            .formatted(login.database.name(), reason, PROPERTY));
+  }
+}

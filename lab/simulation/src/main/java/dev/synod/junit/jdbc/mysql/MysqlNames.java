@@ -1,0 +1,251 @@
+package dev.synod.junit.jdbc.mysql;
+
+import dev.synod.junit.jdbc.clone.CloneNames;
+import dev.synod.junit.jdbc.driver.ConnectionFilter;
+import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.statement.Tokens;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps MySQL statements inside their database. Any connection can reach any database of its server
+ * by name, so the name of a cloned database is replaced with that of its clone, and another
+ * database may only be queried.
+ */
+final class MysqlNames {
+
+  private static final String DATABASES =
+      """
+      select lower(schema_name) from information_schema.schemata
+      where lower(schema_name) not in ('information_schema', 'performance_schema', 'sys')
+      """;
+
+  private static final List<String> BEFORE_TABLES =
+      List.of(
+          "from",
+          "join",
+          "straight_join",
+          "into",
+          "update",
+          "delete",
+          "insert",
+          "replace",
+          "using",
+          "table",
+          "tables",
+          "truncate",
+          "call",
+          "references",
+          "for",
+          "nextval",
+          "lastval",
+          "setval",
+          "create",
+          "alter",
+          "drop",
+          "rename");
+  private static final List<String> BEFORE_COLUMNS =
+      List.of("select", "where", "set", "by", "having", "values", "returning", "when");
+
+  private final Set<String> databases;
+  private final Map<String, String> renames;
+
+  /**
+   * Reads which databases the server has.
+   *
+   * @param renames the databases that may be written to, in lower case, and their replacements
+   */
+  MysqlNames(Control control, Map<String, String> renames) throws SQLException {
+    this.databases =
+        control.column(DATABASES).stream()
+            .filter(name -> !CloneNames.isOurs(name) || renames.containsKey(name))
+            .collect(Collectors.toSet());
+    this.renames = renames;
+  }
+
+  /** Returns the statement to send, or rejects one that could change another database. */
+  String confine(String sql) {
+    return rename(
+        renameInCatalogQuery(sql),
+        other -> {
+          throw new UncontrolledException(
+              ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
+                      + " Use a separate DataSource for another database, and no database names in"
+                      + " dynamic SQL.")
+                  .formatted(sql.strip(), other));
+        },
+        other -> {});
+  }
+
+  /**
+   * Migration tools look up tables with {@code table_schema = ?}. The server replaces the name,
+   * because it may be a parameter.
+   */
+  private String renameInCatalogQuery(String sql) {
+    if (!sql.toLowerCase(Locale.ROOT).contains("information_schema")) {
+      return sql;
+    }
+    Tokens tokens = new Tokens(sql, Tokens.Syntax.MYSQL_NAMES);
+    for (int index = 2; index < tokens.size(); index++) {
+      if (name(tokens, index - 2).matches("\\w+_schema|schema_name") && tokens.is(index - 1, "=")) {
+        String text = tokens.at(index);
+        if (text.equals("?")) {
+          tokens.replace(index, renamedParameter());
+        } else if (tokens.isString(index) && text.length() > 1) {
+          String clone = renames.get(text.substring(1, text.length() - 1));
+          if (clone != null) {
+            tokens.replace(index, "'" + clone + "'");
+          }
+        }
+      }
+    }
+    return tokens.rewritten();
+  }
+
+  private String renamedParameter() {
+    String expression = "?";
+    for (Map.Entry<String, String> each : renames.entrySet()) {
+      if (each.getKey().matches("(?U)[\\w -]+") && !each.getKey().equals(each.getValue())) {
+        expression =
+            "regexp_replace(%s, '(?i)^%s$', '%s')"
+                .formatted(expression, each.getKey(), each.getValue());
+      }
+    }
+    return expression;
+  }
+
+  /** Replaces the names of databases, and reports the others that the text writes to or reads. */
+  String rename(String sql, Consumer<String> writes, Consumer<String> reads) {
+    String lower = sql.toLowerCase(Locale.ROOT).replace("``", "`");
+    if (databases.stream().noneMatch(lower::contains)) {
+      return sql;
+    }
+    Tokens tokens = new Tokens(sql, Tokens.Syntax.MYSQL_NAMES);
+    boolean dynamic =
+        isDynamic(tokens) || IntStream.range(0, tokens.size()).anyMatch(at -> tokens.is(at, "@"));
+    for (int index = 0; index < tokens.size(); index++) {
+      String name = name(tokens, index);
+      if (databases.contains(name) && isDatabase(tokens, index)) {
+        String replacement = renames.get(name);
+        if (replacement != null) {
+          tokens.replace(index, MysqlData.quote(replacement));
+        } else {
+          boolean query =
+              enclosing(tokens, index).stream()
+                  .anyMatch(at -> tokens.at(at).matches("select|show"));
+          (query && !tokens.is(index + 3, "(") ? reads : writes).accept(name);
+        }
+      } else if (dynamic && tokens.isString(index)) {
+        String text = tokens.at(index);
+        databases.stream()
+            .filter(each -> !each.equals(renames.get(each)))
+            .filter(each -> text.matches("(?s).*[\\s`'\",(]" + Pattern.quote(each) + "`?\\..*"))
+            .forEach(writes);
+      }
+    }
+    return tokens.rewritten();
+  }
+
+  /** Whether the text runs SQL that it has in a string. */
+  static boolean isDynamic(Tokens tokens) {
+    return IntStream.range(0, tokens.size())
+        .anyMatch(at -> tokens.is(at, "prepare") || tokens.is(at, "immediate"));
+  }
+
+  /** With ANSI_QUOTES, double quotes enclose a name. */
+  private static String name(Tokens tokens, int index) {
+    String text = tokens.at(index);
+    return text.length() > 1 && text.startsWith("\"")
+        ? text.substring(1, text.length() - 1)
+        : tokens.name(index).replace("``", "`");
+  }
+
+  private static boolean isDatabase(Tokens tokens, int index) {
+    if (tokens.is(index - 1, ".") || tokens.is(index - 1, "@")) {
+      return false;
+    }
+    if (!tokens.is(index + 1, ".")) {
+      int before = index - 1;
+      while (tokens.at(before).matches("if|not|exists")) {
+        before--;
+      }
+      return tokens.at(before).matches("use|database|schema");
+    }
+    if (tokens.is(index + 3, ".") || tokens.is(index + 3, "(")) {
+      return true;
+    }
+    // In shop.id, shop can also be a table or an alias, if the statement introduces one.
+    String name = name(tokens, index);
+    boolean introduced =
+        IntStream.range(0, tokens.size())
+            .anyMatch(at -> name(tokens, at).equals(name) && !tokens.is(at + 1, "."));
+    return !(introduced && isColumn(tokens, index));
+  }
+
+  /** Whether the nearest clause takes expressions. In doubt it does not, which is the safe side. */
+  private static boolean isColumn(Tokens tokens, int index) {
+    boolean condition = false;
+    int comma = -1;
+    for (int at : enclosing(tokens, index)) {
+      String word = tokens.is(at - 1, ".") ? "" : tokens.at(at);
+      if (BEFORE_COLUMNS.contains(word) || (word.equals("update") && tokens.is(at - 1, "key"))) {
+        return true;
+      }
+      boolean function =
+          (word.matches("replace|insert|truncate") && tokens.is(at + 1, "("))
+              || (word.equals("from") && tokens.is(at - 3, "extract"));
+      if (BEFORE_TABLES.contains(word) && !function) {
+        return condition && word.endsWith("join");
+      }
+      // A comma ends a join condition, unless it is within parentheses.
+      comma = word.equals(",") ? at : word.equals("(") ? -1 : comma;
+      condition |= word.equals("on") && comma < 0;
+    }
+    return false;
+  }
+
+  /** The earlier tokens of a statement, nearest first, without those in closed parentheses. */
+  private static List<Integer> enclosing(Tokens tokens, int index) {
+    List<Integer> found = new ArrayList<>();
+    int depth = 0;
+    for (int at = index - 1; at >= 0 && !tokens.is(at, ";"); at--) {
+      if (tokens.is(at, ")")) {
+        depth++;
+      } else if (depth == 0) {
+        found.add(at);
+      } else if (tokens.is(at, "(")) {
+        depth--;
+      }
+    }
+    return found;
+  }
+
+  /** Returns a connection whose statements and changes of database are confined. */
+  Connection guard(Connection real) {
+    return new ConnectionFilter(this::confine, this::argument).apply(real);
+  }
+
+  private String renamed(String database) {
+    return renames.getOrDefault(database.toLowerCase(Locale.ROOT), database);
+  }
+
+  private String argument(Method method, String text) {
+    if (method.getName().equals("setCatalog") || method.getName().equals("setSchema")) {
+      confine("use " + MysqlData.quote(text));
+      return renamed(text);
+    }
+    return method.getDeclaringClass() == DatabaseMetaData.class ? renamed(text) : text;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.synod.junit.jdbc.mysql;
+
+import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Session;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Takes the insert triggers of a MySQL or MariaDB table away while it is filled, and the delete
+ * triggers of a system-versioned one, which cannot be truncated.
+ *
+ * <p>A trigger cannot be disabled, and dropping one is not transactional. For as long as a trigger
+ * is dropped, its definition is therefore in a journal, from which the next simulation recreates it
+ * if the JVM is killed.
+ */
+public final class MysqlTriggers {
+
+  public static final String JOURNAL = "synod_simulation";
+
+  private static final String INSERT_TRIGGERS =
+      """
+      select event_object_table, trigger_name from information_schema.triggers
+      where trigger_schema = database() and (event_manipulation = 'INSERT'
+        or (event_manipulation = 'DELETE' and event_object_table in (
+          select table_name from information_schema.tables
+          where table_schema = database() and table_type = 'SYSTEM VERSIONED')))
+      order by action_order, trigger_name
+      """;
+
+  private static final String CREATE_JOURNAL =
+      """
+      create table synod_simulation (place int primary key, table_name text, trigger_name text,
+        modes text, definition longtext) character set utf8mb4
+      """;
+
+  private static final String HAS_JOURNAL =
+      """
+      select 1 from information_schema.tables
+      where table_schema = database() and table_name = 'synod_simulation'
+      """;
+
+  private record Trigger(String name, String modes, String definition) {}
+
+  private final Control control;
+  private List<List<String>> triggers = List.of();
+
+  public MysqlTriggers(Control control) {
+    this.control = control;
+  }
+
+  /**
+   * Recreates the triggers that an earlier simulation dropped, and reads which ones exist.
+   *
+   * @param marked whether a table has not been recreated since
+   */
+  public void repair(Predicate<String> marked) throws SQLException {
+    triggers = control.rows(INSERT_TRIGGERS);
+    if (control.rows(HAS_JOURNAL).isEmpty()) {
+      return;
+    }
+    String journal = "select table_name, trigger_name, modes, definition from " + JOURNAL;
+    for (List<String> row : control.rows(journal + " order by place")) {
+      if (marked.test(row.get(0)) && !of(row.get(0)).contains(row.get(1))) {
+        create(new Trigger(row.get(1), row.get(2), row.get(3)));
+      }
+    }
+    control.execute("drop table " + JOURNAL);
+    triggers = control.rows(INSERT_TRIGGERS);
+  }
+
+  public void open() throws SQLException {
+    if (!triggers.isEmpty()) {
+      control.execute(CREATE_JOURNAL);
+    }
+  }
+
+  /** The names of a table's insert triggers, in the order in which they fire. */
+  List<String> of(String table) {
+    return triggers.stream().filter(row -> row.get(0).equals(table)).map(List::getLast).toList();
+  }
+
+  public void without(String table, Session.Action work) throws SQLException {
+    List<Trigger> dropped = new ArrayList<>();
+    try {
+      // With the last one dropped first, the order is right wherever a kill interrupts this.
+      for (String name : of(table).reversed()) {
+        List<String> row = control.rows("show create trigger " + MysqlData.quote(name)).getFirst();
+        Trigger trigger = new Trigger(name, row.get(1), row.get(2));
+        control.update(
+            "insert into " + JOURNAL + " values (?, ?, ?, ?, ?)",
+            triggers.indexOf(List.of(table, name)),
+            table,
+            name,
+            trigger.modes(),
+            trigger.definition());
+        control.execute("drop trigger " + MysqlData.quote(name));
+        dropped.addFirst(trigger);
+      }
+      work.run();
+    } finally {
+      for (Trigger trigger : dropped) {
+        create(trigger);
+      }
+      if (!of(table).isEmpty()) {
+        control.update("delete from " + JOURNAL + " where table_name = ?", table);
+      }
+    }
+  }
+
+  private void create(Trigger trigger) throws SQLException {
+    control.execute("set sql_mode = '" + trigger.modes() + "'");
+    control.execute(trigger.definition());
+    control.execute("set sql_mode = '" + MysqlData.MODES + "'");
+  }
+
+  /** Drops the journal, unless it has a trigger that could not be recreated. */
+  public void close() throws SQLException {
+    if (!control.rows(HAS_JOURNAL).isEmpty()
+        && control.rows("select 1 from " + JOURNAL).isEmpty()) {
+      control.execute("drop table " + JOURNAL);
+    }
+  }
+}

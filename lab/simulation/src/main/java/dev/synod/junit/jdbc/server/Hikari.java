@@ -1,0 +1,155 @@
+package dev.synod.junit.jdbc.server;
+
+import dev.synod.junit.jdbc.driver.Reflection;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Copies and observes HikariCP pools. */
+public final class Hikari {
+
+  private static final String TYPE = "com.zaxxer.hikari.HikariDataSource";
+  private static final int LONGEST_CLOSE_SECONDS = 10;
+
+  /** Creates the threads of a copy, and knows them. */
+  private record Threads(ThreadFactory factory, Queue<Thread> all) implements ThreadFactory {
+    @Override
+    public Thread newThread(Runnable work) {
+      Thread thread = factory.newThread(work);
+      all.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+      all.add(thread);
+      return thread;
+    }
+
+    /**
+     * The pool sleeps for 30 ms after it has opened a connection, and a shutdown waits for that.
+     */
+    void wake() {
+      for (Thread thread : all) {
+        // An interrupt anywhere else could close the files of an embedded database.
+        if (Arrays.stream(thread.getStackTrace())
+            .anyMatch(frame -> frame.getMethodName().equals("quietlySleep"))) {
+          thread.interrupt();
+        }
+      }
+    }
+  }
+
+  private Hikari() {}
+
+  private static @Nullable Class<?> type(Object source) {
+    Class<?> type = source.getClass();
+    while (type != null && !type.getName().equals(TYPE)) {
+      type = type.getSuperclass();
+    }
+    return type;
+  }
+
+  public static boolean is(Object source) {
+    return type(source) != null;
+  }
+
+  /** Whether this is a pool that does not undo a setter, since it has no value of its own. */
+  public static boolean keeps(DataSource source, String setter) {
+    return is(source) && Reflection.call(source, setter.replaceFirst("set", "get")) == null;
+  }
+
+  /** Returns a pool with the same settings that has not started, and reports to nobody. */
+  static DataSource copy(DataSource pool) {
+    DataSource copy = (DataSource) Reflection.create(Objects.requireNonNull(type(pool)));
+    Reflection.call(pool, "copyStateTo", copy);
+    Reflection.write(copy, "metricsTrackerFactory", null);
+    Reflection.write(copy, "metricRegistry", null);
+    Reflection.write(copy, "healthCheckRegistry", null);
+    Reflection.call(copy, "setPoolName", "synod-simulation");
+    Reflection.call(copy, "setRegisterMbeans", false);
+    Reflection.call(copy, "setLeakDetectionThreshold", 0L);
+    Reflection.call(copy, "setMinimumIdle", 0);
+    ThreadFactory factory =
+        switch (Reflection.call(pool, "getThreadFactory")) {
+          case Threads ofCopy -> ofCopy.factory();
+          case ThreadFactory configured -> configured;
+          case null, default -> Thread.ofPlatform().name("synod-hikari").daemon().factory();
+        };
+    Reflection.call(copy, "setThreadFactory", new Threads(factory, new ConcurrentLinkedQueue<>()));
+    return copy;
+  }
+
+  /** Returns such a copy that gets its connections elsewhere. */
+  public static DataSource redirect(DataSource pool, DataSource connections) {
+    DataSource copy = copy(pool);
+    for (String field :
+        List.of(
+            "jdbcUrl", "driverClassName", "dataSourceClassName", "dataSourceJndiName", "catalog")) {
+      Reflection.write(copy, field, null);
+    }
+    Reflection.call(copy, "setDataSource", connections);
+    return copy;
+  }
+
+  /**
+   * Closes a copy. Its shutdown holds a monitor while it waits ten seconds for the thread that
+   * closes evicted connections, and that thread may need the monitor, so it has to finish first.
+   */
+  public static void close(DataSource copy) {
+    Object pool = Reflection.call(copy, "getHikariPoolMXBean");
+    if (pool != null
+        && Reflection.read(pool, "closeConnectionExecutor") instanceof ThreadPoolExecutor closer
+        && !closer.isShutdown()
+        && closer.getPoolSize() > 0) {
+      CountDownLatch idle = new CountDownLatch(1);
+      closer.execute(idle::countDown);
+      try {
+        boolean unused = idle.await(LONGEST_CLOSE_SECONDS, TimeUnit.SECONDS);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (pool != null
+        && Reflection.get(pool, "getThreadsAwaitingConnection").equals(0)
+        && Reflection.call(copy, "getThreadFactory") instanceof Threads threads) {
+      threads.wake();
+    }
+    Reflection.call(copy, "close");
+  }
+
+  /** Returns the running pool of a DataSource or of one that it wraps, if there is one. */
+  public static @Nullable Object running(DataSource source) {
+    return Login.layers(source).stream()
+        .filter(Hikari::is)
+        .findFirst()
+        .map(pool -> Reflection.call(pool, "getHikariPoolMXBean"))
+        .orElse(null);
+  }
+
+  public static int idleConnections(DataSource source) {
+    Object pool = running(source);
+    return pool == null ? 0 : (int) Reflection.get(pool, "getIdleConnections");
+  }
+
+  public static void closeIdleConnections(DataSource source) {
+    Optional.ofNullable(running(source))
+        .ifPresent(pool -> Reflection.call(pool, "softEvictConnections"));
+  }
+
+  /** Keeps a pool from opening connections in advance, until the result runs. */
+  public static Session.Action stopFilling(DataSource source) {
+    Object pool = running(source);
+    if (pool == null) {
+      return () -> {};
+    }
+    Object settings = Objects.requireNonNull(Reflection.read(pool, "config"));
+    Object minimum = Reflection.get(settings, "getMinimumIdle");
+    Reflection.call(settings, "setMinimumIdle", 0);
+    return () -> Reflection.call(settings, "setMinimumIdle", minimum);
+  }
+}

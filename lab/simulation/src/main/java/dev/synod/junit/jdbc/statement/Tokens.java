@@ -1,0 +1,183 @@
+package dev.synod.junit.jdbc.statement;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The tokens of SQL text without its comments, and replacements for some of them. */
+public final class Tokens {
+
+  /** How strings and comments are written. */
+  public enum Syntax {
+    STANDARD("--[^\\n]*+", "[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'(?:[^']++|'')*+'|" + DOLLAR_QUOTED),
+    /** PostgreSQL, where a dollar-quoted string is the body of a routine. */
+    ROUTINE("--[^\\n]*+|\\$\\w*+\\$", "[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'(?:[^']++|'')*+'"),
+    MYSQL("(?:--\\s|#)[^\\n]*+", MYSQL_STRING),
+    /** MySQL with the contents of executable comments, and each unusual name as one word. */
+    MYSQL_NAMES(
+        "/\\*M?!\\d*+|\\*/(?!\\*)|(?:--\\s|#)[^\\n]*+", MYSQL_STRING, "[\\w$\\x{80}-\\x{ffff}]++");
+
+    @SuppressWarnings("ImmutableEnumChecker") // a pattern is immutable
+    private final Pattern token;
+
+    Syntax(String comment, String string) {
+      this(comment, string, "[\\p{L}_][\\p{L}\\p{N}_]*+");
+    }
+
+    Syntax(String comment, String string, String word) {
+      this.token =
+          Pattern.compile(
+              "(?<skip>\\s++|%s|/\\*.*?\\*/)|(?<string>%s)".formatted(comment, string)
+                  + "|(?<quoted>\"(?:[^\"]++|\"\")*+\"|`(?:[^`]++|``)*+`)"
+                  + "|(?<word>"
+                  + word
+                  + ")|\\d++(?:\\.\\d++)?|\\?\\?|::|.",
+              Pattern.DOTALL);
+    }
+  }
+
+  private enum Kind {
+    WORD,
+    QUOTED,
+    STRING,
+    OTHER
+  }
+
+  private record Token(Kind kind, String text, int start, int end) {}
+
+  private static final String MYSQL_STRING =
+      "'(?:[^'\\\\]++|\\\\.|'')*+'|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"";
+  private static final String DOLLAR_QUOTED = "\\$(?<tag>\\w*+)\\$.*?\\$\\k<tag>\\$";
+
+  private final String sql;
+  private final List<Token> tokens = new ArrayList<>();
+  private final Map<Integer, String> replacements = new TreeMap<>();
+
+  public Tokens(String sql, Syntax syntax) {
+    this.sql = sql;
+    Matcher found = syntax.token.matcher(sql);
+    while (found.find()) {
+      if (found.start("skip") < 0) {
+        Kind kind = kind(found);
+        String text = found.group().toLowerCase(Locale.ROOT);
+        tokens.add(new Token(kind, text, found.start(), found.end()));
+      }
+    }
+  }
+
+  private static Kind kind(Matcher found) {
+    if (found.start("word") >= 0) {
+      return Kind.WORD;
+    }
+    if (found.start("string") >= 0) {
+      return Kind.STRING;
+    }
+    return found.start("quoted") >= 0 ? Kind.QUOTED : Kind.OTHER;
+  }
+
+  public int size() {
+    return tokens.size();
+  }
+
+  /** The token in lower case, with its quotes. Empty before the first and after the last. */
+  public String at(int index) {
+    return index < 0 || index >= tokens.size() ? "" : tokens.get(index).text();
+  }
+
+  public boolean is(int index, String text) {
+    return at(index).equals(text);
+  }
+
+  public boolean isString(int index) {
+    return tokens.get(index).kind() == Kind.STRING;
+  }
+
+  /** The content of a string without escapes. */
+  public String string(int index) {
+    return sql.substring(tokens.get(index).start() + 1, tokens.get(index).end() - 1);
+  }
+
+  /** The keyword or identifier in lower case and without quotes, or empty for other tokens. */
+  public String name(int index) {
+    String text = at(index);
+    if (text.isEmpty()) {
+      return "";
+    }
+    return switch (tokens.get(index).kind()) {
+      case WORD -> text;
+      case QUOTED -> text.substring(1, text.length() - 1);
+      case STRING, OTHER -> "";
+    };
+  }
+
+  /** Whether this is a call of the function, and not a table of that name or a function's own. */
+  public boolean calls(int index, String function) {
+    boolean builtIn = !is(index - 1, ".") || is(index - 2, "pg_catalog");
+    return is(index, function) && is(index + 1, "(") && builtIn && !is(index - 1, "into");
+  }
+
+  /** The index of the comma or parenthesis that ends the argument that starts at the index. */
+  public int endOfArgument(int index) {
+    int depth = 0;
+    for (int end = index; end < tokens.size(); end++) {
+      if (depth == 0 && (is(end, ",") || is(end, ")"))) {
+        return end;
+      }
+      depth += is(end, "(") ? 1 : is(end, ")") ? -1 : 0;
+    }
+    return tokens.size() - 1;
+  }
+
+  /** The JDBC index of the placeholder at the index. */
+  public int parameterAt(int index) {
+    return (int) tokens.subList(0, index + 1).stream().filter(t -> t.text().equals("?")).count();
+  }
+
+  public void replace(int index, String text) {
+    replacements.put(index, text);
+  }
+
+  /** Replaces the name of a function, along with {@code pg_catalog.} or another schema. */
+  public void rename(int index, String text) {
+    if (is(index - 1, ".")) {
+      replace(index - 2, "");
+      replace(index - 1, "");
+    }
+    replace(index, text);
+  }
+
+  public boolean isChanged() {
+    return !replacements.isEmpty();
+  }
+
+  /** The text with its replacements. */
+  public String rewritten() {
+    return with(replacements);
+  }
+
+  /** The original text with values in place of its placeholders. */
+  public String inlined(List<String> values) {
+    Map<Integer, String> placeholders = new TreeMap<>();
+    for (int index = 0; index < tokens.size() && placeholders.size() < values.size(); index++) {
+      if (is(index, "?")) {
+        placeholders.put(index, values.get(placeholders.size()));
+      }
+    }
+    return with(placeholders);
+  }
+
+  private String with(Map<Integer, String> changes) {
+    StringBuilder text = new StringBuilder();
+    int copied = 0;
+    for (Map.Entry<Integer, String> change : changes.entrySet()) {
+      Token token = tokens.get(change.getKey());
+      text.append(sql, copied, token.start()).append(change.getValue());
+      copied = token.end();
+    }
+    return text.append(sql, copied, sql.length()).toString();
+  }
+}

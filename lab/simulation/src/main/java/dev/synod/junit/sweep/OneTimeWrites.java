@@ -1,0 +1,43 @@
+package dev.synod.junit.sweep;
+
+import dev.synod.junit.run.StepLog;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the writes that only the first run made. That run may differ from its repetition, because
+ * it fills lazy caches. But code that remembers a write disagrees with the database once that has
+ * been reset, and all later runs are then wrong in the same way.
+ */
+public final class OneTimeWrites {
+  private final SortedSet<String> unrepeated = new TreeSet<>();
+  private int runs;
+
+  public void add(StepLog steps) {
+    if (runs++ == 0) {
+      steps.writes().forEach(sql -> unrepeated.add(withoutValues(sql)));
+    } else if (!unrepeated.isEmpty()) {
+      steps.writes().forEach(sql -> unrepeated.remove(withoutValues(sql)));
+    }
+  }
+
+  private static String withoutValues(String sql) {
+    return sql.strip().replaceAll("'[^']*'|\\b\\d+\\b", "?").replaceAll("\\s+", " ");
+  }
+
+  /** Throws in place of a verdict, which is the given failure or a pass. */
+  public void requireNone(@Nullable AssertionError failure) {
+    if (runs > 1 && !unrepeated.isEmpty()) {
+      throw new IllegalStateException(
+          "only the first run executed `"
+              + unrepeated.first()
+              + "`. A library or a static field probably remembers this write, although the"
+              + " database is reset after each run, so the result would be wrong. Clear that state"
+              + " at the start of the test method, or cause the write before the simulation, for"
+              + " example in @BeforeEach. Without @Simulated, that changes the original database"
+              + " permanently, so use run.jdbc(dataSource, setUp).",
+          failure);
+    }
+  }
+}

@@ -10,7 +10,9 @@
  * server}, {@code clone}, the products ({@code postgres}, {@code mysql}, {@code h2}), and this one.
  * No class links against a driver.
  */
+@Internal
 @NullMarked
 package dev.synod.junit.jdbc;
 
+import dev.synod.core.api.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -6,7 +6,9 @@
  * search for reference runs, in which the same test body starts the same operations, but each waits
  * for its turn. A run that equals none of them has a {@link dev.synod.junit.serial.Deviation}.
  */
+@Internal
 @NullMarked
 package dev.synod.junit.serial;
 
+import dev.synod.core.api.Internal;
 import org.jspecify.annotations.NullMarked;

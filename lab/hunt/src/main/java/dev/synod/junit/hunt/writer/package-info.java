@@ -4,7 +4,9 @@
  * <p>{@link dev.synod.junit.hunt.writer.Skeleton} runs in the command, so it and the classes that
  * lay out Java source need only the JDK.
  */
+@Internal
 @NullMarked
 package dev.synod.junit.hunt.writer;
 
+import dev.synod.core.api.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -114,7 +114,8 @@ class TiersTest {
         test.formatted("first", "PageTest", "String page = \"../../docs/a b.md\";" + PASSES));
     project.write(
         "lab/first/src/test/java/dev/synod/rules/RulesTest.java",
-        test.formatted("dev.synod.rules", "RulesTest", PASSES));
+        test.formatted(
+            "dev.synod.rules", "RulesTest", "@Tag(\"integration\") @Tag(\"rules\")" + PASSES));
     project.write(".gitignore", "target/\n.synod/\n");
     assertThat(project.run("test", "--changed").errors()).contains("requires a Git checkout");
     commitAll();

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that use the libraries as they were released can go on doing so. */
 @Integration
+@Tag("rules")
 class SignaturesTest {
 
   private static final String ROOT = "dev/synod/";

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sources of Synod are tidy. */
 @Integration
+@Tag("rules")
 class TidyTest {
   private static SourceTree tree;
 

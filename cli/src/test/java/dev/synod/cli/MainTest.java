@@ -112,15 +112,19 @@ class MainTest {
 
   @ParameterizedTest
   @CsvSource({
-    "design, ../examples/shop/requirements.yaml",
-    "design, ../examples/infeasible/requirements.yaml",
-    "design, ../examples/booking/requirements.yaml",
     "design, ../examples/two-data-centres/requirements.yaml",
     "check, src/test/resources/violated.jsonl",
     "check, src/test/resources/holds.jsonl"
   })
   void outputFitsANarrowTerminal(String command, String file) {
     assertNarrow(Synod.runOn(NARROW, command, file, "-o", out()));
+  }
+
+  @Integration
+  @ParameterizedTest
+  @ValueSource(strings = {"shop", "infeasible", "booking"})
+  void furtherDesignsFitANarrowTerminal(String example) {
+    assertNarrow(Synod.runOn(NARROW, "design", Synod.example(example), "-o", out()));
   }
 
   @Integration

@@ -6,6 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class CompareCommandTest {
   }
 
   @Test
+  @Integration
   void jsonHasAllResults() {
     JsonNode json =
         JsonMapper.shared().readTree(compare(40, "abd", "--reads", "0", "--json").out());

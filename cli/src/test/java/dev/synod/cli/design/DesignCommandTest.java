@@ -97,6 +97,7 @@ class DesignCommandTest {
    * under a lease, because the model does not include the wait for the next round of heartbeats.
    */
   @Test
+  @Integration
   void busyLeaderHasThePredictedLatencyOfItsProtocol() throws IOException {
     Path busy = folder.resolve("busy.yaml");
     Files.writeString(
@@ -222,6 +223,7 @@ class DesignCommandTest {
   }
 
   @Test
+  @Integration
   void equalRequirementsGiveEqualBytes() throws IOException {
     String idle = Synod.idleExample(folder);
     String[] texts = new String[2];
@@ -286,6 +288,7 @@ class DesignCommandTest {
   }
 
   @Test
+  @Integration
   void oneSeedOfADesignIsReplayed() throws IOException {
     // A replay runs the seed twice, so the design gets a tenth of its load.
     String busy = Files.readString(Path.of("src/test/resources/design.yaml"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class EarlierRequirementsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Aurora", "DynamoDB"})
+  @Integration
   void aManagedServiceInARegionOfUnknownNameIsUndecided(String service) throws IOException {
     assertThat(summary(3, "engines: {have: [%s]}".formatted(service), ORDERS))
         .contains("knows no AWS region `main`", "`platform: machines`");

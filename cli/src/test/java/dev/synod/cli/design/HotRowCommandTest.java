@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class HotRowCommandTest {
   }
 
   @Test
+  @Integration
   void theLimitIsExplainedAndTheSimulationSaysThatItHasNoRowLocks() throws IOException {
     assertThat(design(12, "--explain", "seats", "--prove", "--seeds", "1").out())
         .containsIgnoringWhitespaces(

@@ -22,12 +22,17 @@ import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -100,14 +105,17 @@ class ImplementationPropertyTest {
     };
   }
 
+  /** The variants of a service would take the seeds that the other engines need. */
+  private static List<EngineConfiguration> catalogue() {
+    return EngineCatalogue.all().stream()
+        .filter(each -> each.isSelfHosted() || !each.id().matches(".*-(single|cluster)"))
+        .toList();
+  }
+
   /** Each seed takes the next configuration's engine, on its cloud, and rules out the others. */
   private static String document(int seed) {
     Random random = new Random(seed * 7919L);
-    // The variants of a service would take the seeds that the other engines need.
-    List<EngineConfiguration> catalogue =
-        EngineCatalogue.all().stream()
-            .filter(each -> each.isSelfHosted() || !each.id().matches(".*-(single|cluster)"))
-            .toList();
+    List<EngineConfiguration> catalogue = catalogue();
     EngineConfiguration engine = catalogue.get(seed % catalogue.size());
     List<String> all =
         switch (engine.managedBy()) {
@@ -158,36 +166,42 @@ class ImplementationPropertyTest {
             Arrays.stream(Configuration.values()).map(Configuration::id).toList());
   }
 
+  /**
+   * After one seed for each configuration, the suite takes only the seeds that can add a missing
+   * requirement, product or outcome. The soak takes all seeds.
+   */
   @Test
   @Integration
+  @Scaled
   void everyRequirementIsImplementedOrLeftToTheApplicationAndEveryCitedLineIsNeeded()
       throws DocumentException {
     Set<Product> products = EnumSet.noneOf(Product.class);
     Set<By> outcomes = EnumSet.noneOf(By.class);
-    StringBuilder checked = new StringBuilder();
+    Set<By> expected = EnumSet.of(By.FILES, By.PARTLY, By.APPLICATION);
+    Set<String> unchecked = new HashSet<>(REGIONAL);
+    unchecked.addAll(OTHERS);
+    int unconditional = Cases.of(catalogue().size(), SEEDS);
     SoftAssertions softly = new SoftAssertions();
     for (int seed = 0; seed < SEEDS; seed++) {
       String document = document(seed);
+      boolean complete = products.size() == Product.values().length && outcomes.equals(expected);
+      if (seed >= unconditional && complete && unchecked.stream().noneMatch(document::contains)) {
+        continue;
+      }
       Requirements requirements =
           RequirementsReader.read(
               "random.yaml", document.getBytes(StandardCharsets.UTF_8), name -> new byte[0]);
       Design advised = Advisor.advise(requirements, "test", Progress.NONE, 0);
       if (advised.design().status() != Design.Status.INFEASIBLE && !advised.classes().isEmpty()) {
-        checked.append(document);
+        unchecked.removeIf(document::contains);
         Case each = new Case("seed " + seed, requirements, advised, softly);
         each.check().implementation().forEach(entry -> outcomes.add(entry.by()));
         advised.deployments().forEach(one -> products.add(Configuration.of(one).product()));
       }
     }
     softly.assertThat(products).containsExactly(Product.values());
-    softly
-        .assertThat(
-            Stream.of(REGIONAL, OTHERS)
-                .flatMap(List::stream)
-                .filter(text -> checked.indexOf(text) < 0))
-        .as("requirements that no feasible design had")
-        .isEmpty();
-    softly.assertThat(outcomes).containsExactlyInAnyOrder(By.FILES, By.PARTLY, By.APPLICATION);
+    softly.assertThat(unchecked).as("requirements that no feasible design had").isEmpty();
+    softly.assertThat(outcomes).containsExactlyInAnyOrderElementsOf(expected);
     softly.assertAll();
   }
 
@@ -266,7 +280,8 @@ class ImplementationPropertyTest {
       softly
           .assertThat(DesignDocument.read("design.yaml", written).implementation())
           .isEqualTo(design.implementation());
-      design.implementation().forEach(entry -> checkSources(name, entry, files));
+      Map<String, Design> withoutFile = new HashMap<>();
+      design.implementation().forEach(entry -> checkSources(name, entry, files, withoutFile));
       softly
           .assertThat(files.stream().anyMatch(file -> file.text().contains("**not enforced**")))
           .as("%s: operations.md agrees about invariants", name)
@@ -288,25 +303,30 @@ class ImplementationPropertyTest {
     }
 
     /** Each cited line is in its file. Without that file's lines, the design is infeasible. */
-    private void checkSources(String name, Implementation entry, List<BuildFile> files) {
+    private void checkSources(
+        String name, Implementation entry, List<BuildFile> files, Map<String, Design> withoutFile) {
       for (Source source : entry.sources()) {
         softly
             .assertThat(files)
             .as("%s: %s", name, source)
             .anyMatch(
                 file -> file.path().equals(source.file()) && file.text().contains(source.text()));
-        List<BuildFile> sabotaged =
-            files.stream()
-                .map(file ->
-                    file.path().equals(source.file()) ? new BuildFile(file.path(), "") : file)
-                .toList();
-        Design without = Implementations.traced(advised, requirements, sabotaged);
+        Design without =
+            withoutFile.computeIfAbsent(source.file(), path -> tracedWithout(path, files));
         softly.assertThat(without.design().status()).as(name).isEqualTo(Design.Status.INFEASIBLE);
         softly
             .assertThat(without.conflicts())
             .as(name)
             .anyMatch(conflict -> conflict.requirements().contains(entry.requirement()));
       }
+    }
+
+    private Design tracedWithout(String path, List<BuildFile> files) {
+      List<BuildFile> sabotaged =
+          files.stream()
+              .map(file -> file.path().equals(path) ? new BuildFile(path, "") : file)
+              .toList();
+      return Implementations.traced(advised, requirements, sabotaged);
     }
   }
 

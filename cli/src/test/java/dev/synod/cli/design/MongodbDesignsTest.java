@@ -11,6 +11,7 @@ import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.proof.DesignProof;
 import dev.synod.prover.run.SiteLossRun;
+import dev.synod.testing.Integration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,7 @@ class MongodbDesignsTest {
   }
 
   @Test
+  @Integration
   void twoSitesHaveTwoMembersAndOneWithAForcedFailover() throws Exception {
     Design design = design(TWO_SITES);
 
@@ -84,6 +86,7 @@ class MongodbDesignsTest {
   }
 
   @Test
+  @Integration
   void aShardedClusterIsDrawnWithItsRoutersConfigServersAndLeaderRegion() throws Exception {
     design(
         TWO_SITES
@@ -142,6 +145,7 @@ class MongodbDesignsTest {
   }
 
   @Test
+  @Integration
   void atlasAtTwoSitesHasAnElectableNodeInTheSecond() throws Exception {
     design("platform: managed\n" + TWO_SITES);
 
@@ -153,6 +157,7 @@ class MongodbDesignsTest {
   }
 
   @Test
+  @Integration
   void aLargeDatasetOnAtlasIsShardedAndEachNodeIsChargedForItsShare() throws Exception {
     Design design =
         design(

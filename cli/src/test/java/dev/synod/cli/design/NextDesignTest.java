@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ class NextDesignTest {
   }
 
   @Test
+  @Integration
   void violatedBoundOfThePreviousCopiesIsReported() throws IOException {
     design(requirements.replace("rpoSeconds: {zone: 0}, nodeFailures: 1", "nodeFailures: 0"));
 
@@ -133,6 +135,7 @@ class NextDesignTest {
   }
 
   @Test
+  @Integration
   void aDifferenceInAGeneratedFileAloneIsAChange() throws IOException {
     design(requirements);
     Path readme = out("build/README.md");

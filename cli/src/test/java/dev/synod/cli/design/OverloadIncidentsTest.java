@@ -15,6 +15,7 @@ import dev.synod.design.overload.OverloadResult.Outcome;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.proof.overload.OverloadProof;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,7 @@ class OverloadIncidentsTest {
 
   /** OpenAEV-Platform/openaev 6837 and 6838. The rates and latencies are assumed. */
   @Test
+  @Integration
   void aHealthCheckThatHoldsAConnectionExhaustsThePool() throws Exception {
     String platform =
         """
@@ -107,6 +109,7 @@ class OverloadIncidentsTest {
    * stopped. The instances, the capacity of the database and the second endpoint are assumed.
    */
   @Test
+  @Integration
   void aCacheThatStopsFillingOverloadsItsDatabaseUnlessMissesAreLimited() throws Exception {
     Simulated wiki =
         Simulated.of(
@@ -139,6 +142,7 @@ class OverloadIncidentsTest {
    * for the exhausted memory.
    */
   @Test
+  @Integration
   void aThunderingHerdOutlastsMoreInstancesButNotALimitOnAdmission() throws Exception {
     String gateway =
         """
@@ -180,6 +184,7 @@ class OverloadIncidentsTest {
   }
 
   @Test
+  @Integration
   void aFloodLeavesRoomInABulkheadThatAnotherEndpointNeeds() throws Exception {
     Simulated api =
         Simulated.of(
@@ -199,6 +204,7 @@ class OverloadIncidentsTest {
 
   /** Each part is a way in which simpler rules for the bulkheads let a failure spread. */
   @Test
+  @Integration
   void theDesignedSettingsContainADependencyThatHangsBehindAnotherService() throws Exception {
     Simulated system =
         Simulated.of(

@@ -3,6 +3,7 @@ package dev.synod.cli.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ class QualifiedClaimsTest {
   }
 
   @Test
+  @Integration
   void largeDataAtTwoSitesNeedsABackupToolAndHasALaggingStandby() throws IOException {
     design(
         """
@@ -48,6 +50,7 @@ class QualifiedClaimsTest {
   }
 
   @Test
+  @Integration
   void anInvariantIsImplementedOnlyIfNoFailureLosesItsWrites() throws IOException {
     String summary =
         design(
@@ -94,6 +97,7 @@ class QualifiedClaimsTest {
   }
 
   @Test
+  @Integration
   void aRecoveryRegionThatIsTooSmallStatesItsShareOfTheLoad() throws IOException {
     String summary =
         design(
@@ -167,6 +171,7 @@ class QualifiedClaimsTest {
   }
 
   @Test
+  @Integration
   void onlyTheDataClassThatCanLoseWritesIsQualified() throws IOException {
     String summary =
         design(

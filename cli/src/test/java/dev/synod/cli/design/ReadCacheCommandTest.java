@@ -6,6 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.ReadCache;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ class ReadCacheCommandTest {
   }
 
   @Test
+  @Integration
   void everyOutputHasTheCacheInTheProcessAndALongerTtlIsRefuted() throws IOException {
     design("", "Caffeine in the application", "starts with empty caches", "Redis cache for");
 
@@ -59,6 +61,7 @@ class ReadCacheCommandTest {
   }
 
   @Test
+  @Integration
   void theReadersOfAHotKeyOnRedisWaitAndEveryInstanceHasAPermit() throws Exception {
     assertThat(hotKey("redis"))
         .contains("When the hottest key of `report.heavy` expires (every 48 s)")
@@ -74,6 +77,7 @@ class ReadCacheCommandTest {
   }
 
   @Test
+  @Integration
   void instancesThatEachLoadAHotKeyAreAStampede() throws IOException {
     assertThat(hotKey("in-process"))
         .contains("about 40 of 40 instances query the database at once");

@@ -10,6 +10,7 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.document.DocumentException;
+import dev.synod.testing.Integration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -48,6 +49,7 @@ class RefutedDesignTest {
   }
 
   @Test
+  @Integration
   void aViolationLeadsTheOutputOfProve() throws IOException {
     String design = overconfident().toString();
     Outcome outcome = Synod.run("prove", design, "--seeds", "5", "-o", folder.toString());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,7 @@ class ReviewFilesTest {
   }
 
   @Test
+  @Integration
   void theSelectedTopologyIsNotPresentedAsTheEffectOfAnotherAssumption() throws IOException {
     design(
         file(

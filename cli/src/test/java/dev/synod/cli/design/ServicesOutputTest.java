@@ -6,6 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.evidence.DesignReport;
 import dev.synod.design.architecture.DesignDocument;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class ServicesOutputTest {
   }
 
   @Test
+  @Integration
   void manyServicesFitOnOneScreenAndWhatIsLeftOutIsCountedAndKept() throws Exception {
     StringBuilder requirements = new StringBuilder(GATEWAY.formatted("1s"));
     for (int index = 0; index < 20; index++) {
@@ -81,6 +83,7 @@ class ServicesOutputTest {
   }
 
   @Test
+  @Integration
   void theDiagramHasEachCallAndTheWayOfTheEventsBack() throws Exception {
     Synod.run("design", Synod.example("services"), "-o", directory.toString());
 
@@ -140,6 +143,7 @@ class ServicesOutputTest {
   }
 
   @Test
+  @Integration
   void theSimulationShowsTheFaultThatOnlyTheCurrentSettingsSpread() throws Exception {
     Path file =
         Files.writeString(

@@ -196,6 +196,7 @@ class SimulationTextTest {
   }
 
   @Test
+  @Integration
   void aSlowRegionWithFewClientsIsReportedAsNotChecked(@TempDir Path directory) throws IOException {
     Path file =
         Files.writeString(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +128,7 @@ class TopicsCommandTest {
   }
 
   @Test
+  @Integration
   void theSimulationOfADatabaseSaysThatItLeavesOutTheTopic() throws IOException {
     Outcome outcome = design(OUTBOX, "--prove", "--seeds", "1", "--explain", "all");
 
@@ -137,6 +139,7 @@ class TopicsCommandTest {
   }
 
   @Test
+  @Integration
   void theSummarySaysWhereARelayCanSkipEvents() throws IOException {
     String patroni = OUTBOX.replace("reads: 10", "never: [lost, down], reads: 10");
 

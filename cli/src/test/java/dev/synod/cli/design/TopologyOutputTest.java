@@ -66,6 +66,7 @@ class TopologyOutputTest {
   }
 
   @Test
+  @Integration
   void aReplicaInAnotherRegionIsShownAndPromoted() throws DocumentException {
     Design design = design(SECOND_REGION);
 

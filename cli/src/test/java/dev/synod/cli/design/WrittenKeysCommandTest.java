@@ -3,6 +3,7 @@ package dev.synod.cli.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ class WrittenKeysCommandTest {
   }
 
   @Test
+  @Integration
   void nextStepsAndTheReportNameTheShorthandsWithTheirValues() throws IOException {
     String requirements =
         """

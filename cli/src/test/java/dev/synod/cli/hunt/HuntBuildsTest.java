@@ -131,7 +131,7 @@ class HuntBuildsTest {
     Map<String, String> environment = new HashMap<>(System.getenv());
     // The options of the enclosing build are not those of a user's.
     environment.keySet().removeIf(name -> name.matches("(MAVEN|GRADLE)_.*|SYNOD_USER_JAVA_HOME"));
-    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(new PrintStream(out), System.err, Map.of(), false);
     int status =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BaselineTest {
 
@@ -32,9 +32,18 @@ class BaselineTest {
     return prove(arguments, "--baseline", file.toString());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"raft --seeds 3", "saga --seeds 2"})
-  void theSameCodeWastesNoMore(String arguments) throws IOException {
+  @Test
+  void theSameProtocolWastesNoMore() throws IOException {
+    assertNoMoreWaste("raft --seeds 3");
+  }
+
+  @Test
+  @Integration
+  void theSamePatternWastesNoMore() throws IOException {
+    assertNoMoreWaste("saga --seeds 2");
+  }
+
+  private void assertNoMoreWaste(String arguments) throws IOException {
     Outcome outcome = compared(arguments, prove(arguments, "--json").out());
 
     assertThat(outcome.status()).isZero();

@@ -91,6 +91,7 @@ class MicroRaftExampleTest {
   }
 
   @Test
+  @Integration
   void controlWithoutSnapshotsAndPartitionsHolds() {
     Outcome outcome = ExampleJar.prove(jar, "microraft " + CONTROL + " --seeds 30");
 

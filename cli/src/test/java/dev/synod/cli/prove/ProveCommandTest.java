@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +202,7 @@ class ProveCommandTest {
   // ---- what was exercised
 
   @Test
+  @Integration
   void activityIsReported() {
     Outcome people = prove("--seeds 40");
     JsonNode evidence = evidence(prove("--seeds 40 --json"));
@@ -260,7 +262,7 @@ class ProveCommandTest {
   }
 
   @Test
-  void jsonHasTheCounterexample() {
+  void jsonHasTheCounterexampleWhoseSeedHoldsWithoutTheBug() {
     Outcome outcome = prove("--mutant votes-twice --seeds 500 --json");
 
     assertThat(outcome.status()).isEqualTo(1);
@@ -268,14 +270,7 @@ class ProveCommandTest {
     assertThat(counterexample.get("replay").stringValue()).startsWith("./synod prove raft ");
     assertThat(counterexample.get("faults").size()).isBetween(0, 10);
     assertThat(counterexample.get("witness").get("explanation").stringValue()).isNotEmpty();
-  }
-
-  @Test
-  void theSameSeedWithoutTheBugHolds() {
-    Outcome outcome = prove("--mutant votes-twice --seeds 500 --json");
-    long seed = evidence(outcome).get("counterexample").get("seed").longValue();
-
-    assertThat(prove("--seed " + seed).status()).isZero();
+    assertThat(prove("--seed " + counterexample.get("seed").longValue()).status()).isZero();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,13 +76,22 @@ class ProvePatternTest {
         .contains("not guaranteed: unguarded-exclusion: VIOLATED: ");
   }
 
+  @Test
+  void aViolationOfALockOnAnAsynchronousStoreHasAWitness() {
+    assertWitness("lock", "guarded-exclusion", "one-holder");
+  }
+
+  @Integration
   @ParameterizedTest
   @CsvSource({
-    "lock, guarded-exclusion, one-holder",
     "election, guarded-exclusion, one-leader",
     "idempotency, one-effect-by-key, one-effect",
   })
-  void violationsOnAnAsynchronousStoreHaveAWitness(String pattern, String kept, String broken) {
+  void violationsOfOtherPatternsHaveAWitness(String pattern, String kept, String broken) {
+    assertWitness(pattern, kept, broken);
+  }
+
+  private void assertWitness(String pattern, String kept, String broken) {
     Outcome outcome = onAnAsynchronousStore(pattern);
 
     assertThat(outcome.status()).isEqualTo(1);

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import dev.synod.testing.Integration;
 import jakarta.persistence.EntityManager;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @SpringBootTest(properties = "spring.kafka.listener.auto-startup=false")
 @ActiveProfiles({"faulty", "replica"})
 @Import(LibraryFacts.Listener.class)
+@Integration
 abstract class LibraryFacts {
   static final Standby STANDBY = Standby.start();
   private static final SingleConnectionDataSource OTHER =

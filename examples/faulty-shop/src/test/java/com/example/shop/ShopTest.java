@@ -2,6 +2,7 @@ package com.example.shop;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.synod.junit.spring.Simulated;
@@ -10,10 +11,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -68,18 +76,41 @@ class ShopTest {
           entry("evictAfterCommit", "stale cache entry"),
           entry("putAfterCommit", "stale cache entry"));
 
+  /** The scenarios of the first tier: a fault with the database, with HTTP and with Kafka. */
+  private static final Set<String> SAMPLE =
+      Set.of("lostUpdate", "unsafeRetry", "consumerRepeatsEffect");
+
   @Simulated(seeds = 2)
   static class Briefly extends RepairedShop {}
 
-  @Test
-  void everyFaultIsFoundAndNamed() throws IOException {
-    Map<String, String> results = run(FaultyShop.class);
-    assertThat(results.keySet()).isEqualTo(ANOMALIES.keySet());
-    ANOMALIES.forEach((test, anomaly) ->
-        assertThat(results.get(test)).containsPattern("anomaly( \\(✗\\))?: (" + anomaly + ")"));
+  @TestFactory
+  Stream<DynamicTest> aFaultOfEachSystemIsFoundAndNamed() throws IOException {
+    Map<String, String> results = run(FaultyShop.class, SAMPLE::contains);
+    assertThat(results.keySet()).isEqualTo(SAMPLE);
     String readme = Files.readString(Path.of("README.md"));
     String shown = readme.replaceFirst("(?s).*?```text\n(.*?)```.*", "$1");
     assertThat(results.get("unsafeRetry")).contains(shown);
+    return anomalyTests(results);
+  }
+
+  @Integration
+  @TestFactory
+  Stream<DynamicTest> everyOtherFaultIsFoundAndNamed() {
+    Predicate<String> others = scenario -> !SAMPLE.contains(scenario);
+    Map<String, String> results = run(FaultyShop.class, others);
+    assertThat(results).containsOnlyKeys(ANOMALIES.keySet().stream().filter(others).toList());
+    return anomalyTests(results);
+  }
+
+  private static Stream<DynamicTest> anomalyTests(Map<String, String> results) {
+    return results.keySet().stream()
+        .map(scenario ->
+            dynamicTest(
+                scenario,
+                () ->
+                    assertThat(results.get(scenario))
+                        .as(scenario)
+                        .containsPattern("anomaly( \\(✗\\))?: (" + ANOMALIES.get(scenario) + ")")));
   }
 
   @Integration
@@ -94,22 +125,35 @@ class ShopTest {
     assertThat(run(RepairedShop.class).values()).hasSize(REPAIRS).containsOnly("passed");
   }
 
-  /** Returns the message of each test, by the name of its method. */
   private static Map<String, String> run(Class<?> scenarios) {
+    return run(scenarios, scenario -> true);
+  }
+
+  /** Returns the message of each selected test, by the name of its method. */
+  private static Map<String, String> run(Class<?> scenarios, Predicate<String> selected) {
+    PostDiscoveryFilter filter =
+        test -> FilterResult.includedIf(selected.test(methodName(test.getDisplayName())));
     Map<String, String> results = new TreeMap<>();
     LauncherFactory.create()
         .execute(
-            LauncherDiscoveryRequestBuilder.request().selectors(selectClass(scenarios)).build(),
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(scenarios))
+                .filters(filter)
+                .build(),
             new TestExecutionListener() {
               @Override
               public void executionFinished(TestIdentifier test, TestExecutionResult result) {
                 if (test.isTest() || result.getThrowable().isPresent()) {
                   results.put(
-                      test.getDisplayName().replaceFirst("\\(.*", ""),
+                      methodName(test.getDisplayName()),
                       result.getThrowable().map(Throwable::toString).orElse("passed"));
                 }
               }
             });
     return results;
+  }
+
+  private static String methodName(String displayName) {
+    return displayName.replaceFirst("\\(.*", "");
   }
 }

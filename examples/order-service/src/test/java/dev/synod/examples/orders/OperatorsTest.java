@@ -15,6 +15,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -49,6 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The operations page behind Spring Security, with CSRF protection, on a management port. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Integration
 class OperatorsTest {
 
   private static final String MARKUP = "<img src=x onerror=alert(1)>";

@@ -3,6 +3,7 @@ package dev.synod.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -84,6 +85,7 @@ class ClientDefaultsTest {
   }
 
   @TestFactory
+  @Integration
   Stream<DynamicTest> eachRowIsWhatTheLibraryDoes() throws IOException {
     return Row.parse(Files.readAllLines(GUIDE)).stream()
         .flatMap(row ->

@@ -11,6 +11,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.call.CallFailedException;
 import dev.synod.spring.call.CallInterceptors;
+import dev.synod.testing.Integration;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,7 +52,7 @@ import org.springframework.web.client.RestClientResponseException;
       "synod.requests.accept-deadline=true",
       "synod.operations.role=OPERATOR"
     })
-@Line.Tier
+@Integration
 class ApplicationTest {
 
   @Value("${local.server.port}")

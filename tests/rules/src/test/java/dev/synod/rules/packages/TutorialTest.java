@@ -72,7 +72,7 @@ class TutorialTest {
     // The reader's default JDK may be too old, so Maven must get the one that Synod finds.
     return """
     export SYNOD_JAVA_HOME="$JAVA_HOME" JAVA_HOME=/an/old/jdk
-    export SERVER_PORT=%s JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=1'
+    export SERVER_PORT=%s JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     mvnw() { command mvnw --batch-mode '-Dmaven.repo.local=%s' "$@"; }
     """
             .formatted(port, localRepositoryWithoutSynod())

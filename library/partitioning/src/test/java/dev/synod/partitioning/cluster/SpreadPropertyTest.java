@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.core.topology.Place;
 import dev.synod.partitioning.hash.Bits;
 import dev.synod.partitioning.hash.Draws;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class SpreadPropertyTest {
 
-  private static final int CASES = 5_000;
+  private static final int CASES = Cases.of(1_000, 5_000);
 
   @Test
   void replicasAreDistinctAndAsFarApartAsCanBe() {

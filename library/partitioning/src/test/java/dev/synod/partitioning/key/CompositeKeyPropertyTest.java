@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.partitioning.hash.Draws;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class CompositeKeyPropertyTest {
 
-  private static final int CASES = 20_000;
+  private static final int CASES = Cases.of(4_000, 20_000);
 
   /** Short, and of few different bytes, so that keys are often alike. */
   private static byte[] bytes(Draws draws) {

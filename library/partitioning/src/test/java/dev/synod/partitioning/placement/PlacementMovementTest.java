@@ -9,6 +9,7 @@ import dev.synod.partitioning.cluster.Member;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.quality.Locations;
 import dev.synod.partitioning.quality.Movement;
+import dev.synod.testing.Integration;
 import java.util.function.Function;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,7 @@ class PlacementMovementTest {
   }
 
   @Test
+  @Integration
   void jumpMovesFarMoreWhenAnotherThanTheLastGoes() {
     assertThat(fromHundredWithout("node-42", Jump::new).ratio()).isGreaterThan(10);
   }
@@ -80,6 +82,7 @@ class PlacementMovementTest {
 
   /** What moves is the newcomer's share, whose deviation is 1/√128 = 9 % of itself. */
   @Test
+  @Integration
   void aRingOf128VirtualNodesMovesWhatTheNewcomerHappensToGet() {
     Function<Cluster, Placement> ring = cluster -> new Ring(cluster, 128, SEED);
     Movement added = fromTenToEleven(ring);
@@ -92,6 +95,7 @@ class PlacementMovementTest {
 
   /** Section 3.4 promises few changes, not the fewest; figure 12 shows fewer in larger tables. */
   @Test
+  @Integration
   void maglevMovesALittleMoreThanTheMinimumAndLessInALargerTable() {
     Function<Cluster, Placement> small = cluster -> new Maglev(cluster, 65_537, SEED);
     Function<Cluster, Placement> large = cluster -> new Maglev(cluster, 655_373, SEED);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.partitioning.hash.Draws;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,9 +13,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class RangesPropertyTest {
 
-  private static final int CASES = 5_000;
+  private static final int CASES = Cases.of(1_000, 5_000);
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
@@ -102,7 +105,7 @@ class RangesPropertyTest {
 
   @Test
   void measuredRangesBearAboutTheSame() {
-    for (int seed = 0; seed < 200; seed++) {
+    for (int seed = 0; seed < Cases.of(40, 200); seed++) {
       Draws draws = new Draws(seed);
       TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
       while (keys.size() < 2_000) {

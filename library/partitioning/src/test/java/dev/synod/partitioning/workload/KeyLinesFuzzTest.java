@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.partitioning.hash.Draws;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.Arrays;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class KeyLinesFuzzTest {
 
   private static Workload read(byte[] bytes) throws IOException, KeyFormatException {
@@ -75,7 +78,7 @@ class KeyLinesFuzzTest {
   @Test
   void anyBytesAreReadAsAPlainReaderReadsThem() throws Exception {
     byte[] alphabet = {'\n', '\n', '\r', 'a', 'b', 0, (byte) 0xFF, (byte) 0xEF, (byte) 0xC3};
-    for (int seed = 0; seed < 20_000; seed++) {
+    for (int seed = 0; seed < Cases.of(4_000, 20_000); seed++) {
       Draws draws = new Draws(seed);
       byte[] bytes = new byte[1 + (int) draws.below(60)];
       for (int index = 0; index < bytes.length; index++) {

@@ -3,6 +3,8 @@ package dev.synod.patterns.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,12 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Scaled
 class RecentCallsPropertyTest {
 
   /** Whatever comes when: the share of all calls, and ten more a minute. */
   @Test
   void theBudgetIsNeverExceeded() {
-    for (int seed = 0; seed < 60; seed++) {
+    for (int seed = 0; seed < Cases.of(20, 60); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       long start = random.nextLong();
       long now = start;
@@ -48,7 +51,7 @@ class RecentCallsPropertyTest {
   @EnumSource(Jitter.class)
   void waitsAreDrawnFromTheirRange(Jitter jitter) {
     Backoff backoff = new Backoff(jitter, 100, 1_000, new AtomicLong(7));
-    for (int round = 0; round < 1_000; round++) {
+    for (int round = 0; round < Cases.of(250, 1_000); round++) {
       long last = 0;
       for (int failures = 1; failures < 40; failures++) {
         long wait = backoff.waitNanos(failures, last);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,9 +22,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What goes into the digest can be read back, so no two lists of fields are the same bytes. */
+@Scaled
 class FieldDigestPropertyTest {
 
-  private static final int RUNS = 20_000;
+  private static final int RUNS = Cases.of(4_000, 20_000);
 
   /** Gives back what it was given. */
   private static final class Transcript extends MessageDigest {

@@ -2,17 +2,20 @@ package dev.synod.patterns.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class PermitsPropertyTest {
 
   @Test
   void stripesCountLikeOneNumber() {
-    for (long seed = 0; seed < 200; seed++) {
+    for (long seed = 0; seed < Cases.of(50, 200); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int limit = random.nextInt(1, 40);
       Permits permits = new Permits(limit, random.nextInt(1, 20));

@@ -3,6 +3,8 @@ package dev.synod.time.broadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import dev.synod.time.broadcast.Sequencer.Fault;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract can be kept, by a sequencer; and what does not keep it is found out. */
+@Scaled
 class TotalOrderBroadcastPropertyTest {
   private static final int MEMBERS = 4;
   private static final int MESSAGES = 25;
@@ -75,7 +78,7 @@ class TotalOrderBroadcastPropertyTest {
 
   @Test
   void aSequencerKeepsTheContract() {
-    for (long seed = 0; seed < 2_000; seed++) {
+    for (long seed = 0; seed < Cases.of(400, 2_000); seed++) {
       assertThat(violations(seed, Fault.NONE)).as("seed %d", seed).isEmpty();
     }
   }

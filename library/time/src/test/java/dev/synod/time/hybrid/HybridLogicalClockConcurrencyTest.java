@@ -2,6 +2,8 @@ package dev.synod.time.hybrid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many threads, one clock. What is asserted holds in every interleaving. */
+@Scaled
 class HybridLogicalClockConcurrencyTest {
-  private static final int EACH = 50_000;
+  private static final int EACH = Cases.of(10_000, 50_000);
 
   /** Physical time that stands, moves and jumps back while threads read it. */
   private static final class Restless implements PhysicalClock {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 public final class Property {
 
   /** The cases that each law is tried on. */
-  public static final int CASES = Cases.of(8_000, 25_000);
+  public static final int CASES = Cases.of(3_000, 25_000);
 
   private static final int LARGEST = 12;
 

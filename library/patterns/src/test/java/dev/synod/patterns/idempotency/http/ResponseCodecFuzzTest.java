@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class ResponseCodecFuzzTest {
 
-  private static final int RUNS = 20_000;
+  private static final int RUNS = Cases.of(4_000, 20_000);
   private static final List<String> NAMES = List.of("ETag", "Content-Type", "LOCATION", "link");
 
   private final ResponseCodec codec = new ResponseCodec(Shop.OPTIONS);

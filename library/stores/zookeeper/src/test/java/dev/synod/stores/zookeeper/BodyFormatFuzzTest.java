@@ -10,14 +10,17 @@ import dev.synod.stores.zookeeper.Body.Change;
 import dev.synod.stores.zookeeper.Body.Put;
 import dev.synod.stores.zookeeper.Body.Release;
 import dev.synod.stores.zookeeper.Body.Renew;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** What is in a znode is read again, or refused, whatever it is. */
+@Scaled
 class BodyFormatFuzzTest {
 
-  private static final int ROUNDS = 20_000;
+  private static final int ROUNDS = Cases.of(4_000, 20_000);
 
   private static Body draw(SplittableRandom random) {
     Nonce nonce = Nonce.draw(random::nextLong);

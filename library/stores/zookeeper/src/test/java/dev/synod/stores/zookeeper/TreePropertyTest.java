@@ -2,18 +2,21 @@ package dev.synod.stores.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.SplittableRandom;
 import org.apache.zookeeper.common.PathUtils;
 import org.junit.jupiter.api.Test;
 
 /** Every key has a path of its own, which ZooKeeper takes. */
+@Scaled
 class TreePropertyTest {
 
   private final ZnodePaths znodes = new ZnodePaths("/a/b");
 
   @Test
   void aPathIsLegalAndLeadsBackToItsKey() {
-    for (long seed = 0; seed < 20_000; seed++) {
+    for (long seed = 0; seed < Cases.of(4_000, 20_000); seed++) {
       String key = draw(new SplittableRandom(seed));
       String path = znodes.entry(key);
       PathUtils.validatePath(path);
